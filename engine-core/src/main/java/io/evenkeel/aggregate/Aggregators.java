@@ -5,9 +5,11 @@ import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableToDoubleFunction;
 import io.evenkeel.function.SerializableToLongFunction;
+import io.evenkeel.internal.column.ElementAt;
 import io.evenkeel.internal.combine.AllNumbers;
 import io.evenkeel.internal.combine.CoMoments;
-import io.evenkeel.internal.combine.DistinctValue;
+import io.evenkeel.internal.combine.CoMomentsCombiner;
+import io.evenkeel.internal.combine.DistinctSet;
 import io.evenkeel.internal.combine.HyperLogLog;
 import io.evenkeel.internal.combine.LongCombiner;
 import io.evenkeel.internal.combine.Moments;
@@ -16,13 +18,12 @@ import io.evenkeel.internal.combine.ObjectCombiner;
 import io.evenkeel.internal.combine.PartsCombiner;
 import io.evenkeel.internal.combine.QuantileSummary;
 import io.evenkeel.internal.combine.SameValue;
+import io.evenkeel.internal.combine.TopCombiner;
 import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The usual aggregators, for {@code keyed.aggregate(…)} and {@code rows.summarize(…)}. Those of numbers keep primitive
@@ -31,14 +32,11 @@ import java.util.Set;
  */
 public final class Aggregators {
 
-    /** A group has room for so many of its largest values before it grows. */
-    private static final int MOST_AHEAD = 8;
-
     private Aggregators() {}
 
     /** How many values there are. */
     public static Aggregator<Object, Long> count() {
-        return Aggregator.of(SameValue.function(), new LongCombiner<>(LongCombiner.Kind.COUNT), count -> count);
+        return Aggregator.of(SameValue.function(), new LongCombiner<>(LongCombiner.Kind.COUNT), SameValue.function());
     }
 
     /** The sum of a long of each value; overflows as {@code +} does. */
@@ -57,19 +55,18 @@ public final class Aggregators {
     }
 
     private static <V> Aggregator<V, Long> longs(LongCombiner.Kind kind, SerializableToLongFunction<? super V> number) {
-        return Aggregator.of(value -> number.applyAsLong(value), new LongCombiner<Long>(kind), sum -> sum);
+        return Aggregator.of(value -> number.applyAsLong(value), new LongCombiner<Long>(kind), SameValue.function());
     }
 
     /** The sum of a double of each value; what is rounded off depends on the order they come in. */
     public static <V> Aggregator<V, Double> sumDouble(SerializableToDoubleFunction<? super V> number) {
-        return Aggregator.of(
-                SameValue.function(), new MomentsCombiner<V>(Moments.SUM, number), moments -> (Double) moments[0]);
+        return Aggregator.of(SameValue.function(), new MomentsCombiner<V>(Moments.SUM, number), element(0));
     }
 
     /** The mean of a number of each value. */
     public static <V> Aggregator<V, Double> average(SerializableToDoubleFunction<? super V> number) {
-        return Aggregator.of(SameValue.function(), new MomentsCombiner<V>(Moments.MEAN, number), moments ->
-                (Double) moments[Moments.MEAN_AT]);
+        return Aggregator.of(
+                SameValue.function(), new MomentsCombiner<V>(Moments.MEAN, number), element(Moments.MEAN_AT));
     }
 
     /** The variance of a number of each value, taken as the whole population. */
@@ -118,14 +115,7 @@ public final class Aggregators {
         if (count < 1) {
             throw new IllegalArgumentException("the top of at least one value can be taken, not of " + count);
         }
-        return Aggregator.<V, List<V>, List<V>>of(
-                value -> offer(new ArrayList<>(Math.min(count, MOST_AHEAD)), value, count, order),
-                (kept, value) -> offer(kept, value, count, order),
-                (kept, more) -> {
-                    more.forEach(value -> offer(kept, value, count, order));
-                    return kept;
-                },
-                kept -> kept);
+        return Aggregator.of(SameValue.function(), new TopCombiner<V>(count, order), SameValue.function());
     }
 
     /** The values whose fields are largest, largest first. Example: {@code Aggregators.top(3, City::people)}. */
@@ -134,58 +124,18 @@ public final class Aggregators {
         return top(count, SerializableComparator.<V, C>comparing(field));
     }
 
-    /** Most values are not among the largest: one look at the least of these tells it. */
-    private static <V> List<V> offer(List<V> kept, V value, int count, SerializableComparator<? super V> order) {
-        int last = kept.size() - 1;
-        if (last == count - 1) {
-            if (order.compare(kept.get(last), value) >= 0) {
-                return kept;
-            }
-            kept.remove(last);
-        }
-        int low = 0;
-        int high = kept.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (order.compare(kept.get(middle), value) >= 0) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        kept.add(low, value);
-        return kept;
-    }
-
     /** How many different values there are, compared as keys are; all of them are kept. */
     public static <V> Aggregator<V, Long> countDistinct() {
-        return Aggregators.<V>different().mapped(values -> (long) values.size());
+        return Aggregators.<V>different().mapped(DistinctSet::size);
     }
 
     /** The different values, compared as keys are, in no promised order. */
     public static <V> Aggregator<V, List<V>> distinct() {
-        return Aggregators.<V>different().mapped(Aggregators::unwrapped);
+        return Aggregators.<V>different().mapped(DistinctSet::values);
     }
 
-    private static <V> Aggregator<V, Set<DistinctValue>> different() {
-        return Aggregator.<V, Set<DistinctValue>, Set<DistinctValue>>of(
-                value -> new LinkedHashSet<>(Set.of(new DistinctValue(value))),
-                (values, value) -> {
-                    values.add(new DistinctValue(value));
-                    return values;
-                },
-                (values, more) -> {
-                    values.addAll(more);
-                    return values;
-                },
-                values -> values);
-    }
-
-    @SuppressWarnings({"unchecked", "NullAway"}) // what was wrapped is a V, which may be null
-    private static <V> List<V> unwrapped(Set<DistinctValue> values) {
-        List<V> list = new ArrayList<>();
-        values.forEach(value -> list.add((V) value.value()));
-        return list;
+    private static <V> Aggregator<V, Object[]> different() {
+        return Aggregator.<V, Object[], Object[]>of(DistinctSet::of, DistinctSet::add, DistinctSet::merge, set -> set);
     }
 
     /** About how many different values there are, within 2 % in two cases of three; four kilobytes, however many. */
@@ -223,10 +173,7 @@ public final class Aggregators {
      * too many for the memory, {@link #quantiles} tells it nearly.
      */
     public static <V> Aggregator<V, Double> median(SerializableToDoubleFunction<? super V> number) {
-        return Aggregator.of(
-                value -> number.applyAsDouble(value),
-                new ObjectCombiner<Double, double[]>(AllNumbers::of, AllNumbers::add, AllNumbers::merge),
-                AllNumbers::median);
+        return Aggregator.of(SameValue.function(), new AllNumbers<V>(number), AllNumbers::median);
     }
 
     /**
@@ -235,10 +182,7 @@ public final class Aggregators {
      */
     public static <V> Aggregator<V, Double> correlation(
             SerializableToDoubleFunction<? super V> first, SerializableToDoubleFunction<? super V> second) {
-        return Aggregator.of(
-                value -> new CoMoments.Numbers(first.applyAsDouble(value), second.applyAsDouble(value)),
-                new ObjectCombiner<CoMoments.Numbers, double[]>(CoMoments::of, CoMoments::add, CoMoments::merge),
-                CoMoments::correlation);
+        return Aggregator.of(SameValue.function(), new CoMomentsCombiner<V>(first, second), CoMoments::correlation);
     }
 
     /** All values, in the order they came to hand. */
@@ -260,17 +204,31 @@ public final class Aggregators {
     @SuppressWarnings("unchecked") // the parts give what their types say
     public static <V, A, B> Aggregator<V, Pair<A, B>> both(
             Aggregator<? super V, A> first, Aggregator<? super V, B> second) {
-        return Aggregators.<V>allOf(List.of(first, second))
-                .mapped(results -> new Pair<>((A) results.get(0), (B) results.get(1)));
+        SerializableFunction<Object, Object> left = element(0);
+        SerializableFunction<Object, Object> right = element(1);
+        SerializableFunction<Object, Object> ofLeft = first.finish();
+        SerializableFunction<Object, Object> ofRight = second.finish();
+        return Aggregator.of(
+                SameValue.function(),
+                Aggregators.<V>together(List.of(first, second)),
+                parts -> new Pair<>((A) ofLeft.apply(left.apply(parts)), (B) ofRight.apply(right.apply(parts))));
     }
 
     /** Several results in one pass, in the order of their aggregators. */
     public static <V> Aggregator<V, List<Object>> allOf(List<? extends Aggregator<? super V, ?>> parts) {
         ArrayList<Aggregator<?, ?>> all = new ArrayList<>(parts);
-        List<PartsCombiner.Part> combined = all.stream()
+        return Aggregator.of(SameValue.function(), Aggregators.<V>together(all), results -> finished(all, results));
+    }
+
+    private static <V> PartsCombiner<V> together(List<Aggregator<?, ?>> parts) {
+        return new PartsCombiner<>(parts.stream()
                 .map(part -> new PartsCombiner.Part(part.input(), part.combiner()))
-                .toList();
-        return Aggregator.of(SameValue.function(), new PartsCombiner<V>(combined), results -> finished(all, results));
+                .toList());
+    }
+
+    @SuppressWarnings("unchecked") // the array has what the result's type says
+    private static <A, R> SerializableFunction<A, R> element(int place) {
+        return (SerializableFunction<A, R>) (SerializableFunction<?, ?>) new ElementAt(place);
     }
 
     private static List<Object> finished(List<Aggregator<?, ?>> parts, Object[] combined) throws Exception {

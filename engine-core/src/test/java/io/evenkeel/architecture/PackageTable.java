@@ -37,13 +37,14 @@ final class PackageTable {
         "sketch: codec config " + BASE,
         "memory: config " + BASE,
         "storage: memory config stats " + BASE,
-        "column: codec memory config " + BASE,
+        "flat: sort codec " + BASE,
+        "column: flat codec memory config " + BASE,
         "storage.block: column storage memory codec config stats " + BASE,
         "broadcast: compression memory codec config " + BASE,
         // structures that grow with data
         "sort: compression storage memory codec config stats " + BASE,
-        "combine: column sort storage memory codec config stats " + BASE,
-        "aggregate: combine " + BASE,
+        "combine: flat column sort storage memory codec config stats " + BASE,
+        "aggregate: combine column " + BASE,
         // between two stages
         "shuffle: sketch combine sort storage memory codec config stats " + BASE,
         "shuffle.format: compression shuffle storage memory codec config stats " + BASE,
@@ -65,7 +66,7 @@ final class PackageTable {
         // what is to be done, and the part of it that an executor does
         "plan: operator combine shuffle storage event codec config stats " + BASE,
         "plan.adapt: plan operator sketch combine shuffle storage event codec config stats " + BASE,
-        "task: column broadcast plan.adapt plan operator sketch combine read shuffle.format shuffle sort storage.block"
+        "task: flat column broadcast plan.adapt plan operator sketch combine read shuffle.format shuffle sort storage.block"
                 + " storage memory codec config event stats "
                 + BASE,
         // the front door
@@ -113,11 +114,11 @@ final class PackageTable {
         "packages: command",
         // programs
         "perf.**: perf.** aggregate command examples.** parquet skew.** scheduler.task scheduler.dag dataset task"
-                + " plan.adapt plan jdbc csv json text file operator combine read shuffle.format shuffle sort sketch"
+                + " plan.adapt plan jdbc csv json text file operator combine flat read shuffle.format shuffle sort sketch"
                 + " broadcast storage.block storage memory codec config event stats "
                 + BASE,
         "examples.demo: skew.diagnosis aggregate command dataset event stats " + BASE,
-        "examples.**: examples.** aggregate command launcher kafka dataset jdbc csv json text packing file combine"
+        "examples.**: examples.** aggregate command launcher kafka parquet dataset jdbc csv json text packing file combine"
                 + " codec config "
                 + BASE,
     };

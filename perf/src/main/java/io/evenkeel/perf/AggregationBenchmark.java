@@ -11,23 +11,19 @@ import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.combine.AggregatedRecords;
 import io.evenkeel.internal.combine.ByteAggregationMap;
-import io.evenkeel.internal.combine.LongAggregator;
+import io.evenkeel.internal.combine.Combiners;
+import io.evenkeel.internal.combine.GroupTable;
 import io.evenkeel.internal.combine.LongCombiner;
+import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.sort.SortSettings;
-import io.evenkeel.internal.sort.SpillContext;
-import io.evenkeel.internal.storage.LocalBlockFiles;
-import io.evenkeel.internal.storage.LocalDirectories;
-import io.evenkeel.stats.TaskCounters;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -39,12 +35,11 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What combining a long by its key costs in the map of bytes, and in the table of hashes that the reduce side has for keys of
- * one word, beside a {@link HashMap} of boxed values: whether these paths are worth having, for maps that fit the cache
+ * What combining a long by its key costs in the map of bytes, and in the table of flat keys,
+ * beside a {@link HashMap} of boxed values: whether these paths are worth having, for maps that fit the cache
  * and for those that don't. Time is for one row.
  */
 @State(Scope.Thread)
@@ -70,11 +65,9 @@ public class AggregationBenchmark {
             .forValue(0L);
 
     private long[] rows = {};
-    private @Nullable LocalDirectories directories;
 
     @Setup
-    public void fill() throws IOException {
-        directories = new LocalDirectories(LocalDirectories.roots(Configuration.empty()), "benchmark");
+    public void fill() {
         Random random = new Random(1);
         rows = random.longs(ROWS, 0, keys).toArray();
     }
@@ -99,45 +92,16 @@ public class AggregationBenchmark {
 
     @Benchmark
     @OperationsPerInvocation(ROWS)
-    public long words() throws Exception {
-        ByteWriter key = new ByteWriter(16);
-        try (TaskMemory memory = new MemoryManager(1L << 30).forTask(ATTEMPT);
-                LongAggregator<Object> aggregator = LongAggregator.of(
-                        new SpillContext(
-                                ATTEMPT,
-                                memory,
-                                directories(),
-                                new LocalBlockFiles(),
-                                new TaskCounters(),
-                                SortSettings.from(Configuration.empty())),
-                        LongCombiner.Kind.SUM,
-                        longs)) {
-            for (long row : rows) {
-                key.reset();
-                key.writeLong(row);
-                long hash = StructuralHash.hashBytes(key.array(), 0, key.position());
-                aggregator.update(key.array(), 0, key.position(), hash, 1);
-            }
-            long count = 0;
-            try (AggregatedRecords<Object, Long> sums = aggregator.finish()) {
-                while (sums.next()) {
-                    count++;
-                }
-            }
-            return count;
+    public int flat() {
+        FlatRows pairs = FlatRows.ofPairs(longs, longs);
+        GroupTable table = new GroupTable(Combiners.untyped(Combiners.counting()), pairs.keys());
+        pairs.column(1).fill(1);
+        pairs.size(FlatRows.MOST_ROWS);
+        for (int from = 0; from < ROWS; from += pairs.size()) {
+            System.arraycopy(rows, from, pairs.column(0).open(pairs.size()), 0, pairs.size());
+            table.merge(pairs);
         }
-    }
-
-    private LocalDirectories directories() {
-        if (directories == null) {
-            throw new IllegalStateException("the rows are not there yet");
-        }
-        return directories;
-    }
-
-    @TearDown
-    public void removeDirectories() {
-        directories().close();
+        return table.size();
     }
 
     @Benchmark

@@ -32,11 +32,6 @@ public interface Codec<T> {
 
     T read(ByteReader in);
 
-    /** The same codec, as loops have it that write with no other: what it consists of are constants to the compiler of the JVM. */
-    default Codec<T> constant() {
-        return this;
-    }
-
     /** Moves behind one value without building it. */
     default void skip(ByteReader in) {
         read(in);
@@ -60,6 +55,11 @@ public interface Codec<T> {
      */
     default long hash(@Nullable T value, byte[] encoded, int offset) {
         return StructuralHash.hash(value);
+    }
+
+    /** The same of the value that a reader stands before, for who does not have it. */
+    default long hash(ByteReader in) {
+        return StructuralHash.hash(read(in));
     }
 
     /** Whether {@link #compareEncoded} may be called: the values have a natural order and it can be told from bytes. */

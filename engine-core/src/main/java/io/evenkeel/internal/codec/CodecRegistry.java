@@ -114,6 +114,42 @@ public final class CodecRegistry {
         return codec == tagged ? tagged : new NullableCodec(codec);
     }
 
+    /**
+     * The narrowest codec that takes a value and all that another one does: null alone does not make it the tagged one.
+     *
+     * @param present null where there was no value before
+     */
+    public Codec<Object> widened(@Nullable Codec<Object> present, @Nullable Object value) {
+        if (present != null && present.accepts(value)) {
+            return present;
+        }
+        Codec<Object> own = value == null ? orNull(none) : forValue(value);
+        return present == null ? own : covering(present, own).orElse(tagged);
+    }
+
+    /** The codec for the values of two that differ in nothing but whether they take null, or take nothing else. */
+    public Optional<Codec<Object>> covering(Codec<Object> one, Codec<Object> other) {
+        if (one.descriptor().equals(other.descriptor())) {
+            return Optional.of(one);
+        }
+        Codec<Object> first = withoutNull(one);
+        Codec<Object> second = withoutNull(other);
+        if (first == none) {
+            return Optional.of(orNull(second));
+        }
+        return second == none || first.descriptor().equals(second.descriptor())
+                ? Optional.of(orNull(first))
+                : Optional.empty();
+    }
+
+    private static Codec<Object> withoutNull(Codec<Object> codec) {
+        return codec instanceof NullableCodec nullable ? nullable.ofValues() : codec;
+    }
+
+    private Codec<Object> orNull(Codec<Object> codec) {
+        return fromDescriptor(NullableCodec.PREFIX + codec.descriptor());
+    }
+
     /** The codec that takes any value, also null. Never canonical. */
     public Codec<Object> tagged() {
         return tagged;
@@ -143,6 +179,9 @@ public final class CodecRegistry {
     private Codec<Object> rebuild(String descriptor) {
         if (descriptor.startsWith(NullableCodec.PREFIX)) {
             return new NullableCodec(fromDescriptor(descriptor.substring(NullableCodec.PREFIX.length())));
+        }
+        if (descriptor.startsWith(TupleCodec.PREFIX)) {
+            return TupleCodec.parse(descriptor, this);
         }
         if (descriptor.startsWith(RecordDescriptor.PREFIX)) {
             return rebuildRecord(RecordDescriptor.parse(descriptor));

@@ -3,8 +3,11 @@ package io.evenkeel.internal.codec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -19,6 +22,13 @@ import org.objectweb.asm.Opcodes;
  * @param instructions in their order, without labels and lines
  */
 public record MethodCode(List<Instruction> instructions) {
+    /** Kept with each class, so that they go when it goes: every task asks for the same ones. */
+    private static final ClassValue<Map<String, Optional<MethodCode>>> KNOWN = new ClassValue<>() {
+        @Override
+        protected Map<String, Optional<MethodCode>> computeValue(Class<?> type) {
+            return new ConcurrentHashMap<>();
+        }
+    };
 
     /**
      * One instruction.
@@ -29,8 +39,15 @@ public record MethodCode(List<Instruction> instructions) {
      * @param type of a field or method as class files write it, else empty
      * @param variable which one is loaded or stored; below 0 for other instructions
      * @param isTarget whether the code may come to it from elsewhere than from the instruction before
+     * @param jump the place of the instruction that it may jump ahead to; below 0 for all others
      */
-    public record Instruction(int opcode, String owner, String name, String type, int variable, boolean isTarget) {}
+    public record Instruction(
+            int opcode, String owner, String name, String type, int variable, boolean isTarget, int jump) {
+        /** One that goes on with the next. */
+        public Instruction(int opcode, String owner, String name, String type, int variable, boolean isTarget) {
+            this(opcode, owner, name, type, variable, isTarget, -1);
+        }
+    }
 
     /** Copies the list. */
     public MethodCode {
@@ -48,6 +65,10 @@ public record MethodCode(List<Instruction> instructions) {
 
     /** The code of a method; none if it has none, or its class file can't be found, or is newer than what can be read. */
     public static Optional<MethodCode> of(Class<?> type, String name, String descriptor) {
+        return KNOWN.get(type).computeIfAbsent(name + descriptor, unknown -> read(type, name, descriptor));
+    }
+
+    private static Optional<MethodCode> read(Class<?> type, String name, String descriptor) {
         String file = type.getName().substring(type.getName().lastIndexOf('.') + 1) + ".class";
         try (InputStream bytes = type.getResourceAsStream(file)) {
             if (bytes == null) {
@@ -86,6 +107,9 @@ public record MethodCode(List<Instruction> instructions) {
         private final List<Instruction> found;
         private boolean isTarget;
 
+        /** The places of jumps, by where they lead. */
+        private final Map<Label, List<Integer>> jumps = new HashMap<>();
+
         Recording(List<Instruction> found) {
             super(Opcodes.ASM9);
             this.found = found;
@@ -102,6 +126,10 @@ public record MethodCode(List<Instruction> instructions) {
 
         @Override
         public void visitLabel(Label label) {
+            for (int place : jumps.getOrDefault(label, List.of())) {
+                Instruction jump = found.get(place);
+                found.set(place, new Instruction(jump.opcode(), "", "", "", -1, jump.isTarget(), found.size()));
+            }
             isTarget = true; // labels of lines are left out
         }
 
@@ -146,6 +174,7 @@ public record MethodCode(List<Instruction> instructions) {
 
         @Override
         public void visitJumpInsn(int opcode, Label label) {
+            jumps.computeIfAbsent(label, unknown -> new ArrayList<>()).add(found.size());
             add(opcode);
         }
 

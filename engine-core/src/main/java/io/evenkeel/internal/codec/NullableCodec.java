@@ -13,6 +13,11 @@ final class NullableCodec implements Codec<Object> {
         this.codec = codec;
     }
 
+    /** The codec of what is not null. */
+    Codec<Object> ofValues() {
+        return codec;
+    }
+
     @Override
     public String descriptor() {
         return PREFIX + codec.descriptor();

@@ -104,41 +104,6 @@ final class RecordCodec implements Codec<Object> {
         return canonical != before;
     }
 
-    @Override
-    public Codec<Object> constant() {
-        return parts.isEmpty() ? this : new Constant(this, shape.type(), bytes(), chosen.length > 0);
-    }
-
-    /** The fields of records are constants where the record is one. */
-    private record Constant(RecordCodec codec, Class<?> type, RecordBytes bytes, boolean hasChosen)
-            implements Codec<Object> {
-
-        @Override
-        public String descriptor() {
-            return codec.descriptor();
-        }
-
-        @Override
-        public boolean accepts(@Nullable Object value) {
-            return value != null && value.getClass() == type && (!hasChosen || codec.accepts(value));
-        }
-
-        @Override
-        public void write(Object value, ByteWriter out) {
-            bytes.write(value, out);
-        }
-
-        @Override
-        public Object read(ByteReader in) {
-            return codec.read(in);
-        }
-
-        @Override
-        public boolean canonical() {
-            return codec.canonical();
-        }
-    }
-
     private RecordBytes bytes() {
         RecordBytes known = bytes;
         if (known == null) {

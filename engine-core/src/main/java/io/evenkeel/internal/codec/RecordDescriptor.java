@@ -40,25 +40,33 @@ record RecordDescriptor(String fingerprint, String className, List<String> chose
         return text.toString();
     }
 
-    private static void append(StringBuilder text, String field) {
+    static void append(StringBuilder text, String field) {
         text.append(':').append(field.length()).append(':').append(field);
     }
 
     /** Reads a descriptor that begins with {@link #PREFIX}. */
     static RecordDescriptor parse(String text) {
         int position = text.indexOf(':', PREFIX.length());
-        List<String> fields = new ArrayList<>();
+
         try {
             String fingerprint = text.substring(PREFIX.length(), position);
-            while (position < text.length()) {
-                int colon = text.indexOf(':', position + 1);
-                int length = Integer.parseInt(text, position + 1, colon, 10);
-                fields.add(text.substring(colon + 1, colon + 1 + length));
-                position = colon + 1 + length;
-            }
+            List<String> fields = fields(text, position);
             return new RecordDescriptor(fingerprint, fields.get(0), fields.subList(1, fields.size()));
         } catch (IndexOutOfBoundsException | NumberFormatException e) {
             throw new MalformedEncodingException("not the descriptor of a record: '" + text + "'");
         }
+    }
+
+    /** The fields that were appended to a text, from a place on. */
+    static List<String> fields(String text, int from) {
+        List<String> fields = new ArrayList<>();
+        int position = from;
+        while (position < text.length()) {
+            int colon = text.indexOf(':', position + 1);
+            int length = Integer.parseInt(text, position + 1, colon, 10);
+            fields.add(text.substring(colon + 1, colon + 1 + length));
+            position = colon + 1 + length;
+        }
+        return fields;
     }
 }

@@ -11,6 +11,23 @@ import org.jspecify.annotations.Nullable;
  * @param valueCodec descriptor of the value's codec
  */
 public record RecordLayout(String keyCodec, String valueCodec) implements Serializable {
+    /** Stands before the codec of values where the records lie column by column. */
+    private static final String COLUMNS = "columns:";
+
+    /** The layout of blocks that have such records column by column. */
+    public RecordLayout inColumns() {
+        return new RecordLayout(keyCodec, COLUMNS + valueCodec);
+    }
+
+    /** Whether it is that of blocks. */
+    public boolean isInColumns() {
+        return valueCodec.startsWith(COLUMNS);
+    }
+
+    /** The layout of the same records one behind the other. */
+    public RecordLayout inRows() {
+        return isInColumns() ? new RecordLayout(keyCodec, valueCodec.substring(COLUMNS.length())) : this;
+    }
 
     /** Written out, as for {@link io.evenkeel.id identifiers}. */
     @Override

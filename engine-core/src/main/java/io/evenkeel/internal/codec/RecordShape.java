@@ -77,6 +77,15 @@ public record RecordShape(
         }
     }
 
+    /** Whether the constructor of this descriptor is the canonical one: what others do is not known. */
+    public boolean isCanonical(String descriptor) {
+        return constructor
+                .type()
+                .changeReturnType(void.class)
+                .toMethodDescriptorString()
+                .equals(descriptor);
+    }
+
     private static RecordShape inspect(Class<?> type) {
         try {
             MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(type, MethodHandles.lookup());

@@ -97,6 +97,12 @@ final class StringCodec extends LeafCodec<String> {
     }
 
     @Override
+    public long hash(ByteReader in) {
+        int start = in.position();
+        return hash((in.array()[start] & 1) == 0 ? null : read(in), in.array(), start);
+    }
+
+    @Override
     public boolean ordered() {
         return true;
     }

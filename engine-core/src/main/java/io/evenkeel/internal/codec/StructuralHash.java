@@ -189,7 +189,7 @@ public final class StructuralHash {
     /** The reducer of a key with this hash, from 0 to {@code reducers - 1}. */
     public static int reducer(long hash, int reducers) {
         long high = Math.multiplyHigh(hash, reducers);
-        return (int) (hash < 0 ? high + reducers : high);
+        return (int) (high + (reducers & (hash >> (Long.SIZE - 1))));
     }
 
     /**

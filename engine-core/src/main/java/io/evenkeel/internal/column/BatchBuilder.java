@@ -24,6 +24,7 @@ public final class BatchBuilder {
 
     private final ObjectSizes objects;
     private final RowSizes sizes;
+    private final KeptColumns copies;
     private final List<RowBatch> batches = new ArrayList<>();
 
     /** The first rows, until there are enough. */
@@ -41,6 +42,7 @@ public final class BatchBuilder {
     /** @param sizes measures what is kept as an object */
     public BatchBuilder(ObjectSizes sizes) {
         this.objects = sizes;
+        this.copies = new KeptColumns(sizes);
         this.sizes = new RowSizes(sizes);
         this.firstSizes = new RowSizes(sizes);
     }
@@ -91,15 +93,16 @@ public final class BatchBuilder {
         fullBytes += full.bytes() - (batch instanceof ColumnBatch columns ? columns.pack() : 0);
     }
 
-    /** Adds rows that lie in columns as they are; false if they can't be kept so. */
+    /** Adds rows that lie in columns, and have no steps; false if they are too few to be a batch. */
     public boolean addAll(ColumnRows added) {
-        Optional<ColumnBatch> batch = added.whole();
-        batch.ifPresent(columns -> {
-            endAll();
-            batches.add(columns);
-            fullBytes += columns.bytes();
-        });
-        return batch.isPresent();
+        if (added.size() < ColumnBatch.FEWEST_ROWS) {
+            return false;
+        }
+        endAll();
+        ColumnBatch batch = added.whole().orElseGet(() -> copies.copy(added));
+        batches.add(batch);
+        fullBytes += batch.bytes();
+        return true;
     }
 
     /** Whatever comes next shares nothing with the rows so far. */

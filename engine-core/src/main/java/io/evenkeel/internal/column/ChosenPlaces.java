@@ -1,12 +1,13 @@
 package io.evenkeel.internal.column;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.flat.KeyTable;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the rows in columns that meet all conditions. Confined to the task's thread. */
-final class ChosenPlaces {
+public final class ChosenPlaces {
 
     /** Nobody asks for keys. */
     private record NoKey() implements SerializableFunction<Object, Object> {
@@ -26,7 +27,7 @@ final class ChosenPlaces {
     }
 
     /** Goes by the conditions that such rows have to meet; nothing where one of them holds something that may change. */
-    static Optional<ChosenPlaces> of(ColumnRows rows, int mostRows) {
+    public static Optional<ChosenPlaces> of(ColumnRows rows, int mostRows) {
         if (rows.steps().isEmpty()) {
             return Optional.of(new ChosenPlaces(null, null));
         }
@@ -36,16 +37,14 @@ final class ChosenPlaces {
                 new NoKey(),
                 List.of(new RowWork.Input(null, RowWork.Kind.CALLED)),
                 RowWork.NO_COMPONENT);
-        return ColumnWork.of(rows, conditions, false)
+        return ColumnWork.withoutKeys(rows, conditions)
                 .map(work -> new ChosenPlaces(work, new RowValues(conditions, mostRows)));
     }
 
     /** Puts the places of the rows that are left into an array; gives how many they are. */
-    int find(ColumnRows rows, int start, int count, int[] into) throws FailedRowException {
+    public int find(ColumnRows rows, int start, int count, int[] into) throws FailedRowException {
         if (work == null || chosen == null) {
-            for (int row = 0; row < count; row++) {
-                into[row] = rows.place(start + row);
-            }
+            KeyTable.ascend(rows.place(start), count, into);
             return count;
         }
         work.run(rows, start, count, chosen);

@@ -23,7 +23,7 @@ record ColumnBatch(
         @Nullable BitSet known) implements RowBatch {
 
     /** Loops of their own don't pay for fewer rows. */
-    private static final int FEWEST_ROWS = 1 << 10;
+    static final int FEWEST_ROWS = 1 << 9;
 
     /** Makes less of what is kept; gives how many bytes less it takes. */
     long pack() {
@@ -69,9 +69,11 @@ record ColumnBatch(
 
     @Override
     public int pushColumns(int from, ColumnSink sink) throws Exception {
-        if (size - from < FEWEST_ROWS) {
-            return from;
-        }
+        return size - from < FEWEST_ROWS ? from : offer(from, sink);
+    }
+
+    /** The same, however few they are. */
+    int offer(int from, ColumnSink sink) throws Exception {
         int taken = sink.acceptAll(new ColumnRows(this, from));
         return taken < 0 ? ~(from + ~taken) : from + taken;
     }

@@ -2,6 +2,7 @@ package io.evenkeel.internal.column;
 
 import io.evenkeel.internal.codec.RecordCode;
 import io.evenkeel.internal.column.RowForm.Column;
+import io.evenkeel.internal.column.RowForm.Elements;
 import io.evenkeel.internal.column.RowForm.Made;
 import io.evenkeel.internal.column.RowForm.Perhaps;
 import io.evenkeel.internal.column.RowForm.Unread;
@@ -58,6 +59,8 @@ public abstract class ColumnCode {
                         "perhaps",
                         "(Ljava/lang/Object;Z)Ljava/lang/Object;",
                         false);
+            } else if (form instanceof Elements array) {
+                load(array);
             } else {
                 Made record = (Made) form;
                 made.makeRecord(
@@ -65,6 +68,22 @@ public abstract class ColumnCode {
             }
             if (argument != Object.class) {
                 code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(argument));
+            }
+        }
+
+        private void load(Elements array) {
+            Class<?> element = array.type().getComponentType();
+            code.visitIntInsn(Opcodes.SIPUSH, array.parts().size());
+            if (element == double.class) {
+                code.visitIntInsn(Opcodes.NEWARRAY, Opcodes.T_DOUBLE);
+            } else {
+                code.visitTypeInsn(Opcodes.ANEWARRAY, Type.getInternalName(element));
+            }
+            for (int i = 0; i < array.parts().size(); i++) {
+                code.visitInsn(Opcodes.DUP);
+                code.visitIntInsn(Opcodes.SIPUSH, i);
+                load(array.parts().get(i), element);
+                code.visitInsn(Type.getType(element).getOpcode(Opcodes.IASTORE));
             }
         }
 

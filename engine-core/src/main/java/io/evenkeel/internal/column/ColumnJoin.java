@@ -5,9 +5,9 @@ import io.evenkeel.internal.column.RowForm.Made;
 import io.evenkeel.internal.column.RowForm.Perhaps;
 import io.evenkeel.record.Pair;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,11 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ColumnJoin {
 
-    /** So many rows are joined at a time, and given on: they stay near the processor. */
-    private static final int MOST_ROWS = 1 << 10;
-
-    /** Loops of their own don't pay for fewer rows. */
-    private static final int FEWEST_ROWS = 1 << 10;
+    /** So many rows are joined at a time, and given on: as many as a batch has. */
+    private static final int MOST_ROWS = 1 << 13;
 
     /** What is joined to what. */
     public enum Kind {
@@ -79,6 +76,9 @@ public final class ColumnJoin {
     private final int[] met = new int[MOST_ROWS];
     private int count;
 
+    /** The first row that each of those at hand meets. */
+    private final int[] firsts = new int[MOST_ROWS];
+
     /**
      * Joins rows with those of a side.
      *
@@ -98,11 +98,7 @@ public final class ColumnJoin {
 
     /** How rows of one form are joined. */
     private record Way(
-            RowWork keys,
-            RowValues values,
-            RecordLoops joined,
-            @Nullable BitSet looked,
-            Map<Integer, Object> blanks) {}
+            RowWork keys, RowValues values, RecordLoops joined, BitSet looked, Map<Integer, Object> blanks) {}
 
     /** What is looked at of the pairs. */
     public PartsRead partsRead() {
@@ -119,7 +115,7 @@ public final class ColumnJoin {
     /** Joins rows as {@link ColumnSink#acceptAll} takes them; none if they are no pairs that lie in columns. */
     public int acceptAll(ColumnRows rows) throws Exception {
         Way known = way(rows);
-        if (known == null || next.keepsRows()) {
+        if (known == null) {
             return 0;
         }
         ColumnWork taking = work;
@@ -143,8 +139,7 @@ public final class ColumnJoin {
     }
 
     private @Nullable Way way(ColumnRows rows) {
-        ColumnRows before = last;
-        if (before == null || before.steps() != rows.steps() || before.rows() != rows.rows()) {
+        if (!rows.isLike(last)) {
             last = rows;
             work = null;
             way = !rows.isMapped()
@@ -165,53 +160,85 @@ public final class ColumnJoin {
         RowForm value = pair.parts().get(1);
         RowForm both = !kind.givesPairs() ? value : isHeldLeft ? Made.pair(met, value) : Made.pair(value, met);
         RecordLoops joined = rows.records().on(Made.pair(pair.parts().get(0), both));
-        BitSet looked = next.componentsRead(joined.reads());
+        BitSet looked = Objects.requireNonNullElse(
+                next.componentsRead(joined.reads()), joined.form().columns());
         RowWork keys = new RowWork(
                 rows.steps(),
                 new Key(),
                 new Itself(),
                 List.of(new RowWork.Input(null, RowWork.Kind.CALLED)),
                 RowWork.NO_COMPONENT);
-        Map<Integer, Object> blanks =
-                looked == null ? new HashMap<>() : PickedRows.blank(joined.form(), looked, MOST_ROWS);
+        Map<Integer, Object> blanks = PickedRows.blank(joined.form(), looked, MOST_ROWS);
         return new Way(keys, new RowValues(keys, MOST_ROWS), joined, looked, blanks);
     }
 
     /** Joins the rows whose keys are there; false if the sink wants no more. */
     private boolean join(ColumnRows rows, Way known) throws Exception {
         RowValues keys = known.values();
+        findAll(keys);
+        if (givesEachOnce()) {
+            count = select(keys.places, keys.size());
+            return give(rows, known, true);
+        }
         boolean wantsMore = true;
         for (int row = 0; row < keys.size(); row++) {
-            int place = find(keys, row);
-            if (!kind.givesPairs()) {
-                if ((place != HeldSide.NONE) == (kind == Kind.SEMI)) {
-                    wantsMore = add(rows, known, keys.places[row], HeldSide.NONE, wantsMore);
-                }
-                continue;
-            } else if (place == HeldSide.NONE && kind == Kind.OUTER) {
+            if (firsts[row] == HeldSide.NONE && kind == Kind.OUTER) {
                 wantsMore = add(rows, known, keys.places[row], HeldSide.NONE, wantsMore);
             }
-            for (; place != HeldSide.NONE; place = side.next(place)) {
+            for (int place = firsts[row]; place != HeldSide.NONE; place = side.next(place)) {
                 wantsMore = add(rows, known, keys.places[row], place, wantsMore);
             }
         }
         return give(rows, known, wantsMore);
     }
 
-    private int find(RowValues keys, int row) {
+    private boolean givesEachOnce() {
+        return !kind.givesPairs() || side.isUnique();
+    }
+
+    /** Takes the rows that are given, without a branch; gives how many. */
+    private int select(int[] all, int rows) {
+        int withMatch = kind == Kind.ANTI ? 0 : 1;
+        int always = kind == Kind.OUTER ? 1 : 0;
+        int taken = 0;
+        for (int row = 0; row < rows; row++) {
+            places[taken] = all[row];
+            met[taken] = firsts[row];
+            taken += ((firsts[row] >>> (Integer.SIZE - 1)) ^ withMatch) | always;
+        }
+        return taken;
+    }
+
+    private void findAll(RowValues keys) {
         Object numbers = keys.numbering();
         if (numbers == null || keys.numberBits() > KeyNumbers.FEW_BITS) {
-            return side.find(keys, row);
+            side.findAll(keys, firsts);
+            return;
         }
         if (numbers != numbering || found.length < 1 << keys.numberBits()) {
             numbering = numbers;
             found = new int[1 << keys.numberBits()];
         }
-        int number = (int) keys.keyNumbers()[row];
-        if (found[number] == 0) {
-            found[number] = side.find(keys, row) + 2;
+        if (!findKnown(keys.keyNumbers(), keys.size())) {
+            for (int row = 0; row < keys.size(); row++) {
+                int number = (int) keys.keyNumbers()[row];
+                if (found[number] == 0) {
+                    found[number] = side.find(keys.key(row)) + 2;
+                }
+            }
+            findKnown(keys.keyNumbers(), keys.size());
         }
-        return found[number] - 2;
+    }
+
+    /** False if some numbers are not known. */
+    private boolean findKnown(long[] numbers, int rows) {
+        int unknown = 0;
+        for (int row = 0; row < rows; row++) {
+            int place = found[(int) numbers[row]];
+            unknown |= place - 1;
+            firsts[row] = place - 2;
+        }
+        return unknown >= 0;
     }
 
     private boolean add(ColumnRows rows, Way known, int place, int other, boolean wantsMore) throws Exception {
@@ -232,7 +259,7 @@ public final class ColumnJoin {
         given += joined;
         int taken = 0;
         try {
-            if (wantsMore && given >= FEWEST_ROWS) {
+            if (wantsMore && given >= ColumnBatch.FEWEST_ROWS) {
                 taken = next.acceptAll(all);
             }
         } catch (FailedRowException e) {
@@ -258,30 +285,28 @@ public final class ColumnJoin {
         Object[] own = rows.columns();
         Object[] columns = new Object[own.length + held.columns().length + 1];
         known.blanks().forEach((number, blank) -> columns[number] = blank);
-        for (int number = 0; number < columns.length; number++) {
-            if (columns[number] == null && isLookedAt(known, number)) {
-                columns[number] = number < own.length
-                        ? PickedRows.of(own[number], places, joined)
-                        : number < columns.length - 1
-                                ? PickedRows.of(held.columns()[number - own.length], met, joined)
-                                : areThere(joined);
+        if (kind == Kind.OUTER) {
+            columns[columns.length - 1] = areThere(joined);
+        }
+        boolean areInPlace = givesEachOnce() && places[joined - 1] == joined - 1;
+        for (int number = 0; number < columns.length - 1; number++) {
+            if (columns[number] == null && known.looked().get(number)) {
+                columns[number] = number >= own.length
+                        ? PickedRows.of(held.columns()[number - own.length], met, joined)
+                        : areInPlace ? own[number] : PickedRows.of(own[number], places, joined);
             }
         }
         ColumnBatch batch = new ColumnBatch(known.joined(), columns, joined, 0, null);
         return new ColumnRows(batch, 0, List.of(), known.joined(), known.looked());
     }
 
+    /** Rows that meet nothing are given the first place from now on, at which nobody looks. */
     private boolean[] areThere(int joined) {
         boolean[] areThere = new boolean[joined];
         for (int row = 0; row < joined; row++) {
             areThere[row] = met[row] != HeldSide.NONE;
+            met[row] = Math.max(0, met[row]);
         }
         return areThere;
-    }
-
-    private static boolean isLookedAt(Way known, int number) {
-        return known.looked() == null
-                ? known.joined().form().columns().get(number)
-                : known.looked().get(number);
     }
 }

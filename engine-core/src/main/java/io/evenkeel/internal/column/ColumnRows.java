@@ -58,12 +58,21 @@ public final class ColumnRows {
 
     /** The same columns with other steps, and rows that are made otherwise. */
     ColumnRows with(List<RowWork.Step> others, @Nullable RecordLoops given) {
-        return new ColumnRows(batch, from, others, given, null);
+        return new ColumnRows(batch.withBytes(0, batch.known()), from, others, given, null);
     }
 
-    /** The batch that they are, if they are all of one and nothing is to be done with them. */
+    /** The batch that they are, if they are all of one that was made to be kept: behind a step nobody knew that it would be. */
     Optional<ColumnBatch> whole() {
-        return from == 0 && steps.isEmpty() && rows == batch.loops() ? Optional.of(batch) : Optional.empty();
+        return from == 0 && batch.bytes() > 0 ? Optional.of(batch) : Optional.empty();
+    }
+
+    /** Whether others are made of their columns as these are, and have the same steps. */
+    public boolean isLike(@Nullable ColumnRows others) {
+        return others != null
+                && others.steps == steps
+                && others.rows == rows
+                && others.records() == records()
+                && others.columns().length == columns().length;
     }
 
     /** How many they are. */
@@ -104,6 +113,16 @@ public final class ColumnRows {
         return maker.make(batch.columns(), from + at);
     }
 
+    /** Makes the row at a place, and does the steps with it, of which none is a condition. */
+    @SuppressWarnings("NullAway") // the first step takes its row from the columns
+    public Object mapped(int at) throws Exception {
+        Object row = steps.isEmpty() ? row(at) : steps.get(0).of().row(batch.columns(), from + at);
+        for (RowWork.Step step : steps) {
+            row = step.apply(row);
+        }
+        return row;
+    }
+
     /**
      * Reads the values of some rows for the processor's sake, which waits long for those that lie far away, but not one after the
      * other. Worth while before something that looks into all of them.
@@ -120,6 +139,11 @@ public final class ColumnRows {
     /** The record at which a function failed, for messages. */
     public Object row(FailedRowException failure) {
         return batch.shown(failure.at());
+    }
+
+    /** What to throw where the row at a place of the columns can't be taken. */
+    public FailedRowException failedAt(int place, Throwable cause) {
+        return new FailedRowException(place, cause);
     }
 
     /** What to throw where one of them can't be taken. */

@@ -37,6 +37,13 @@ public final class ColumnWork {
                 .map(plan -> new ColumnWork(records, work, plan, numbers));
     }
 
+    /** The same for who needs no keys, or takes them from the columns. */
+    public static Optional<ColumnWork> withoutKeys(ColumnRows rows, RowWork work) {
+        return rows.records()
+                .plan(work, rows.isMapped(), true)
+                .map(plan -> new ColumnWork(rows.records(), work, plan, null));
+    }
+
     private static Optional<KeyNumbers> numbers(ColumnRows rows, RowWork work) {
         if (rows.isMapped()) {
             return Optional.empty();

@@ -30,7 +30,7 @@ public abstract class ComponentStore {
         return value != null && value.getClass() == type;
     }
 
-    static ComponentStore of(Made form) {
+    static ComponentStore of(RowForm form) {
         RecordCode made = new RecordCode(ComponentStore.class);
         made.method("takes", MethodType.methodType(boolean.class, Object.class), code -> {
             Label other = new Label();
@@ -87,8 +87,8 @@ public abstract class ComponentStore {
                 code.visitJumpInsn(Opcodes.IFNULL, end);
                 check(part, perhaps.form(), declared, other);
                 behind(code, end);
-            } else {
-                check(part, ((Column) form).type(), declared, other);
+            } else if (form instanceof Column column) {
+                check(part, column.type(), declared, other);
             }
         }
 
@@ -134,8 +134,7 @@ public abstract class ComponentStore {
                 behind(code, nothing);
                 putNothing(perhaps.form());
                 behind(code, end);
-            } else {
-                Column column = (Column) form;
+            } else if (form instanceof Column column) {
                 put(column, () -> {
                     part.load(made, code);
                     if (column.type().isPrimitive() && !part.isPrimitive()) {

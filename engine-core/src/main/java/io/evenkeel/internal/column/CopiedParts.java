@@ -1,6 +1,5 @@
 package io.evenkeel.internal.column;
 
-import java.lang.reflect.Array;
 import java.util.Arrays;
 
 /**
@@ -27,9 +26,9 @@ record CopiedParts(int key, Class<?> keyType, int[] inputs) {
         }
         for (int input = 0; input < inputs.length; input++) {
             if (inputs[input] != NONE && into.longs(input).length > 0) {
-                copy(columns[inputs[input]], into, into.longs(input));
+                PickedRows.words(columns[inputs[input]], into.places, into.size, into.longs(input));
             } else if (inputs[input] != NONE) {
-                copy(columns[inputs[input]], into, into.doubles(input));
+                PickedRows.decimals(columns[inputs[input]], into.places, into.size, into.doubles(input));
             }
         }
     }
@@ -46,44 +45,8 @@ record CopiedParts(int key, Class<?> keyType, int[] inputs) {
             }
             return;
         }
-        copy(column, into, into.keyNumbers);
+        PickedRows.words(column, places, into.size, into.keyNumbers);
         into.integerKeys = kind == RowValues.INTEGER ? into.size : 0;
         into.longKeys = kind == RowValues.LONG ? into.size : 0;
-    }
-
-    private static void copy(Object column, RowValues rows, long[] into) {
-        int[] places = rows.places;
-        int count = rows.size;
-        if (column instanceof int[] numbers) {
-            for (int row = 0; row < count; row++) {
-                into[row] = numbers[places[row]];
-            }
-        } else if (column instanceof long[] numbers) {
-            for (int row = 0; row < count; row++) {
-                into[row] = numbers[places[row]];
-            }
-        } else {
-            for (int row = 0; row < count; row++) {
-                into[row] = Array.getLong(column, places[row]);
-            }
-        }
-    }
-
-    private static void copy(Object column, RowValues rows, double[] into) {
-        int[] places = rows.places;
-        int count = rows.size;
-        if (column instanceof double[] numbers) {
-            for (int row = 0; row < count; row++) {
-                into[row] = numbers[places[row]];
-            }
-        } else if (column instanceof int[] numbers) {
-            for (int row = 0; row < count; row++) {
-                into[row] = numbers[places[row]];
-            }
-        } else {
-            for (int row = 0; row < count; row++) {
-                into[row] = Array.getDouble(column, places[row]);
-            }
-        }
     }
 }

@@ -7,6 +7,7 @@ import io.evenkeel.internal.column.Given.Other;
 import io.evenkeel.internal.column.Given.Part;
 import io.evenkeel.record.Pair;
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Reads the code of a function for {@link FunctionReads}. Code without branches is followed instruction by instruction, with
+ * Reads the code of a function for {@link FunctionReads}. Code without loops is followed along each of its ways, with
  * what lies on the stack. In other code each use of the value is looked at by itself, and what is given counts as looked at.
  * Confined to one thread.
  */
@@ -29,11 +30,17 @@ final class FunctionCode {
     /** Methods that call others are followed less far than functions that hold others: each may call several. */
     private static final int DEPTH_OF_CALL = 3;
 
+    /** Ways double with each branch. */
+    private static final int MOST_BRANCHES = 24;
+
     private final List<Instruction> code;
     private final Map<Integer, Given> arguments;
     private final @Nullable ClassLoader loader;
     private final int depth;
     private PartsRead read = PartsRead.NOTHING;
+
+    private final BitSet reached = new BitSet();
+    private int branches;
 
     /** @param arguments the variables that are there at the start: the value, and what the function holds */
     FunctionCode(List<Instruction> code, Map<Integer, Given> arguments, @Nullable ClassLoader loader, int depth) {
@@ -45,8 +52,9 @@ final class FunctionCode {
 
     FunctionReads reads() {
         try {
-            Given given = new Line().follow();
-            if (given != null) {
+            Given given = new Line().follow(0);
+            if (given != null && reached.cardinality() == code.size()) { // handlers of exceptions are not reached
+
                 return new FunctionReads(read, given);
             }
         } catch (NoSuchElementException e) {
@@ -77,7 +85,7 @@ final class FunctionCode {
         if (call.opcode() != Opcodes.INVOKESTATIC
                 || depth >= FunctionReads.MOST_DEPTH
                 || taken.stream().noneMatch(Part.class::isInstance)
-                || taken.stream().anyMatch(Both.class::isInstance)) {
+                || taken.stream().anyMatch(given -> given instanceof Both || given instanceof Given.Either)) {
             return Optional.empty();
         }
         return CalledCode.of(call, loader).map(called -> {
@@ -93,23 +101,23 @@ final class FunctionCode {
         return call.opcode() == Opcodes.INVOKEINTERFACE && call.type().startsWith("(Ljava/lang/Object;)");
     }
 
-    /** Code without branches. */
+    /** One way through the code. */
     private final class Line {
 
         private final Deque<Given> stack = new ArrayDeque<>();
         private final Map<Integer, Given> variables = new HashMap<>(arguments);
 
-        /** What is given; null if there are branches, or instructions that are not known. */
+        /** What is given from a place on; null if there are loops, or instructions that are not known. */
         @Nullable
-        Given follow() {
-            for (int i = 0; i < code.size(); i++) {
+        Given follow(int from) {
+            for (int i = from; i < code.size(); i++) {
                 Instruction next = code.get(i);
-                boolean isLast = i == code.size() - 1;
-                if (next.isTarget() && i > 0) {
-                    return null;
-                } else if (isLast && next.opcode() == Opcodes.ARETURN) {
+                reached.set(i);
+                if (next.jump() >= 0) {
+                    return next.opcode() == Opcodes.GOTO ? follow(next.jump()) : branch(next, i + 1);
+                } else if (next.opcode() == Opcodes.ARETURN) {
                     return stack.pop();
-                } else if (isLast && next.opcode() >= Opcodes.IRETURN && next.opcode() <= Opcodes.DRETURN) {
+                } else if (next.opcode() >= Opcodes.IRETURN && next.opcode() <= Opcodes.DRETURN) {
                     readAll(stack.pop());
                     return new Other();
                 } else if (!take(next)) {
@@ -117,6 +125,27 @@ final class FunctionCode {
                 }
             }
             return null;
+        }
+
+        private @Nullable Given branch(Instruction jump, int behind) {
+            int opcode = jump.opcode();
+            if (++branches > MOST_BRANCHES || opcode == Opcodes.JSR) {
+                return null;
+            }
+            read = read.and(stack.pop()
+                    .read(opcode == Opcodes.IFNULL || opcode == Opcodes.IFNONNULL ? PartsRead.NOTHING : PartsRead.ALL));
+            if (opcode >= Opcodes.IF_ICMPEQ && opcode <= Opcodes.IF_ACMPNE) {
+                readAll(stack.pop());
+            }
+            Line jumped = new Line();
+            jumped.stack.addAll(stack);
+            jumped.variables.putAll(variables);
+            Given one = jumped.follow(jump.jump());
+            Given other = one == null ? null : follow(behind);
+            if (one == null || other == null) {
+                return null;
+            }
+            return one instanceof Other && other instanceof Other ? one : new Given.Either(one, other);
         }
 
         private boolean take(Instruction next) {
@@ -145,8 +174,8 @@ final class FunctionCode {
         private boolean compute(Instruction next) {
             int opcode = next.opcode();
             int taken;
-            if (opcode >= Opcodes.ACONST_NULL && opcode <= Opcodes.LDC) {
-                taken = 0;
+            if (PureCode.operands(opcode) >= 0) {
+                taken = PureCode.operands(opcode);
             } else if (opcode >= Opcodes.ILOAD && opcode < Opcodes.ALOAD) {
                 readAll(variables.getOrDefault(next.variable(), new Other()));
                 taken = 0;
@@ -154,14 +183,9 @@ final class FunctionCode {
                 readAll(stack.pop());
                 variables.put(next.variable(), new Other());
                 return true;
-            } else if ((opcode >= Opcodes.INEG && opcode <= Opcodes.DNEG)
-                    || (opcode >= Opcodes.I2L && opcode <= Opcodes.I2S)
-                    || opcode == Opcodes.ARRAYLENGTH
-                    || opcode == Opcodes.INSTANCEOF) {
+            } else if (opcode == Opcodes.ARRAYLENGTH || opcode == Opcodes.INSTANCEOF) {
                 taken = 1;
-            } else if ((opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD)
-                    || (opcode >= Opcodes.IADD && opcode <= Opcodes.LXOR)
-                    || (opcode >= Opcodes.LCMP && opcode <= Opcodes.DCMPG)) {
+            } else if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
                 taken = 2;
             } else {
                 return false;
@@ -200,10 +224,12 @@ final class FunctionCode {
                 FunctionReads got = part.accessor(next.owner(), next.name(), next.type());
                 read = read.and(got.read());
                 give(next, got.given());
-            } else if (next.opcode() == Opcodes.INVOKEVIRTUAL && taken.isEmpty() && owner instanceof Both both) {
+            } else if (next.opcode() == Opcodes.INVOKEVIRTUAL
+                    && taken.isEmpty()
+                    && (owner instanceof Both || owner instanceof Given.Either)) {
                 FunctionReads got = Part.ALL.accessor(next.owner(), next.name(), next.type());
-                read = read.and(both.read(got.read()));
-                give(next, got.given().of(both));
+                read = read.and(owner.read(got.read()));
+                give(next, got.given().of(owner));
             } else if (takesOne(next)) {
                 give(next, apply(owner, next.name(), taken.pop()));
             } else {

@@ -64,6 +64,9 @@ sealed interface Given {
             for (String accessor : accessors) {
                 if (found instanceof Both both) {
                     found = accessor.equals(PartsRead.KEY) ? both.key() : both.value(); // nobody iterates over a pair
+                } else if (found instanceof Either either) {
+                    Part step = new Part(List.of(accessor));
+                    found = new Either(step.of(either.one()), step.of(either.other()));
                 } else if (found instanceof Part part) {
                     found = part.part(accessor);
                 } else {
@@ -85,6 +88,19 @@ sealed interface Given {
         @Override
         public Given of(Given other) {
             return new Both(key.of(other), value.of(other));
+        }
+    }
+
+    /** One of two, as a branch has it. */
+    record Either(Given one, Given other) implements Given {
+        @Override
+        public PartsRead read(PartsRead ofThis) {
+            return one.read(ofThis).and(other.read(ofThis));
+        }
+
+        @Override
+        public Given of(Given value) {
+            return new Either(one.of(value), other.of(value));
         }
     }
 

@@ -1,70 +1,125 @@
 package io.evenkeel.internal.column;
 
+import io.evenkeel.internal.flat.WordKind;
 import java.lang.reflect.Array;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Copies values of columns from some places to others, one after the other. Stateless. */
 final class PickedRows {
 
     private PickedRows() {}
 
-    /** The values at some places; empty, or 0, where a place is below 0. */
+    /** The values at some places. */
     static Object of(Object column, int[] places, int count) {
         if (column instanceof ValueColumn values) {
             return values.at(places, count);
         } else if (column instanceof int[] numbers) {
-            int[] picked = new int[count];
-            for (int i = 0; i < count; i++) {
-                picked[i] = places[i] < 0 ? 0 : numbers[places[i]];
-            }
-            return picked;
+            return ints(numbers, places, count, new int[count]);
         } else if (column instanceof long[] numbers) {
-            long[] picked = new long[count];
-            for (int i = 0; i < count; i++) {
-                picked[i] = places[i] < 0 ? 0 : numbers[places[i]];
-            }
-            return picked;
+            return longs(numbers, places, count, new long[count]);
         } else if (column instanceof double[] numbers) {
-            double[] picked = new double[count];
-            for (int i = 0; i < count; i++) {
-                picked[i] = places[i] < 0 ? 0 : numbers[places[i]];
-            }
-            return picked;
+            return doubles(numbers, places, count, new double[count]);
         }
+        WordKind kind = WordKind.of(column.getClass().getComponentType());
         Object picked = Array.newInstance(column.getClass().getComponentType(), count);
         for (int i = 0; i < count; i++) {
-            if (places[i] >= 0) {
-                Array.set(picked, i, Array.get(column, places[i]));
-            }
+            kind.put(kind.word(column, places[i]), picked, i);
         }
         return picked;
+    }
+
+    /** The same of a column of primitive values as words. */
+    static void words(Object column, int[] places, int count, long[] into) {
+        if (column instanceof int[] numbers) {
+            widened(numbers, places, count, into);
+        } else if (column instanceof long[] numbers) {
+            longs(numbers, places, count, into);
+        } else if (column instanceof double[] numbers) {
+            bits(numbers, places, count, into);
+        } else {
+            WordKind kind = WordKind.of(column.getClass().getComponentType());
+            for (int i = 0; i < count; i++) {
+                into[i] = kind.word(column, places[i]);
+            }
+        }
+    }
+
+    /** The same of a column of numbers as doubles. */
+    static void decimals(Object column, int[] places, int count, double[] into) {
+        if (column instanceof double[] numbers) {
+            doubles(numbers, places, count, into);
+        } else if (column instanceof int[] numbers) {
+            converted(numbers, places, count, into);
+        } else if (column instanceof float[] numbers) {
+            for (int i = 0; i < count; i++) {
+                into[i] = numbers[places[i]];
+            }
+        } else {
+            WordKind kind = WordKind.of(column.getClass().getComponentType());
+            for (int i = 0; i < count; i++) {
+                into[i] = (double) kind.word(column, places[i]);
+            }
+        }
+    }
+
+    // Each loop is a method, so that it is compiled by itself, soon, and once whatever types come later.
+
+    private static int[] ints(int[] numbers, int[] places, int count, int[] into) {
+        for (int i = 0; i < count; i++) {
+            into[i] = numbers[places[i]];
+        }
+        return into;
+    }
+
+    private static long[] longs(long[] numbers, int[] places, int count, long[] into) {
+        for (int i = 0; i < count; i++) {
+            into[i] = numbers[places[i]];
+        }
+        return into;
+    }
+
+    private static double[] doubles(double[] numbers, int[] places, int count, double[] into) {
+        for (int i = 0; i < count; i++) {
+            into[i] = numbers[places[i]];
+        }
+        return into;
+    }
+
+    private static void widened(int[] numbers, int[] places, int count, long[] into) {
+        for (int i = 0; i < count; i++) {
+            into[i] = numbers[places[i]];
+        }
+    }
+
+    private static void converted(int[] numbers, int[] places, int count, double[] into) {
+        for (int i = 0; i < count; i++) {
+            into[i] = numbers[places[i]];
+        }
+    }
+
+    private static void bits(double[] numbers, int[] places, int count, long[] into) {
+        for (int i = 0; i < count; i++) {
+            into[i] = Double.doubleToRawLongBits(numbers[places[i]]);
+        }
     }
 
     /** Columns for those that nobody looks at: they have nothing, or 0, at so many places. */
     static Map<Integer, Object> blank(RowForm form, BitSet looked, int places) {
         Map<Integer, Object> blanks = new HashMap<>();
-        addBlanks(form, looked, places, blanks);
+        BitSet columns = form.columns();
+        Class<?>[] types = new Class<?>[columns.length()];
+        form.addTypes(types);
+        columns.andNot(looked);
+        columns.stream().forEach(number -> blanks.put(number, blank(types[number], places)));
         return blanks;
     }
 
-    private static void addBlanks(RowForm form, BitSet looked, int places, Map<Integer, Object> blanks) {
-        if (form instanceof RowForm.Made made) {
-            made.parts().forEach(part -> addBlanks(part, looked, places, blanks));
-        } else if (form instanceof RowForm.Perhaps perhaps) {
-            addBlank(perhaps.number(), boolean.class, looked, places, blanks);
-            addBlanks(perhaps.form(), looked, places, blanks);
-        } else if (form instanceof RowForm.Column column) {
-            addBlank(column.number(), column.type(), looked, places, blanks);
-        }
-    }
-
-    private static void addBlank(int number, Class<?> type, BitSet looked, int places, Map<Integer, Object> blanks) {
-        if (!looked.get(number)) {
-            @Nullable Object[] none = type.isPrimitive() ? new Object[0] : Dictionary.array(type, places);
-            blanks.put(number, type.isPrimitive() ? Array.newInstance(type, places) : ValueColumn.of(type, null, none));
-        }
+    /** A column that has nothing, or 0, at so many places. */
+    static Object blank(Class<?> type, int places) {
+        return type.isPrimitive()
+                ? Array.newInstance(type, places)
+                : ValueColumn.of(type, new int[places], Dictionary.array(type, 1));
     }
 }

@@ -1,23 +1,23 @@
 package io.evenkeel.internal.column;
 
-import io.evenkeel.internal.column.RowForm.Column;
 import io.evenkeel.internal.column.RowForm.Made;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.RowSizes;
+import io.evenkeel.record.Pair;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values that are asked for by their places, as they are sent to executors: of records of one class a column for each component,
- * else one column of the values. Immutable by convention: nobody writes to the arrays.
+ * Values that are asked for by their places, as they are sent to executors: in the columns of their {@link SeenForm}. Immutable by convention: nobody writes to the arrays.
  *
- * @param sample one of the records, for their class; null if there is but one column
+ * @param samples the values that the form was seen in
  * @param columns arrays of primitive values, or {@link Objects}
  */
 @SuppressWarnings("ArrayRecordComponent") // made once and broadcast
-public record PlacedValues(@Nullable Object sample, Object[] columns) {
+public record PlacedValues(List<Pair<Boolean, Object>> samples, Object[] columns) {
 
     /**
      * A column of objects.
@@ -27,34 +27,33 @@ public record PlacedValues(@Nullable Object sample, Object[] columns) {
     @SuppressWarnings("ArrayRecordComponent")
     public record Objects(int @Nullable [] codes, @Nullable Object[] values) {}
 
-    /** Takes records apart where all are of one class. */
+    /** Takes values apart as far as they are alike. There is a first place in any case. */
+    @SuppressWarnings("NullAway") // values may be null
     public static PlacedValues of(List<?> values) {
-        Optional<RecordLoops> loops = loops(values);
-        RowSizes sizes = new RowSizes(new ObjectSizes());
-        int room = Math.max(1, values.size());
-        List<Object> columns = new ArrayList<>();
-        if (loops.isPresent()) {
-            OpenColumns open = new OpenColumns(loops.get(), sizes, room);
-            values.forEach(open::add);
-            open.finish();
-            for (int i = 0; i < loops.get().shape().components().size(); i++) {
-                columns.add(sent(open.column(i)));
+        List<Pair<Boolean, Object>> rows = new ArrayList<>();
+        (values.isEmpty() ? List.of(false) : values).forEach(value -> rows.add(new Pair<>(true, value)));
+        List<Pair<Boolean, Object>> samples = new ArrayList<>(List.of(rows.get(0)));
+        RecordLoops loops = loops(samples);
+        int next = 0;
+        while (next < rows.size()) {
+            Pair<Boolean, Object> row = rows.get(next++);
+            if (!loops.store().takes(row)) {
+                samples.add(row);
+                loops = loops(samples);
+                next = 0; // what was null in all samples may have a narrower form now
             }
-            return new PlacedValues(values.get(0), columns.toArray());
         }
-        ValueColumn column = new ValueColumn(Object.class, new Dictionary(Object.class, sizes), sizes, room);
-        for (int place = 0; place < values.size(); place++) {
-            column.put(place, values.get(place));
-        }
-        column.finish();
-        return new PlacedValues(null, new Object[] {sent(column)});
+        OpenColumns open = new OpenColumns(loops, new RowSizes(new ObjectSizes()), rows.size());
+        rows.forEach(open::add);
+        open.finish();
+        open.finishShared();
+        Object[] columns = new Object[loops.form().columns().length()];
+        Arrays.setAll(columns, column -> sent(open.column(column)));
+        return new PlacedValues(samples, columns);
     }
 
-    private static Optional<RecordLoops> loops(List<?> values) {
-        Object first = values.isEmpty() ? null : values.get(0);
-        return first != null && values.stream().allMatch(value -> value != null && value.getClass() == first.getClass())
-                ? RecordLoops.of(first.getClass())
-                : Optional.empty();
+    private static RecordLoops loops(List<?> pairs) {
+        return Optional.ofNullable(SeenForm.of(pairs)).flatMap(RecordLoops::of).orElseThrow();
     }
 
     private static Object sent(Object column) {
@@ -63,16 +62,13 @@ public record PlacedValues(@Nullable Object sample, Object[] columns) {
 
     /** The columns, to be read by one task. */
     HeldColumns open() {
-        RecordLoops loops =
-                sample == null ? null : RecordLoops.of(sample.getClass()).orElseThrow();
-        RowForm form = loops == null ? new Column(0, Object.class) : loops.form();
+        RowForm form = ((Made) loops(samples).form()).parts().get(1);
+        Class<?>[] types = new Class<?>[columns.length];
+        form.addTypes(types);
         Object[] opened = columns.clone();
         for (int i = 0; i < opened.length; i++) {
             if (opened[i] instanceof Objects objects) {
-                Class<?> type = form instanceof Made made
-                        ? made.shape().components().get(i).type()
-                        : Object.class;
-                opened[i] = ValueColumn.of(type, objects.codes(), objects.values());
+                opened[i] = ValueColumn.of(types[i], objects.codes(), objects.values());
             }
         }
         return new HeldColumns(form, opened);
@@ -81,11 +77,7 @@ public record PlacedValues(@Nullable Object sample, Object[] columns) {
     /** Makes the values that a task asks for. */
     public java.util.function.IntFunction<@Nullable Object> values() {
         HeldColumns open = open();
-        if (sample == null) {
-            ValueColumn column = (ValueColumn) open.columns()[0];
-            return column::get;
-        }
-        RecordLoops loops = RecordLoops.of(sample.getClass()).orElseThrow();
+        RecordLoops loops = loops(samples).on(open.form());
         return place -> loops.row(open.columns(), place);
     }
 }

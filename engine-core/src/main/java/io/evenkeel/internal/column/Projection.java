@@ -2,218 +2,169 @@ package io.evenkeel.internal.column;
 
 import io.evenkeel.internal.codec.MethodCode;
 import io.evenkeel.internal.codec.MethodCode.Instruction;
-import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.column.RowForm.Column;
+import io.evenkeel.internal.column.RowForm.Elements;
 import io.evenkeel.internal.column.RowForm.Made;
+import io.evenkeel.internal.column.RowForm.Perhaps;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Does what a function does with rows in columns, where it only takes rows apart and puts parts together as records: the columns
- * stay as they are, and only how rows are made of them changes. Follows the function's code, which has no branches then. Confined
- * to one thread.
+ * Finds how the rows that a function gives lie in columns, by following its code along each of its ways. What it only takes out
+ * of a row, and puts into records, stays in its column. What it computes, and only computes, gets a new one. Confined to one thread.
  */
 final class Projection {
+    /** The number of a column that is not there yet. */
+    static final int COMPUTED = -1;
 
-    /** Functions that hold functions that hold others are followed so far. */
-    private static final int MOST_DEPTH = 12;
+    /** Functions that hold or call others are followed so far, and for so many instructions: ways double with each branch. */
+    private static final int MOST_DEPTH = 24;
 
-    private final int depth;
-    private final @Nullable ClassLoader loader;
-    private final Deque<Object> stack = new ArrayDeque<>();
-    private final Map<Integer, Object> variables;
+    private static final int MOST_INSTRUCTIONS = 4_000;
+
+    /** The columns that are computed with; null where nothing may be computed. */
+    private final @Nullable BitSet used;
+
+    private int instructions;
 
     /** Something that the function holds. */
-    private record Held(Object value) {}
+    record Held(@Nullable Object value) {}
 
-    /** A record whose constructor was not called yet. */
-    private record Unmade(Class<?> type) {}
-
-    private Projection(Map<Integer, Object> variables, @Nullable ClassLoader loader, int depth) {
-        this.variables = variables;
-        this.loader = loader;
-        this.depth = depth;
+    private Projection(@Nullable BitSet used) {
+        this.used = used;
     }
 
     /** How the rows that a function gives are made of the same columns; nothing if it does anything else. */
     static Optional<RowForm> of(Object function, RowForm rows) {
-        return Optional.ofNullable(of(function, rows, 0));
+        return Optional.ofNullable(new Projection(null).apply(function, rows, 0));
     }
 
-    private static @Nullable RowForm of(Object function, RowForm rows, int depth) {
-        if (depth > MOST_DEPTH) {
-            return null;
+    /**
+     * The same where some columns are {@link #COMPUTED}. Their types are what the code suggests; null may come all the same.
+     *
+     * @param used gets the columns that are looked into
+     */
+    static Optional<RowForm> computing(Object function, RowForm rows, BitSet used) {
+        return Optional.ofNullable(new Projection(used).apply(function, rows, 0));
+    }
+
+    /** Counts an instruction; false if there were too many. */
+    boolean goesOn(int depth) {
+        return depth <= MOST_DEPTH && ++instructions <= MOST_INSTRUCTIONS;
+    }
+
+    boolean mayCompute() {
+        return used != null;
+    }
+
+    /** Notes that something is computed with; false if it is no single value. */
+    boolean use(Object value) {
+        Object there = value instanceof Perhaps perhaps ? perhaps.form() : value;
+        if (used != null && there instanceof Column column && column.number() != COMPUTED) {
+            used.set(column.number());
+        }
+        return used != null && (there instanceof Column || there instanceof Held);
+    }
+
+    @Nullable
+    RowForm apply(Object function, RowForm rows, int depth) {
+        if (function instanceof ElementAt element) {
+            return rows instanceof Elements array ? array.parts().get(element.place()) : null;
         } else if (function instanceof SomeComponents some) {
             return rows instanceof Made record && some.isOf(record.shape().type()) ? record.of(some.read()) : rows;
         }
+        ClassLoader loader = function.getClass().getClassLoader();
         Optional<SerializedLambda> lambda = FunctionKey.lambda(function);
-        return lambda.isPresent()
-                ? of(lambda.get(), function.getClass().getClassLoader(), rows, depth)
-                : ofClass(function, rows, depth);
-    }
-
-    private static @Nullable RowForm of(
-            SerializedLambda lambda, @Nullable ClassLoader loader, RowForm rows, int depth) {
-        Type[] arguments = Type.getArgumentTypes(lambda.getImplMethodSignature());
-        int held = lambda.getCapturedArgCount();
-        if (lambda.getImplMethodKind() == MethodHandleInfo.REF_invokeVirtual && held == 0 && arguments.length == 0) {
-            return part(rows, lambda.getImplClass(), lambda.getImplMethodName(), lambda.getImplMethodSignature());
-        } else if (lambda.getImplMethodKind() != MethodHandleInfo.REF_invokeStatic || arguments.length != held + 1) {
-            return null;
+        if (lambda.isPresent()) {
+            return apply(lambda.get(), new ProjectedCode(this, loader, depth), rows);
         }
-        Map<Integer, Object> variables = new HashMap<>();
-        int variable = 0;
-        for (int i = 0; i < held; i++) {
-            variables.put(variable, new Held(lambda.getCapturedArg(i)));
-            variable += arguments[i].getSize();
-        }
-        variables.put(variable, rows);
-        return ComponentReads.code(lambda, loader)
-                .map(code -> new Projection(variables, loader, depth).follow(code.instructions()))
-                .orElse(null);
-    }
-
-    /** A function that is a record, such as one that holds others. */
-    private static @Nullable RowForm ofClass(Object function, RowForm rows, int depth) {
-        Map<Integer, Object> variables = new HashMap<>(Map.of(0, new Held(function), 1, rows));
         return FunctionReads.method(function.getClass())
                 .flatMap(method ->
                         MethodCode.of(function.getClass(), method.getName(), Type.getMethodDescriptor(method)))
-                .map(code -> new Projection(variables, function.getClass().getClassLoader(), depth)
-                        .follow(code.instructions()))
+                .map(code -> new ProjectedCode(this, loader, depth)
+                        .follow(code.instructions(), Map.of(0, new Held(function), 1, rows)))
                 .orElse(null);
     }
 
-    /** What an accessor gives of such a row. */
-    private static @Nullable RowForm part(RowForm row, String owner, String name, String type) {
-        return row instanceof Made made ? made.part(Accessors.name(owner, name, type)) : null;
+    private static @Nullable RowForm apply(SerializedLambda lambda, ProjectedCode code, RowForm rows) {
+        boolean isStatic = lambda.getImplMethodKind() == MethodHandleInfo.REF_invokeStatic;
+        Type[] parameters = Type.getArgumentTypes(lambda.getImplMethodSignature());
+        int held = lambda.getCapturedArgCount();
+        if (isStatic
+                ? parameters.length != held + 1
+                : lambda.getImplMethodKind() != MethodHandleInfo.REF_invokeVirtual || held + parameters.length > 0) {
+            return null;
+        } else if (isStatic
+                && parameters[held].getSort() < Type.ARRAY
+                && !(rows instanceof Column column
+                        && Type.getType(column.type()).equals(parameters[held]))) {
+            return null; // a number is converted on its way there
+        }
+        List<Object> arguments = new ArrayList<>();
+        for (int i = 0; i < held; i++) {
+            arguments.add(new Held(lambda.getCapturedArg(i)));
+        }
+        arguments.add(rows);
+        return code.call(
+                new Instruction(
+                        isStatic ? Opcodes.INVOKESTATIC : Opcodes.INVOKEVIRTUAL,
+                        lambda.getImplClass(),
+                        lambda.getImplMethodName(),
+                        lambda.getImplMethodSignature(),
+                        -1,
+                        false),
+                arguments);
     }
 
-    private @Nullable RowForm follow(List<Instruction> code) {
-        try {
-            for (int i = 0; i < code.size(); i++) {
-                Instruction next = code.get(i);
-                if (next.opcode() == Opcodes.ARETURN) {
-                    return i == code.size() - 1 && stack.pop() instanceof RowForm given ? given : null;
-                } else if ((next.isTarget() && i > 0) || !take(next)) {
+    /** The form of what is one of two; null if there is none. */
+    @Nullable
+    RowForm either(RowForm one, RowForm other) {
+        if (one.equals(other)) {
+            return one;
+        } else if (one instanceof Made first
+                && other instanceof Made second
+                && first.shape().type() == second.shape().type()) {
+            List<RowForm> parts = new ArrayList<>();
+            for (int i = 0; i < first.parts().size(); i++) {
+                RowForm part = either(first.parts().get(i), second.parts().get(i));
+                if (part == null) {
                     return null;
                 }
+                Class<?> declared = first.shape().components().get(i).type();
+                parts.add(as(part, declared));
             }
-        } catch (NoSuchElementException e) {
-            return null; // another compiler's code, which takes from the stack what was not seen to come there
+            return new Made(first.shape(), parts);
         }
-        return null;
-    }
-
-    /** Does an instruction; false if it does more than it may. */
-    private boolean take(Instruction next) {
-        return switch (next.opcode()) {
-            case Opcodes.ALOAD -> push(variables.get(next.variable()));
-            case Opcodes.ASTORE -> variables.put(next.variable(), stack.pop()) != this;
-            case Opcodes.CHECKCAST -> isOf(stack.element(), next.owner());
-            case Opcodes.DUP -> push(stack.element());
-            case Opcodes.NEW -> push(unmade(next.owner()));
-            case Opcodes.GETFIELD -> push(field(stack.pop(), next.name()));
-            case Opcodes.INVOKESPECIAL -> next.name().equals("<init>") && make(next);
-            case Opcodes.INVOKESTATIC -> callStatic(next);
-            case Opcodes.INVOKEVIRTUAL -> push(part(stack.pop(), next));
-            case Opcodes.INVOKEINTERFACE -> apply(next);
-            default -> false;
-        };
-    }
-
-    /** Whether a cast changes nothing, whatever the value is. */
-    private boolean isOf(Object value, String type) {
-        Class<?> known = value instanceof Made made
-                ? made.shape().type()
-                : value instanceof Column column
-                        ? column.type().isPrimitive() ? Widening.box(column.type()) : column.type()
-                        : null;
-        return known != null
-                && MethodCode.named(type, loader)
-                        .filter(cast -> cast.isAssignableFrom(known))
-                        .isPresent();
-    }
-
-    private boolean push(@Nullable Object value) {
-        if (value != null) {
-            stack.push(value);
-        }
-        return value != null;
-    }
-
-    private @Nullable Object unmade(String owner) {
-        return MethodCode.named(owner, loader)
-                .filter(RecordShape::isPlain)
-                .map(Unmade::new)
-                .orElse(null);
-    }
-
-    private static @Nullable Object field(Object owner, String name) {
-        Object value = owner instanceof Held held && held.value().getClass().isRecord()
-                ? FunctionKey.components(held.value()).get(name)
+        return use(one) && use(other)
+                ? new Column(COMPUTED, typeOf(one) == typeOf(other) ? typeOf(one) : Object.class)
                 : null;
-        return value == null ? null : new Held(value);
     }
 
-    /** Calls the constructor of the record that lies below its arguments, twice. */
-    private boolean make(Instruction call) {
-        List<RowForm> parts = new ArrayList<>();
-        for (int i = Type.getArgumentTypes(call.type()).length; i > 0; i--) {
-            if (!(stack.pop() instanceof RowForm part)) {
-                return false;
-            }
-            parts.add(0, part);
-        }
-        return stack.pop() instanceof Unmade unmade
-                && stack.pop() == unmade
-                && !parts.isEmpty()
-                && push(new Made(RecordShape.of(unmade.type()), parts));
+    /** The same where it becomes a value of a type, which says what a computed one is that nothing was known of. */
+    static RowForm as(RowForm form, Class<?> type) {
+        return form instanceof Column column
+                        && column.number() == COMPUTED
+                        && (type.isPrimitive() || column.type() == Object.class)
+                ? new Column(COMPUTED, type)
+                : form;
     }
 
-    /** Pairs can be made by a method; and a number that is put into its box stays a column. */
-    private boolean callStatic(Instruction call) {
-        Type[] arguments = Type.getArgumentTypes(call.type());
-        if (Accessors.isPair(call.owner()) && call.name().equals("of") && arguments.length == 2) {
-            return stack.pop() instanceof RowForm value
-                    && stack.pop() instanceof RowForm key
-                    && push(Made.pair(key, value));
-        }
-        return call.name().equals("valueOf")
-                && arguments.length == 1
-                && stack.element() instanceof Column column
-                && column.type().isPrimitive()
-                && Type.getType(column.type()).equals(arguments[0])
-                && Type.getReturnType(call.type()).equals(Type.getType(Widening.box(column.type())));
-    }
-
-    private static @Nullable Object part(Object owner, Instruction call) {
-        if (owner instanceof Column column && column.type().isPrimitive()) {
-            boolean isUnboxed =
-                    Type.getInternalName(Widening.box(column.type())).equals(call.owner())
-                            && Type.getType(column.type()).equals(Type.getReturnType(call.type()))
-                            && call.name().equals(column.type().getName() + "Value");
-            return isUnboxed ? column : null;
-        }
-        return owner instanceof RowForm row ? part(row, call.owner(), call.name(), call.type()) : null;
-    }
-
-    private boolean apply(Instruction call) {
-        return call.type().equals("(Ljava/lang/Object;)Ljava/lang/Object;")
-                && FunctionReads.isMethod(call.name())
-                && stack.pop() instanceof RowForm value
-                && stack.pop() instanceof Held held
-                && push(of(held.value(), value, depth + 1));
+    /** What values of a form are, where they are there. */
+    static Class<?> typeOf(Object form) {
+        return form instanceof Perhaps perhaps
+                ? typeOf(perhaps.form())
+                : form instanceof Column column
+                        ? column.type()
+                        : form instanceof Made made
+                                ? made.shape().type()
+                                : form instanceof Elements array ? array.type() : Object.class;
     }
 }

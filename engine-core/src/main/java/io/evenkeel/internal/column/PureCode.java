@@ -1,8 +1,11 @@
 package io.evenkeel.internal.column;
 
+import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.MethodCode;
 import io.evenkeel.internal.codec.MethodCode.Instruction;
 import io.evenkeel.internal.codec.RecordShape;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
@@ -37,14 +40,22 @@ final class PureCode {
             "java/time/Year");
 
     /** What they have that depends on more than its arguments: the clock, the place, chance, or which object it is. */
-    private static final Set<String> IMPURE =
-            Set.of("now", "random", "getBoolean", "getInteger", "getLong", "format", "formatted", "intern", "getBytes");
+    private static final Set<String> IMPURE = Set.of(
+            "now",
+            "random",
+            "getBoolean",
+            "getInteger",
+            "getLong",
+            "format",
+            "formatted",
+            "intern",
+            "getBytes",
+            "getChars");
 
     private static final Set<Integer> EFFECTS = Set.of(
             Opcodes.PUTFIELD,
             Opcodes.PUTSTATIC,
             Opcodes.GETFIELD,
-            Opcodes.GETSTATIC,
             Opcodes.MONITORENTER,
             Opcodes.MONITOREXIT,
             Opcodes.NEWARRAY,
@@ -78,8 +89,8 @@ final class PureCode {
                         || COLLECTIONS.contains(next.owner() + '.' + next.name())
                         || isPureMethod(next, loader, depth);
             case Opcodes.INVOKEINTERFACE -> QUESTIONS.contains(next.owner() + '.' + next.name());
-            case Opcodes.NEW, Opcodes.INVOKESPECIAL ->
-                OWNERS.contains(next.owner()) || isPlainRecord(next.owner(), loader);
+            case Opcodes.NEW, Opcodes.INVOKESPECIAL -> OWNERS.contains(next.owner()) || makesPlainRecord(next, loader);
+            case Opcodes.GETSTATIC -> isConstant(next, loader);
             default -> !EFFECTS.contains(next.opcode()) && !isOfArray(next.opcode());
         };
     }
@@ -99,8 +110,38 @@ final class PureCode {
                 || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE);
     }
 
-    /** Whether a class is a record whose constructor does nothing but assign the components. */
-    private static boolean isPlainRecord(String name, @Nullable ClassLoader loader) {
-        return MethodCode.named(name, loader).filter(RecordShape::isPlain).isPresent();
+    /** Whether it makes a record by a constructor that does nothing but assign the components. */
+    private static boolean makesPlainRecord(Instruction next, @Nullable ClassLoader loader) {
+        return MethodCode.named(next.owner(), loader)
+                .filter(RecordShape::isPlain)
+                .filter(type ->
+                        next.opcode() == Opcodes.NEW || RecordShape.of(type).isCanonical(next.type()))
+                .isPresent();
+    }
+
+    /** Whether a static field is final, and has a value that never changes. */
+    private static boolean isConstant(Instruction access, @Nullable ClassLoader loader) {
+        try {
+            Field field = MethodCode.named(access.owner(), loader)
+                    .orElse(Object.class)
+                    .getDeclaredField(access.name());
+            return Modifier.isFinal(field.getModifiers())
+                    && (field.getType().isEnum() || ConstantClasses.isValue(Widening.box(field.getType())));
+        } catch (NoSuchFieldException | LinkageError e) {
+            return false;
+        }
+    }
+
+    /** How many values an instruction takes that gives a constant, or computes a number; below 0 for others. */
+    static int operands(int opcode) {
+        if (opcode >= Opcodes.ACONST_NULL && opcode <= Opcodes.LDC) {
+            return 0;
+        } else if ((opcode >= Opcodes.INEG && opcode <= Opcodes.DNEG)
+                || (opcode >= Opcodes.I2L && opcode <= Opcodes.I2S)) {
+            return 1;
+        }
+        return (opcode >= Opcodes.IADD && opcode <= Opcodes.LXOR) || (opcode >= Opcodes.LCMP && opcode <= Opcodes.DCMPG)
+                ? 2
+                : -1;
     }
 }

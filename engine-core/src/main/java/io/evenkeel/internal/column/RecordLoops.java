@@ -44,7 +44,7 @@ abstract class RecordLoops {
     private final Map<List<Object>, StepLoops> steps = new LastUsed<>(MOST_WORKS);
 
     @GuardedBy("itself")
-    private final Map<List<ByteLoops.Part>, ByteLoops> bytes = new LastUsed<>(MOST_WORKS);
+    private final Map<List<Object>, Optional<ComputedColumns>> computed = new LastUsed<>(MOST_WORKS);
 
     /** What makes records of some components only. */
     @GuardedBy("itself")
@@ -137,19 +137,22 @@ abstract class RecordLoops {
         });
     }
 
-    /** The loop that writes keys and values as bytes. */
-    ByteLoops bytes(ByteLoops.Part key, ByteLoops.Part value) {
-        synchronized (bytes) {
-            return bytes.computeIfAbsent(List.of(key, value), ByteLoops::of);
-        }
-    }
-
     /** Makes records of which somebody looks at some components only: the others are empty, or 0. */
     ColumnCode maker(BitSet components) {
         BitSet wanted = (BitSet) components.clone();
         synchronized (makers) {
             return makers.computeIfAbsent(wanted, unknown -> ColumnCode.of(form(), wanted));
         }
+    }
+
+    /** What a function gives as more columns behind so many; nothing if it does more than compute. */
+    Optional<ComputedColumns> computed(SerializableFunction<Object, Object> function, int columns) {
+        return FunctionKey.of(function).flatMap(key -> {
+            synchronized (computed) {
+                return computed.computeIfAbsent(
+                        List.of(key, columns), unknown -> ComputedColumns.of(this, function, columns));
+            }
+        });
     }
 
     /** Makes whole records. */

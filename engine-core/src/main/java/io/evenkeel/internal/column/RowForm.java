@@ -16,7 +16,11 @@ import org.objectweb.asm.Type;
 sealed interface RowForm {
 
     /** The columns that it is made of, by their numbers. */
-    BitSet columns();
+    default BitSet columns() {
+        BitSet all = new BitSet();
+        addColumns(all);
+        return all;
+    }
 
     /** Adds them to others. */
     void addColumns(BitSet all);
@@ -29,13 +33,6 @@ sealed interface RowForm {
 
     /** A value that stands in a column; a number is put into a box where an object is wanted. */
     record Column(int number, Class<?> type) implements RowForm {
-
-        @Override
-        public BitSet columns() {
-            BitSet one = new BitSet();
-            one.set(number);
-            return one;
-        }
 
         @Override
         public void addColumns(BitSet all) {
@@ -84,13 +81,6 @@ sealed interface RowForm {
         }
 
         @Override
-        public BitSet columns() {
-            BitSet all = new BitSet();
-            addColumns(all);
-            return all;
-        }
-
-        @Override
         public void addColumns(BitSet all) {
             parts.forEach(part -> part.addColumns(all));
         }
@@ -125,15 +115,31 @@ sealed interface RowForm {
         }
     }
 
-    /** Something that may be missing: a column of truths says whether it is there. */
-    record Perhaps(int number, RowForm form) implements RowForm {
+    /** An array of a fixed length, of doubles or of objects. */
+    record Elements(Class<?> type, List<RowForm> parts) implements RowForm {
+        /** Copies the list. */
+        public Elements {
+            parts = List.copyOf(parts);
+        }
 
         @Override
-        public BitSet columns() {
-            BitSet all = form.columns();
-            all.set(number);
-            return all;
+        public void addColumns(BitSet all) {
+            parts.forEach(part -> part.addColumns(all));
         }
+
+        @Override
+        public void addTypes(Class<?>[] all) {
+            parts.forEach(part -> part.addTypes(all));
+        }
+
+        @Override
+        public Elements moved(int by) {
+            return new Elements(type, parts.stream().map(part -> part.moved(by)).toList());
+        }
+    }
+
+    /** Something that may be missing: a column of truths says whether it is there. */
+    record Perhaps(int number, RowForm form) implements RowForm {
 
         @Override
         public void addColumns(BitSet all) {
@@ -155,11 +161,6 @@ sealed interface RowForm {
 
     /** A part that nobody looks at: null, or 0. */
     record Unread() implements RowForm {
-
-        @Override
-        public BitSet columns() {
-            return new BitSet();
-        }
 
         @Override
         public void addColumns(BitSet all) {}

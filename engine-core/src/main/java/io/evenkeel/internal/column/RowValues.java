@@ -1,6 +1,8 @@
 package io.evenkeel.internal.column;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.flat.KeyTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -68,7 +70,8 @@ public final class RowValues {
         }
     }
 
-    void clear() {
+    /** Forgets all rows. */
+    public void clear() {
         size = 0;
         integerKeys = 0;
         longKeys = 0;
@@ -82,9 +85,7 @@ public final class RowValues {
 
     /** All rows from a place on are there. */
     void takeAll(int from, int count) {
-        for (int row = 0; row < count; row++) {
-            places[row] = from + row;
-        }
+        KeyTable.ascend(from, count, places);
         size = count;
     }
 
@@ -95,6 +96,22 @@ public final class RowValues {
         Arrays.fill(keyKinds, 0, size, NUMBERED);
     }
 
+    /** Takes the inputs, which are numbers, from the value of one more row, which lies in no columns. */
+    public void add(List<RowWork.Input> inputs, Object value) throws Exception {
+        for (int i = 0; i < inputs.size(); i++) {
+            RowWork.Input input = inputs.get(i);
+            Object taken = input.function() == null ? value : input.function().apply(value);
+            if (input.kind() == RowWork.Kind.DOUBLE) {
+                doubles(i)[size] = (double) taken;
+            } else if (input.kind() == RowWork.Kind.LONG && taken instanceof Long number) {
+                longs(i)[size] = number;
+            } else if (input.kind() != RowWork.Kind.CALLED) {
+                putOther(i, size, taken);
+            }
+        }
+        size++;
+    }
+
     void putOther(int input, int row, @Nullable Object value) {
         @Nullable Object[] values = others[input];
         if (values == null) {
@@ -102,6 +119,11 @@ public final class RowValues {
             others[input] = values;
         }
         values[row] = value == null ? NOTHING : value;
+    }
+
+    /** Where in the columns the rows are. */
+    public int[] places() {
+        return places;
     }
 
     /** How many rows there are: those that met all conditions. */
@@ -132,6 +154,17 @@ public final class RowValues {
     /** The class of all keys, if that is Integer or Long; else null. */
     public @Nullable Class<?> numberKeys() {
         return integerKeys == size ? Integer.class : longKeys == size ? Long.class : null;
+    }
+
+    /** Makes flat rows of the keys; false unless all are numbers such as these have. */
+    public boolean flattenKeys(FlatRows into) {
+        Class<?> type = numberKeys();
+        if (type == null || into.shredding().type() != Widening.unbox(type)) {
+            return false;
+        }
+        System.arraycopy(keyNumbers, 0, into.column(0).open(size), 0, size);
+        into.size(size);
+        return true;
     }
 
     /** The number that a key is, if all are numbers. */

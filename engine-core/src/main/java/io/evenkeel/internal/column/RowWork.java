@@ -118,6 +118,11 @@ public record RowWork(
         inputs = List.copyOf(inputs);
     }
 
+    /** The same behind other steps. */
+    public RowWork behind(List<Step> others) {
+        return new RowWork(others, key, value, inputs, keyComponent);
+    }
+
     /** The same with a component that most keys are. */
     public RowWork withKeyComponent(int component) {
         return new RowWork(steps, key, value, inputs, component);

@@ -27,7 +27,9 @@ final class SeenForm {
     /** The form of some rows; null if they are no records, or can't be taken apart. */
     static @Nullable Made of(List<? extends @Nullable Object> rows) {
         RowForm form = NOTHING;
-        for (Object row : rows) {
+        // twice: what was null before it was anything else shows only then
+        for (int i = 0; i < 2 * rows.size(); i++) {
+            Object row = rows.get(i % rows.size());
             form = row == null ? null : with(form, row, Object.class, 0);
             if (!(form instanceof Made)) {
                 return null;

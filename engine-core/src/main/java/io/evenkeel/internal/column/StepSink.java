@@ -15,12 +15,12 @@ public abstract sealed class StepSink implements ColumnSink {
     private final RowWork.Step step;
     final ColumnSink next;
 
-    /** The steps before this one that came last, and how they had the rows. */
-    private @Nullable List<RowWork.Step> before;
+    /** The rows that came last, and how the step is done for all of such at once, if it can be. */
+    private @Nullable ColumnRows last;
 
-    private @Nullable RecordLoops taken;
+    private @Nullable ComputedStep computing;
 
-    /** What these are with this step. */
+    /** What their steps are with this step. */
     private List<RowWork.Step> after = List.of();
 
     private @Nullable RecordLoops given;
@@ -38,12 +38,13 @@ public abstract sealed class StepSink implements ColumnSink {
 
     @Override
     public final int acceptAll(ColumnRows columns) throws Exception {
-        if (columns.steps() != before || columns.rows() != taken) {
-            before = columns.steps();
-            taken = columns.rows();
+        if (!columns.isLike(last)) {
+            last = columns;
             add(columns);
         }
-        return next.acceptAll(columns.with(after, given));
+        ColumnRows computed = computing == null ? null : computing.apply(columns);
+        computing = computed == null ? null : computing;
+        return next.acceptAll(computed != null ? computed : columns.with(after, given));
     }
 
     /** A function that only takes rows apart needs not be called: the rows are made otherwise from then on. */
@@ -51,6 +52,9 @@ public abstract sealed class StepSink implements ColumnSink {
         RecordLoops rows = columns.rows();
         SerializableFunction<Object, Object> function = step.function();
         Optional<RecordLoops> projected = function == null || rows == null ? Optional.empty() : rows.after(function);
+        computing = function != null && projected.isEmpty() && !endsInSingleRows()
+                ? ComputedStep.of(columns, function).orElse(null)
+                : null;
         if (projected.isPresent()) {
             after = columns.steps();
             given = projected.get();
@@ -76,6 +80,10 @@ public abstract sealed class StepSink implements ColumnSink {
         return step.function() == null
                 ? FunctionReads.of(step.code()).read(PartsRead.ALL).and(ofNext)
                 : FunctionReads.of(step.code()).read(ofNext);
+    }
+
+    private boolean endsInSingleRows() {
+        return next instanceof PlainSink || (next instanceof StepSink further && further.endsInSingleRows());
     }
 
     /** Hands on what a function makes of each row. */

@@ -79,7 +79,8 @@ final class Widening {
         return MethodType.methodType(box).unwrap().returnType();
     }
 
-    private static @Nullable Class<?> primitive(Type type) {
+    /** The primitive type that one is; null for others. */
+    static @Nullable Class<?> primitive(Type type) {
         return switch (type.getSort()) {
             case Type.BOOLEAN -> boolean.class;
             case Type.CHAR -> char.class;

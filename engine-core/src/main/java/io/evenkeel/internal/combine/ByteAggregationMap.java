@@ -3,8 +3,6 @@ package io.evenkeel.internal.combine;
 import io.evenkeel.internal.memory.MemoryConsumer;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.memory.TaskMemory;
-import io.evenkeel.internal.sort.PointerSort;
-import io.evenkeel.internal.sort.RecordComparator;
 import io.evenkeel.internal.sort.RecordPages;
 import io.evenkeel.internal.sort.RecordView;
 import io.evenkeel.internal.sort.SortSettings;
@@ -12,14 +10,13 @@ import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 
 /**
  * A map from encoded keys to longs that are combined in place: open addressing over pages, nothing is boxed. Keys are
  * equal if their bytes are, so their codec must be canonical.
  *
- * <p>It grows while memory is granted; then {@link #update} says no, and the caller empties it: into a writer on the map
- * side, into a spill file on the reduce side. What it acquires is acquired for the owner, which may be asked to spill
+ * <p>It grows while memory is granted; then {@link #update} says no, and the caller empties it into a writer.
+ * What it acquires is acquired for the owner, which may be asked to spill
  * meanwhile and then clears it.
  *
  * <pre>
@@ -37,10 +34,6 @@ public final class ByteAggregationMap implements AutoCloseable {
     /** The most slots an array of longs can hold. */
     public static final int MOST_SLOTS = 1 << 29;
 
-    /** Compares entries by the bytes of their keys, unsigned. */
-    static final RecordComparator BY_KEY = (a, aStart, aLength, b, bStart, bLength) ->
-            Arrays.compareUnsigned(a, aStart + Long.BYTES, aStart + aLength, b, bStart + Long.BYTES, bStart + bLength);
-
     /** No entry. */
     static final long NONE = -1;
 
@@ -48,18 +41,11 @@ public final class ByteAggregationMap implements AutoCloseable {
     private static final int FEWEST_SLOTS = 64;
     private static final int BYTES_PER_SLOT = 2 * Long.BYTES;
 
-    /** A smaller table is in the processor's cache anyway. */
-    static final int FEWEST_SLOTS_TO_FETCH = 1 << 13;
-
     private final LongCombiner.Kind kind;
     private final MemoryLease ofTable;
     private final int maxSlots;
     private long maxBytes;
     private final RecordPages pages;
-    private final long[] fetched = new long[RowsByKey.MOST_FETCHED];
-
-    @SuppressWarnings("UnusedVariable") // it is written so that reads for the processor are not left out
-    private long touched;
 
     private long[] table = new long[0];
     private int slots;
@@ -112,38 +98,6 @@ public final class ByteAggregationMap implements AutoCloseable {
             return true;
         }
         return insert(key, offset, length, hash, accumulator) != NONE;
-    }
-
-    /**
-     * Reads the slots and entries that are looked at for keys of these hashes, no more than {@link RowsByKey#MOST_FETCHED}.
-     * Nothing depends on what it reads: it is for the processor, which waits for many reads at a time where they don't depend
-     * on each other.
-     */
-    void fetch(long[] hashes, int count) {
-        if (!isLarge()) {
-            return;
-        }
-        long[] addresses = fetched;
-        for (int i = 0; i < count; i++) {
-            addresses[i] = table[2 * slotOf(hashes[i]) + 1];
-        }
-        int lengths = 0;
-        for (int i = 0; i < count; i++) {
-            if (addresses[i] != 0) {
-                lengths += pages.length(addresses[i] - 1);
-            }
-        }
-        touched = lengths;
-    }
-
-    /** The entry that the last {@link #fetch} read for a hash, of whichever key it is; {@link #NONE} if there was none. */
-    long fetched(int number) {
-        return fetched[number] - 1;
-    }
-
-    /** Whether it is larger than the processor's caches near the core, so that updates had better come in batches. */
-    public boolean isLarge() {
-        return slots >= FEWEST_SLOTS_TO_FETCH;
     }
 
     private boolean combine(byte[] key, int offset, int length, long hash, long accumulator) {
@@ -249,21 +203,6 @@ public final class ByteAggregationMap implements AutoCloseable {
         return true;
     }
 
-    /**
-     * Fails as an empty map does that can't take even one key.
-     *
-     * @throws io.evenkeel.error.EngineException with {@link io.evenkeel.error.ErrorCode#OUT_OF_MEMORY}
-     */
-    void requireRoom(int length) throws IOException {
-        long bytes = (long) FEWEST_SLOTS * BYTES_PER_SLOT;
-        ofTable.require(bytes);
-        try {
-            pages.requireRoom(length + Long.BYTES);
-        } finally {
-            ofTable.shrink(bytes);
-        }
-    }
-
     /** How many keys there are. */
     public int size() {
         return size;
@@ -346,64 +285,12 @@ public final class ByteAggregationMap implements AutoCloseable {
         return (long) LONG.get(entry, offset);
     }
 
-    /**
-     * Makes the table an array of pointers, sorted by hash, then by the bytes of the key. The table is at most half full,
-     * so that there is room to sort in it. After this the map is good for nothing but {@link #pages} and {@link #clear}.
-     */
-    long[] sortPointers() {
-        int end = 0;
-        for (int slot = 0; slot < slots; slot++) {
-            if (table[2 * slot + 1] != 0) {
-                long hash = table[2 * slot];
-                long address = table[2 * slot + 1] - 1;
-                table[2 * end] = hash;
-                table[2 * end + 1] = address;
-                end++;
-            }
-        }
-        PointerSort.sort(table, size, pages, BY_KEY);
-        return table;
-    }
-
-    /**
-     * Makes the table an array of pointers as {@link #sortPointers} does, but in the order in which the keys came, which is
-     * that of the entries in memory: for a result that is merged with nothing.
-     */
-    long[] pointersInOrderOfInsertion() {
-        int end = 0;
-        for (int slot = 0; slot < slots; slot++) {
-            if (table[2 * slot + 1] != 0) {
-                long hash = table[2 * slot];
-                long address = table[2 * slot + 1] - 1;
-                table[2 * end] = address;
-                table[2 * end + 1] = hash;
-                end++;
-            }
-        }
-        PointerSort.sort(table, size);
-        for (int i = 0; i < 2 * size; i += 2) {
-            long address = table[i];
-            table[i] = table[i + 1];
-            table[i + 1] = address;
-        }
-        return table;
-    }
-
-    RecordPages pages() {
-        return pages;
-    }
-
-    /** Forgets the table, and leaves its memory to the caller. */
-    MemoryLease handOver() {
+    /** Forgets all entries and gives the memory back. */
+    public void clear() {
         table = new long[0];
         slots = 0;
         size = 0;
-        return ofTable.split(ofTable.bytes());
-    }
-
-    /** Forgets all entries and gives the memory back. */
-    public void clear() {
-        handOver().close();
+        ofTable.close();
         pages.clear();
     }
 

@@ -1,7 +1,5 @@
 package io.evenkeel.internal.combine;
 
-import java.io.Serializable;
-
 /**
  * How two numbers of each value go together, after one pass over them: kept and merged as {@link Moments} are. Stateless: the
  * array is the caller's.
@@ -18,45 +16,39 @@ public final class CoMoments {
     private static final int X_SQUARES = 3;
     private static final int Y_SQUARES = 4;
     private static final int PRODUCTS = 5;
-    private static final int WIDTH = 6;
+    static final int WIDTH = 6;
 
     private CoMoments() {}
 
-    /** Two numbers of a value. */
-    public record Numbers(double x, double y) implements Serializable {}
-
-    /** Those of one value. */
-    public static double[] of(Numbers numbers) {
-        return add(new double[WIDTH], numbers);
-    }
-
-    /** Adds the numbers of a value. */
-    public static double[] add(double[] moments, Numbers numbers) {
-        double count = ++moments[COUNT];
-        double fromX = numbers.x() - moments[X];
-        double fromY = numbers.y() - moments[Y];
-        moments[X] += fromX / count;
-        moments[Y] += fromY / count;
-        moments[X_SQUARES] += fromX * (numbers.x() - moments[X]);
-        moments[Y_SQUARES] += fromY * (numbers.y() - moments[Y]);
-        moments[PRODUCTS] += fromX * (numbers.y() - moments[Y]);
-        return moments;
+    /** Adds the numbers of a value, also the first ones, to zeros. */
+    static void add(double[] moments, int at, double x, double y) {
+        double count = ++moments[at + COUNT];
+        double fromX = x - moments[at + X];
+        double fromY = y - moments[at + Y];
+        double meanX = moments[at + X] + fromX / count;
+        double meanY = moments[at + Y] + fromY / count;
+        moments[at + X] = meanX;
+        moments[at + Y] = meanY;
+        double leftOfX = x - meanX;
+        double leftOfY = y - meanY;
+        moments[at + X_SQUARES] += fromX * leftOfX;
+        moments[at + Y_SQUARES] += fromY * leftOfY;
+        moments[at + PRODUCTS] += fromX * leftOfY;
     }
 
     /** Adds those of other values. */
-    public static double[] merge(double[] moments, double[] more) {
-        double count = moments[COUNT] + more[COUNT];
+    static void merge(double[] moments, int at, double[] more) {
+        double count = moments[at + COUNT] + more[COUNT];
         double share = more[COUNT] / count;
-        double weight = moments[COUNT] * share;
-        double fromX = more[X] - moments[X];
-        double fromY = more[Y] - moments[Y];
-        moments[COUNT] = count;
-        moments[X] += fromX * share;
-        moments[Y] += fromY * share;
-        moments[X_SQUARES] += more[X_SQUARES] + fromX * fromX * weight;
-        moments[Y_SQUARES] += more[Y_SQUARES] + fromY * fromY * weight;
-        moments[PRODUCTS] += more[PRODUCTS] + fromX * fromY * weight;
-        return moments;
+        double weight = moments[at + COUNT] * share;
+        double fromX = more[X] - moments[at + X];
+        double fromY = more[Y] - moments[at + Y];
+        moments[at + COUNT] = count;
+        moments[at + X] += fromX * share;
+        moments[at + Y] += fromY * share;
+        moments[at + X_SQUARES] += more[X_SQUARES] + fromX * fromX * weight;
+        moments[at + Y_SQUARES] += more[Y_SQUARES] + fromY * fromY * weight;
+        moments[at + PRODUCTS] += more[PRODUCTS] + fromX * fromY * weight;
     }
 
     /** Pearson's correlation; NaN where one of the numbers is always the same. */

@@ -44,6 +44,11 @@ public final class CombineGauge {
         return rows >= FIRST_LOOK_ROWS;
     }
 
+    /** Counts the rows of another one, too. */
+    public void add(CombineGauge other) {
+        rows += other.rows;
+    }
+
     /** Begins anew: the map was emptied. */
     public void reset() {
         rows = 0;

@@ -1,6 +1,8 @@
 package io.evenkeel.internal.combine;
 
 import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.flat.FlatRows;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,21 @@ abstract class CombinedColumn<V, C> {
      */
     abstract int addAll(int[] groups, RowValues rows, int input) throws Exception;
 
+    /** The descriptor of the codec whose columns are the numbers of a group; none where groups refer to objects. */
+    Optional<String> numbers() {
+        return Optional.empty();
+    }
+
+    /** Puts groups, from one on, into the rows of that codec; false if one has something else than numbers. */
+    boolean store(int first, FlatRows into) {
+        return false;
+    }
+
+    /** Merges rows of that codec, one for each group that is named, as by {@link #addAll}. */
+    void mergeAll(int[] groups, FlatRows rows) {
+        throw new IllegalStateException("groups are no numbers");
+    }
+
     /** Makes room for so many groups. */
     abstract void resize(int groups);
 
@@ -43,5 +60,22 @@ abstract class CombinedColumn<V, C> {
     abstract long groupBytes();
 
     /** Whether groups refer to objects, which may grow with every value. */
-    abstract boolean hasObjects();
+    final boolean hasObjects() {
+        return numbers().isEmpty();
+    }
+
+    /** The place of a group that is named as for {@link #addAll}. */
+    static int place(int group) {
+        return group ^ (group >> (Integer.SIZE - 1));
+    }
+
+    /** Whether groups may grow with their values at present, so that they have to be measured again and again. */
+    boolean mayGrow() {
+        return false;
+    }
+
+    /** What all groups take beyond their first value, as far as that is known without measuring them. */
+    long grownBytes() {
+        return 0;
+    }
 }

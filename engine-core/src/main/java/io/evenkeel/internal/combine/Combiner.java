@@ -10,7 +10,13 @@ import java.io.Serializable;
  * @param <C> what they are combined to
  */
 public sealed interface Combiner<V, C> extends Serializable
-        permits ObjectCombiner, LongCombiner, MomentsCombiner, PartsCombiner {
+        permits ObjectCombiner,
+                LongCombiner,
+                MomentsCombiner,
+                CoMomentsCombiner,
+                AllNumbers,
+                TopCombiner,
+                PartsCombiner {
 
     /** The result of one value. */
     C create(V value) throws Exception;

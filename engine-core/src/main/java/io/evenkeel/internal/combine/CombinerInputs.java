@@ -1,6 +1,7 @@
 package io.evenkeel.internal.combine;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.function.SerializableToDoubleFunction;
 import io.evenkeel.internal.column.RowWork;
 import io.evenkeel.internal.column.RowWork.Input;
 import io.evenkeel.internal.column.RowWork.Kind;
@@ -42,6 +43,9 @@ public final class CombinerInputs {
             return function == null
                     && several.parts().stream().allMatch(part -> add(part.combiner(), asInput(part.input()), inputs));
         }
+        if (combiner instanceof CoMomentsCombiner<?> two) {
+            return function == null && inputs.addAll(List.of(number(two.first(), null), number(two.second(), null)));
+        }
         Optional<Input> input = of(combiner, function);
         input.ifPresent(inputs::add);
         return input.isPresent();
@@ -58,8 +62,21 @@ public final class CombinerInputs {
             return Optional.of(new Input(function, longs.kind() == LongCombiner.Kind.COUNT ? Kind.CALLED : Kind.LONG));
         }
         if (combiner instanceof MomentsCombiner<?> moments) {
-            return Optional.of(new Input(moments.numberOf(function), Kind.DOUBLE));
+            return Optional.of(number(moments.number(), function));
         }
-        return combiner instanceof ObjectCombiner ? Optional.of(new Input(function, Kind.OBJECT)) : Optional.empty();
+        if (combiner instanceof AllNumbers<?> all) {
+            return Optional.of(number(all.number(), function));
+        }
+        return Optional.of(new Input(function, Kind.OBJECT));
+    }
+
+    /** The number of what a function takes from a value; null for the value itself. */
+    @SuppressWarnings("unchecked") // values are what the user's types say
+    private static Input number(
+            SerializableToDoubleFunction<?> number, @Nullable SerializableFunction<Object, Object> function) {
+        SerializableToDoubleFunction<Object> of = (SerializableToDoubleFunction<Object>) number;
+        return new Input(
+                function == null ? value -> of.applyAsDouble(value) : value -> of.applyAsDouble(function.apply(value)),
+                Kind.DOUBLE);
     }
 }

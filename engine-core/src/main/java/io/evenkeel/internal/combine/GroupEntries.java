@@ -1,6 +1,6 @@
 package io.evenkeel.internal.combine;
 
-import io.evenkeel.internal.combine.AggregationMap.Entry;
+import io.evenkeel.internal.combine.ObjectAggregationMap.Entry;
 import java.util.AbstractList;
 import java.util.RandomAccess;
 import java.util.function.IntFunction;

@@ -3,18 +3,17 @@ package io.evenkeel.internal.combine;
 import io.evenkeel.internal.memory.MemoryConsumer;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.memory.TaskMemory;
-import io.evenkeel.internal.sort.PointerSort;
 import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * Combines longs by keys of one or two words. A table of many keys lies in no cache, and each look into it waits for memory. So
+ * Combines longs by keys of two words. A table of many keys lies in no cache, and each look into it waits for memory. So
  * records are only put down here, in partitions by a hash; when a partition is full, those of equal keys are combined, in the
  * cache. When more than half of it is different keys, there is more room from then on, in larger partitions or in more of them.
  *
  * <pre>
  * array:      room to combine and sort one partition in (4 longs for each record it has room for) | partition 0 | 1 | ...
- * partition:  records of one or two words of key, and accumulator
+ * partition:  records of two words of key, and accumulator
  * room:       while combining, a table; where an entry is not 0:
  *             lower half of the hash (32 bits) | 1 + number of the record (32 bits)
  * </pre>
@@ -36,14 +35,14 @@ final class KeyPartitions {
     /** More partitions than this are no longer written to side by side at the speed of a cache. */
     private static final int MOST_BITS = 10;
 
+    /** How many longs a record has. */
+    private static final int WIDTH = 3;
+
     private static final int ROOM = 4;
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     private final LongCombiner.Kind kind;
     private final MemoryLease held;
-
-    /** How many longs a record has: 2 or 3. */
-    private final int width;
 
     private long[] array = new long[0];
 
@@ -56,50 +55,31 @@ final class KeyPartitions {
     /** How many records each has. */
     private int[] counts = new int[1];
 
-    private KeyPartitions(LongCombiner.Kind kind, TaskMemory memory, MemoryConsumer owner, int width) {
+    KeyPartitions(LongCombiner.Kind kind, TaskMemory memory, MemoryConsumer owner) {
         this.kind = kind;
         this.held = memory.lease(owner);
-        this.width = width;
     }
 
-    /** For keys of one word that is well mixed, the highest bits most of all. */
-    static KeyPartitions ofMixedWords(LongCombiner.Kind kind, TaskMemory memory, MemoryConsumer owner) {
-        return new KeyPartitions(kind, memory, owner, 2);
-    }
-
-    /** For keys of any two words. */
-    static KeyPartitions ofTwoWords(LongCombiner.Kind kind, TaskMemory memory, MemoryConsumer owner) {
-        return new KeyPartitions(kind, memory, owner, 3);
-    }
-
-    /**
-     * Takes an accumulator of a key; false if its partition is full.
-     *
-     * @param second 0 for keys of one word
-     */
+    /** Takes an accumulator of a key; false if its partition is full. */
     boolean add(long first, long second, long accumulator) {
         int partition = partitionOf(hash(first, second), bits);
         int count = counts[partition];
         if (count == capacity) {
             return false;
         }
-        put(array, start(partition) + width * count, first, second, accumulator);
+        put(array, start(partition) + WIDTH * count, first, second, accumulator);
         counts[partition] = count + 1;
         return true;
     }
 
     private void put(long[] records, int at, long first, long second, long accumulator) {
         records[at] = first;
-        if (width == 3) {
-            records[at + 1] = second;
-        }
-        records[at + width - 1] = accumulator;
+        records[at + 1] = second;
+        records[at + WIDTH - 1] = accumulator;
     }
 
     private long hash(long first, long second) {
-        if (width == 2) {
-            return first;
-        }
+
         long mixed = mix(first, second);
         return (mixed ^ mixed >>> Integer.SIZE) * MULTIPLIER;
     }
@@ -114,7 +94,7 @@ final class KeyPartitions {
     }
 
     private int start(int partition) {
-        return (ROOM + width * partition) * capacity;
+        return (ROOM + WIDTH * partition) * capacity;
     }
 
     /**
@@ -147,15 +127,15 @@ final class KeyPartitions {
         int mask = (Integer.highestOneBit(count - 1) << 2) - 1;
         Arrays.fill(records, 0, mask + 1, 0);
         int end = 0;
-        for (int at = start; at < start + width * count; at += width) {
+        for (int at = start; at < start + WIDTH * count; at += WIDTH) {
             long first = records[at];
-            long second = width == 3 ? records[at + 1] : 0;
-            long accumulator = records[at + width - 1];
+            long second = records[at + 1];
+            long accumulator = records[at + WIDTH - 1];
             long hash = hash(first, second);
             int slot = (int) (hash >>> Integer.SIZE) & mask;
             int same = find(records, start, slot, mask, hash, first, second);
             if (same < 0) {
-                put(records, start + width * end, first, second, accumulator);
+                put(records, start + WIDTH * end, first, second, accumulator);
                 end++;
                 records[-1 - same] = hash << Integer.SIZE | end;
             } else {
@@ -170,9 +150,9 @@ final class KeyPartitions {
         int slot = firstSlot;
         for (long entry = records[slot]; entry != 0; entry = records[slot]) {
             if ((int) (entry >>> Integer.SIZE) == (int) hash) {
-                int at = start + width * ((int) entry - 1);
-                if (records[at] == first && (width == 2 || records[at + 1] == second)) {
-                    return at + width - 1;
+                int at = start + WIDTH * ((int) entry - 1);
+                if (records[at] == first && records[at + 1] == second) {
+                    return at + WIDTH - 1;
                 }
             }
             slot = (slot + 1) & mask;
@@ -187,7 +167,7 @@ final class KeyPartitions {
         while (newBits != bits && !fits(newBits, newCapacity)) {
             newCapacity *= 2;
         }
-        long longs = (ROOM + ((long) width << newBits)) * newCapacity;
+        long longs = (ROOM + ((long) WIDTH << newBits)) * newCapacity;
         if (longs > Integer.MAX_VALUE - 8 || held.bytes() + longs * Long.BYTES > mostBytes) {
             return false;
         }
@@ -203,9 +183,9 @@ final class KeyPartitions {
         bits = newBits;
         counts = new int[1 << newBits];
         for (int partition = 0; partition < smallerCounts.length; partition++) {
-            int at = (ROOM + width * partition) * smallerCapacity;
-            for (int end = at + width * smallerCounts[partition]; at < end; at += width) {
-                add(smaller[at], width == 3 ? smaller[at + 1] : 0, smaller[at + width - 1]);
+            int at = (ROOM + WIDTH * partition) * smallerCapacity;
+            for (int end = at + WIDTH * smallerCounts[partition]; at < end; at += WIDTH) {
+                add(smaller[at], smaller[at + 1], smaller[at + WIDTH - 1]);
             }
         }
         held.drop(smaller);
@@ -217,27 +197,14 @@ final class KeyPartitions {
         int[] sizes = new int[1 << newBits];
         for (int partition = 0; partition < counts.length; partition++) {
             int at = start(partition);
-            for (int end = at + width * counts[partition]; at < end; at += width) {
-                long hash = hash(array[at], width == 3 ? array[at + 1] : 0);
+            for (int end = at + WIDTH * counts[partition]; at < end; at += WIDTH) {
+                long hash = hash(array[at], array[at + 1]);
                 if (++sizes[partitionOf(hash, newBits)] >= newCapacity) {
                     return false;
                 }
             }
         }
         return true;
-    }
-
-    /**
-     * Fails as an empty one does that can't take even one record.
-     *
-     * @throws io.evenkeel.error.EngineException with {@link io.evenkeel.error.ErrorCode#OUT_OF_MEMORY}
-     */
-    void requireRoom() throws IOException {
-        held.requireRoom((long) (ROOM + width) * FEWEST_RECORDS * Long.BYTES);
-    }
-
-    boolean isEmpty() {
-        return counts.length == 1 && counts[0] == 0;
     }
 
     /** How many keys there are; combines all partitions to know it. */
@@ -256,15 +223,7 @@ final class KeyPartitions {
 
     /** Every key with what was combined for it. Nothing is added any more. */
     Walk walk() {
-        return new Walk(false);
-    }
-
-    /** The same in the order of the words, unsigned, where keys are one word. */
-    Walk sortedWalk() {
-        if (width != 2) {
-            throw new IllegalStateException("keys of two words have no order");
-        }
-        return new Walk(true);
+        return new Walk();
     }
 
     /** Forgets all keys and gives the memory back. */
@@ -279,18 +238,15 @@ final class KeyPartitions {
     /** Goes over the keys, partition by partition. Stands before the first at the start. */
     final class Walk {
 
-        private final boolean isSorted;
         private int partition = -1;
         private int at;
         private int end;
 
-        private Walk(boolean isSorted) {
-            this.isSorted = isSorted;
-        }
+        private Walk() {}
 
         /** Moves to the next key; false at the end. */
         boolean next() {
-            at += width;
+            at += WIDTH;
             while (at >= end) {
                 if (partition + 1 == counts.length) {
                     return false;
@@ -305,34 +261,20 @@ final class KeyPartitions {
             combine(next);
             at = start(next);
             int count = counts[next];
-            if (isSorted) {
-                System.arraycopy(array, at, array, 0, width * count);
-                PointerSort.sort(array, count);
-                at = 0;
-            }
-            end = at + width * count;
+
+            end = at + WIDTH * count;
         }
 
         long first() {
             return array[at];
         }
 
-        /** The second word of a key that has two. */
         long second() {
             return array[at + 1];
         }
 
         long accumulator() {
-            return array[at + width - 1];
-        }
-
-        /** Another walk over what comes behind. */
-        Walk rest() {
-            Walk rest = new Walk(isSorted);
-            rest.partition = partition;
-            rest.at = at;
-            rest.end = end;
-            return rest;
+            return array[at + WIDTH - 1];
         }
     }
 }

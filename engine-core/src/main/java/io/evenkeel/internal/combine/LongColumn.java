@@ -1,11 +1,14 @@
 package io.evenkeel.internal.combine;
 
+import io.evenkeel.internal.codec.EncodedLongs;
 import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.flat.FlatRows;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A long for each group. */
+/** A long for each group; one that has no value yet has the long that changes no other. */
 final class LongColumn<V> extends CombinedColumn<V, Long> {
 
     private final LongCombiner.Kind kind;
@@ -63,24 +66,30 @@ final class LongColumn<V> extends CombinedColumn<V, Long> {
     }
 
     private void count(int[] groups, int rows) {
+        long[] all = combined;
         for (int row = 0; row < rows; row++) {
-            int group = groups[row];
-            if (group < 0) {
-                combined[~group] = 1;
-            } else {
-                combined[group]++;
-            }
+            all[place(groups[row])]++;
         }
     }
 
     private void addLongs(int[] groups, int rows, long[] numbers) {
+        switch (kind) {
+            case SUM, COUNT -> sum(combined, groups, rows, numbers);
+            case MIN, MAX -> keepEnds(combined, groups, rows, numbers, kind == LongCombiner.Kind.MIN ? 0 : -1);
+        }
+    }
+
+    private static void sum(long[] all, int[] groups, int rows, long[] numbers) {
         for (int row = 0; row < rows; row++) {
-            int group = groups[row];
-            if (group < 0) {
-                combined[~group] = numbers[row];
-            } else {
-                combined[group] = kind.merge(combined[group], numbers[row]);
-            }
+            all[place(groups[row])] += numbers[row];
+        }
+    }
+
+    /** @param turned all bits for the largest numbers, whose complements are the least */
+    private static void keepEnds(long[] all, int[] groups, int rows, long[] numbers, long turned) {
+        for (int row = 0; row < rows; row++) {
+            int group = place(groups[row]);
+            all[group] = Math.min(all[group] ^ turned, numbers[row] ^ turned) ^ turned;
         }
     }
 
@@ -89,6 +98,7 @@ final class LongColumn<V> extends CombinedColumn<V, Long> {
     private void addObjects(int[] groups, RowValues rows, int input) {
         for (int row = 0; row < rows.size(); row++) {
             int group = groups[row];
+            rows.combining(row);
             V value = (V) rows.value(input, row);
             if (group < 0) {
                 create(~group, value);
@@ -100,7 +110,11 @@ final class LongColumn<V> extends CombinedColumn<V, Long> {
 
     @Override
     void resize(int groups) {
+        int before = combined.length;
         combined = Arrays.copyOf(combined, groups);
+        if (kind == LongCombiner.Kind.MIN || kind == LongCombiner.Kind.MAX) {
+            Arrays.fill(combined, before, groups, kind == LongCombiner.Kind.MIN ? Long.MAX_VALUE : Long.MIN_VALUE);
+        }
     }
 
     @Override
@@ -109,7 +123,18 @@ final class LongColumn<V> extends CombinedColumn<V, Long> {
     }
 
     @Override
-    boolean hasObjects() {
-        return false;
+    Optional<String> numbers() {
+        return Optional.of(EncodedLongs.DESCRIPTOR);
+    }
+
+    @Override
+    boolean store(int first, FlatRows into) {
+        System.arraycopy(combined, first, into.column(0).open(into.size()), 0, into.size());
+        return nulls.isEmpty();
+    }
+
+    @Override
+    void mergeAll(int[] groups, FlatRows rows) {
+        addLongs(groups, rows.size(), rows.column(0).words(rows.size()));
     }
 }

@@ -20,16 +20,16 @@ final class MemoryEntries<K, C> implements AutoCloseable {
     interface Spilling<K, C> {
 
         /** What reads them again, with some of what they hold; empty if that would take more. */
-        Optional<RestOfRun> spill(List<AggregationMap.Entry<K, C>> entries, MemoryLease held) throws IOException;
+        Optional<RestOfRun> spill(List<ObjectAggregationMap.Entry<K, C>> entries, MemoryLease held) throws IOException;
     }
 
     private final Codec<K> keyCodec;
     private final Codec<C> combinedCodec;
     private final Spilling<K, C> spilling;
     private final ByteReader reader = new ByteReader();
-    private List<AggregationMap.Entry<K, C>> entries;
+    private List<ObjectAggregationMap.Entry<K, C>> entries;
     private int next;
-    private AggregationMap.@Nullable Entry<K, C> current;
+    private ObjectAggregationMap.@Nullable Entry<K, C> current;
 
     /** What the entries take; when they are on file, what one of them does. */
     private final MemoryLease held;
@@ -38,7 +38,7 @@ final class MemoryEntries<K, C> implements AutoCloseable {
     private @Nullable RestOfRun rest;
 
     MemoryEntries(
-            List<AggregationMap.Entry<K, C>> entries,
+            List<ObjectAggregationMap.Entry<K, C>> entries,
             MemoryLease held,
             Codec<K> keyCodec,
             Codec<C> combinedCodec,
@@ -51,12 +51,13 @@ final class MemoryEntries<K, C> implements AutoCloseable {
     }
 
     /** Moves to the next entry; null at the end. */
-    AggregationMap.@Nullable Entry<K, C> next() throws IOException {
+    ObjectAggregationMap.@Nullable Entry<K, C> next() throws IOException {
         if (next < entries.size()) {
             current = entries.get(next++);
         } else if (rest != null && rest.next()) {
             reader.reset(rest.array(), rest.offset(), rest.length());
-            current = new AggregationMap.Entry<>(rest.prefix(), keyCodec.read(reader), combinedCodec.read(reader));
+            current =
+                    new ObjectAggregationMap.Entry<>(rest.prefix(), keyCodec.read(reader), combinedCodec.read(reader));
         } else {
             current = null;
         }
@@ -64,7 +65,7 @@ final class MemoryEntries<K, C> implements AutoCloseable {
     }
 
     /** The entry it stands at; null before the first and behind the last. */
-    AggregationMap.@Nullable Entry<K, C> current() {
+    ObjectAggregationMap.@Nullable Entry<K, C> current() {
         return current;
     }
 

@@ -47,18 +47,31 @@ public enum Moments {
     void add(double[] moments, int at, double number) {
         if (this == SUM) {
             moments[at] += number;
-            return;
+        } else if (this == MEAN) {
+            addToMean(moments, at, number);
+        } else {
+            addToAll(moments, at, number);
         }
-        double count = ++moments[at + COUNT_AT];
-        double delta = number - moments[at + MEAN_AT];
-        double mean = moments[at + MEAN_AT] + delta / count;
-        moments[at + MEAN_AT] = mean;
-        if (this == ALL) {
-            moments[at + SQUARES_AT] += delta * (number - mean);
-            moments[at + MIN_AT] = Math.min(moments[at + MIN_AT], number);
-            moments[at + MAX_AT] = Math.max(moments[at + MAX_AT], number);
-            moments[at + SUM_AT] += number;
+    }
+
+    /** Also the first number, to -0.0 twice; gives how far it is from the mean before. */
+    static double addToMean(double[] moments, int at, double number) {
+        double back = moments[at + MEAN_AT] - number;
+        moments[at + MEAN_AT] -= back / ++moments[at + COUNT_AT];
+        return -back;
+    }
+
+    static void addToAll(double[] moments, int at, double number) {
+        moments[at + SQUARES_AT] += addToMean(moments, at, number) * (number - moments[at + MEAN_AT]);
+        moments[at + SUM_AT] += number;
+        if (!(number > moments[at + MIN_AT] && number < moments[at + MAX_AT])) {
+            addToEnds(moments, at, number);
         }
+    }
+
+    private static void addToEnds(double[] moments, int at, double number) {
+        moments[at + MIN_AT] = Math.min(moments[at + MIN_AT], number);
+        moments[at + MAX_AT] = Math.max(moments[at + MAX_AT], number);
     }
 
     /** Adds those of other numbers. */

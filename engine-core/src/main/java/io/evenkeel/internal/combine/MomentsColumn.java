@@ -2,22 +2,20 @@ package io.evenkeel.internal.combine;
 
 import io.evenkeel.function.SerializableToDoubleFunction;
 import io.evenkeel.internal.column.RowValues;
-import java.util.Arrays;
+import io.evenkeel.internal.flat.FlatRows;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Some doubles for each group. */
-final class MomentsColumn<V> extends CombinedColumn<V, double[]> {
+/** {@link Moments} for each group. */
+final class MomentsColumn<V> extends DoublesColumn<V> {
 
     private final Moments moments;
     private final SerializableToDoubleFunction<? super V> number;
-    private final int width;
-    private double[] combined = {};
 
     MomentsColumn(Moments moments, SerializableToDoubleFunction<? super V> number) {
+        super(moments.width());
         this.moments = moments;
         this.number = number;
-        this.width = moments.width();
     }
 
     @Override
@@ -33,46 +31,66 @@ final class MomentsColumn<V> extends CombinedColumn<V, double[]> {
     }
 
     @Override
-    void put(int group, double @Nullable [] of) {
-        System.arraycopy(Objects.requireNonNull(of), 0, combined, group * width, width);
-    }
-
-    @Override
     void merge(int group, double @Nullable [] more) {
         moments.merge(combined, group * width, Objects.requireNonNull(more));
     }
 
     @Override
-    double[] get(int group) {
-        return Arrays.copyOfRange(combined, group * width, (group + 1) * width);
-    }
-
-    @Override
     int addAll(int[] groups, RowValues rows, int input) {
         double[] numbers = rows.doubles(input);
-        for (int row = 0; row < rows.size(); row++) {
-            int group = groups[row];
-            if (group < 0) {
-                moments.begin(combined, ~group * width, numbers[row]);
-            } else {
-                moments.add(combined, group * width, numbers[row]);
-            }
+        if (combined.length == 1) {
+            combined[0] = sum(combined[0], numbers, rows.size());
+        } else if (moments == Moments.SUM) {
+            sum(combined, groups, numbers, rows.size());
+        } else if (moments == Moments.MEAN) {
+            addToMeans(combined, groups, numbers, rows.size());
+        } else {
+            addToAll(combined, groups, numbers, rows.size());
         }
         return input + 1;
     }
 
-    @Override
-    void resize(int groups) {
-        combined = Arrays.copyOf(combined, Math.multiplyExact(groups, width));
+    private static double sum(double first, double[] numbers, int rows) {
+        double sum = first;
+        for (int row = 0; row < rows; row++) {
+            sum += numbers[row];
+        }
+        return sum;
+    }
+
+    private static void sum(double[] all, int[] groups, double[] numbers, int rows) {
+        for (int row = 0; row < rows; row++) {
+            all[place(groups[row])] += numbers[row];
+        }
+    }
+
+    private static void addToMeans(double[] all, int[] groups, double[] numbers, int rows) {
+        int width = Moments.MEAN.width();
+        for (int row = 0; row < rows; row++) {
+            Moments.addToMean(all, place(groups[row]) * width, numbers[row]);
+        }
+    }
+
+    private static void addToAll(double[] all, int[] groups, double[] numbers, int rows) {
+        int width = Moments.ALL.width();
+        for (int row = 0; row < rows; row++) {
+            if (groups[row] < 0) {
+                Moments.ALL.begin(all, ~groups[row] * width, numbers[row]);
+            } else {
+                Moments.addToAll(all, groups[row] * width, numbers[row]);
+            }
+        }
     }
 
     @Override
-    long groupBytes() {
-        return (long) width * Double.BYTES;
-    }
-
-    @Override
-    boolean hasObjects() {
-        return false;
+    void mergeAll(int[] groups, FlatRows rows) {
+        if (moments != Moments.SUM) {
+            super.mergeAll(groups, rows);
+            return;
+        }
+        long[] sums = rows.column(0).words(rows.size());
+        for (int row = 0; row < rows.size(); row++) {
+            combined[place(groups[row])] += Double.longBitsToDouble(sums[row]);
+        }
     }
 }

@@ -1,8 +1,6 @@
 package io.evenkeel.internal.combine;
 
-import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableToDoubleFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Combines a number of each value to {@link Moments}. Immutable.
@@ -34,13 +32,6 @@ public record MomentsCombiner<V>(Moments moments, SerializableToDoubleFunction<?
     @Override
     public CombinedColumn<V, double[]> column() {
         return new MomentsColumn<>(moments, number);
-    }
-
-    /** The number of what a function takes from a value, as an object; null for the value itself. */
-    @SuppressWarnings("unchecked") // values are what the user's types say
-    SerializableFunction<Object, Object> numberOf(@Nullable SerializableFunction<Object, Object> function) {
-        SerializableToDoubleFunction<Object> of = (SerializableToDoubleFunction<Object>) number;
-        return function == null ? value -> of.applyAsDouble(value) : value -> of.applyAsDouble(function.apply(value));
     }
 
     @Override

@@ -29,7 +29,9 @@ import org.jspecify.annotations.Nullable;
  * whenever its values have doubled in number. So a group that grows evenly with its values is at most twice as large as it was
  * measured, and measuring costs no more than a fixed share of combining.
  */
-final class ObjectAggregationMap<K, V, C> implements AggregationMap<K, C> {
+final class ObjectAggregationMap<K, V, C> {
+    /** One key with what its values are combined to. */
+    record Entry<K, C>(long hash, K key, C combined) {}
 
     static final int OBJECT_FACTOR = 4;
 
@@ -169,10 +171,11 @@ final class ObjectAggregationMap<K, V, C> implements AggregationMap<K, C> {
     /** Measures what has grown or begun. The owner may be asked to spill on the way; then nothing is left to measure. */
     private void updated(int[] groups) throws IOException {
         int before = generation;
+        boolean mayGrow = combined.mayGrow();
         for (int group : groups) {
-            if (group >= 0) {
+            if (group >= 0 && mayGrow) {
                 updated(group);
-            } else if (isSampled(~group)) {
+            } else if (group < 0 && isSampled(~group)) {
                 sampledGroups++;
                 measure(~group);
             }
@@ -347,6 +350,10 @@ final class ObjectAggregationMap<K, V, C> implements AggregationMap<K, C> {
         if (!hasObjects) {
             return;
         }
+        if (!combined.mayGrow()) {
+            full = combined.grownBytes() > 0 ? !reserve(hashes.length) : full;
+            return;
+        }
         int count = ++updates[group];
         if (Integer.bitCount(count) != 1) {
             return;
@@ -391,7 +398,9 @@ final class ObjectAggregationMap<K, V, C> implements AggregationMap<K, C> {
     /** What it takes with columns for so many groups, one of them new. */
     private long estimate(int groups) {
         long average = sampledGroups == 0 ? 0 : sampledBytes / sampledGroups + 1;
-        return groupBytes * groups + OBJECT_FACTOR * (heavyBytes + average * (size + 1 - heavyGroups));
+        return groupBytes * groups
+                + combined.grownBytes()
+                + OBJECT_FACTOR * (heavyBytes + average * (size + 1 - heavyGroups));
     }
 
     /** The owner may be asked to spill on the way, which makes the map small and what is held enough. */
@@ -404,24 +413,24 @@ final class ObjectAggregationMap<K, V, C> implements AggregationMap<K, C> {
         return held.bytes() >= Math.min(bytes, estimate(size == 0 ? hashes.length : groups));
     }
 
-    @Override
-    public void requireRoom() throws IOException {
+    /** Fails, for lack of memory, as an empty map does that can't take even one key. */
+    void requireRoom() throws IOException {
         held.requireRoom(SMALLEST_RESERVE);
         full = false;
     }
 
-    @Override
-    public int size() {
+    /** How many keys there are. */
+    int size() {
         return size;
     }
 
-    @Override
-    public List<Entry<K, C>> sortedEntries() {
+    /** The entries in the order of their hashes (unsigned), those of equal hash in the order they came. */
+    List<Entry<K, C>> sortedEntries() {
         return entries(HashOrder.of(hashes, size));
     }
 
-    @Override
-    public List<Entry<K, C>> entries() {
+    /** The entries as they came, which is how they lie in memory. */
+    List<Entry<K, C>> entries() {
         return entries(IntStream.range(0, size).toArray());
     }
 
@@ -435,8 +444,8 @@ final class ObjectAggregationMap<K, V, C> implements AggregationMap<K, C> {
                 group -> new Entry<>(hashesOfGroups[group], (K) keysOfGroups[group], combinedOfGroups.get(group)));
     }
 
-    @Override
-    public MemoryLease handOver() {
+    /** Forgets all entries, and leaves their memory to the caller. */
+    MemoryLease handOver() {
         generation++;
         size = 0;
         hashes = new long[0];
@@ -449,5 +458,10 @@ final class ObjectAggregationMap<K, V, C> implements AggregationMap<K, C> {
         heavyBytes = 0;
         full = false;
         return held.split(held.bytes());
+    }
+
+    /** Forgets all entries and gives the memory back. */
+    void clear() {
+        handOver().close();
     }
 }

@@ -1,9 +1,13 @@
 package io.evenkeel.internal.combine;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.TupleCodec;
 import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.flat.FlatRows;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Several columns side by side, each with its own part of what a value is combined to. */
@@ -84,12 +88,48 @@ final class PartsColumn<V> extends CombinedColumn<V, Object[]> {
     }
 
     @Override
-    boolean hasObjects() {
+    Optional<String> numbers() {
+        List<String> all = new ArrayList<>();
         for (Part part : parts) {
-            if (part.column().hasObjects()) {
+            part.column().numbers().ifPresent(all::add);
+        }
+        return all.size() == parts.length && parts.length > 0
+                ? Optional.of(TupleCodec.descriptor(Object[].class, all))
+                : Optional.empty();
+    }
+
+    @Override
+    boolean store(int first, FlatRows into) {
+        boolean areNumbers = true;
+        for (int i = 0; i < parts.length; i++) {
+            areNumbers &= parts[i].column().store(first, into.part(i));
+        }
+        return areNumbers;
+    }
+
+    @Override
+    void mergeAll(int[] groups, FlatRows rows) {
+        for (int i = 0; i < parts.length; i++) {
+            parts[i].column().mergeAll(groups, rows.part(i));
+        }
+    }
+
+    @Override
+    boolean mayGrow() {
+        for (Part part : parts) {
+            if (part.column().mayGrow()) {
                 return true;
             }
         }
         return false;
+    }
+
+    @Override
+    long grownBytes() {
+        long bytes = 0;
+        for (Part part : parts) {
+            bytes += part.column().grownBytes();
+        }
+        return bytes;
     }
 }

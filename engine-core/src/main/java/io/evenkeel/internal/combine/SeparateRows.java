@@ -1,6 +1,7 @@
 package io.evenkeel.internal.combine;
 
 import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.flat.FlatRows;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,7 @@ public final class SeparateRows<V, C> {
     private final RowKeys keys = new RowKeys();
     private CombinedColumn<V, C> combined;
     private long[] hashes = {};
+    private int[] begun = {};
 
     /** @param combiner one that {@link CombinerInputs} takes */
     public SeparateRows(Combiner<V, C> combiner) {
@@ -20,12 +22,23 @@ public final class SeparateRows<V, C> {
 
     /** Takes the rows that come next. Throws what the combiner throws. */
     public void take(RowValues rows) throws Exception {
-        int[] begun = new int[rows.size()];
-        Arrays.setAll(begun, row -> ~row);
+        if (begun.length < rows.size()) {
+            begun = new int[rows.size()];
+            Arrays.setAll(begun, row -> ~row);
+        }
         combined = combiner.column();
         combined.resize(rows.size());
         combined.addAll(begun, rows, 0);
+    }
+
+    /** Hashes the keys of these rows. */
+    public void hashKeys(RowValues rows) {
         hashes = keys.hashes(rows);
+    }
+
+    /** Gives what the rows are combined to; false if some are no numbers. */
+    public boolean store(FlatRows into) {
+        return combined.store(0, into);
     }
 
     /** The structural hash of a row's key. */

@@ -40,7 +40,7 @@ public final class ShortKeys implements AutoCloseable {
     /** Makes one that holds nothing yet. */
     public ShortKeys(LongCombiner.Kind kind, TaskMemory memory) {
         this.kind = kind;
-        this.keys = KeyPartitions.ofTwoWords(kind, memory, new Unspillable("combining map of short keys"));
+        this.keys = new KeyPartitions(kind, memory, new Unspillable("combining map of short keys"));
     }
 
     /**

@@ -89,7 +89,7 @@ public final class SingleGroup implements ColumnSink {
             return false;
         }
         RowWork described = new RowWork(rows.steps(), new SameKey(), input, inputs, RowWork.NO_COMPONENT);
-        Optional<ColumnWork> opened = ColumnWork.of(rows, described, true);
+        Optional<ColumnWork> opened = ColumnWork.withoutKeys(rows, described);
         opened.ifPresent(found -> {
             work = found;
             values = new RowValues(described, MOST_ROWS);

@@ -6,11 +6,11 @@ import io.evenkeel.internal.memory.MemoryConsumer;
  * Stands for a structure that holds memory and can't give it back when asked: its user empties it. Told apart by identity,
  * as all consumers are.
  */
-final class Unspillable implements MemoryConsumer {
+public final class Unspillable implements MemoryConsumer {
 
     private final String name;
 
-    Unspillable(String name) {
+    public Unspillable(String name) {
         this.name = name;
     }
 

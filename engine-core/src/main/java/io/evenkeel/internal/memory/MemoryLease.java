@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryLease implements AutoCloseable {
 
+    private static final long ROOM_FOR_OTHERS = 16 << 20;
+
     private final TaskMemory memory;
     private final MemoryConsumer owner;
     private long bytes;
@@ -36,6 +38,19 @@ public final class MemoryLease implements AutoCloseable {
             return false;
         }
         return true;
+    }
+
+    /**
+     * Grows to a size, if half as much as its limit is left for others then, or some megabytes: for an owner that
+     * can't spill, and can do without. Takes nothing otherwise.
+     */
+    public boolean growWithin(long wanted, long limit) throws IOException {
+        if (wanted <= bytes) {
+            return true;
+        }
+        boolean isGranted = wanted <= limit && grow(wanted - bytes + Math.min(limit / 2, ROOM_FOR_OTHERS));
+        shrinkTo(wanted);
+        return isGranted;
     }
 
     /** Takes as much of this as can be had. */

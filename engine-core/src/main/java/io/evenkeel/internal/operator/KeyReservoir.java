@@ -4,7 +4,6 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.column.ColumnRows;
 import io.evenkeel.internal.column.ColumnSink;
 import io.evenkeel.internal.column.ComponentReads;
-import io.evenkeel.internal.column.RowWork;
 import io.evenkeel.internal.record.Records;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -135,11 +134,7 @@ public final class KeyReservoir {
 
         private void takeAt(ColumnRows columns, int at) throws Exception {
             try {
-                Object row = columns.row(at);
-                for (RowWork.Step step : columns.steps()) {
-                    row = step.apply(row);
-                }
-                KeyReservoir.this.take(row);
+                KeyReservoir.this.take(columns.mapped(at));
             } catch (Exception e) {
                 throw columns.failed(at, e);
             }

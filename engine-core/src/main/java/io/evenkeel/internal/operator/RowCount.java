@@ -1,16 +1,25 @@
 package io.evenkeel.internal.operator;
 
+import io.evenkeel.internal.column.ChosenPlaces;
 import io.evenkeel.internal.column.ColumnRows;
 import io.evenkeel.internal.column.ColumnSink;
 import io.evenkeel.internal.column.ComponentReads;
 import io.evenkeel.internal.column.PartsRead;
 import io.evenkeel.internal.record.Sink;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /** Counts rows. Those that lie in columns, with nothing to be done with them, need not be made. Confined to the task's thread. */
 public final class RowCount implements ColumnSink {
 
+    private static final int MOST_ROWS = 1 << 10;
+
     private long rows;
+
+    /** The rows with conditions that came last, and what finds those that meet them. */
+    private @Nullable ColumnRows last;
+
+    private @Nullable ChosenPlaces conditions;
 
     /** How many came so far. */
     public long rows() {
@@ -42,9 +51,27 @@ public final class RowCount implements ColumnSink {
     @Override
     public int acceptAll(ColumnRows columns) throws Exception {
         if (!columns.steps().isEmpty()) {
-            return columns.push(this);
+            return countLeft(columns);
         }
         rows += columns.size();
+        return columns.size();
+    }
+
+    private int countLeft(ColumnRows columns) throws Exception {
+        if (!columns.isLike(last)) {
+            last = columns;
+            conditions = columns.isMapped()
+                    ? null
+                    : ChosenPlaces.of(columns, MOST_ROWS).orElse(null);
+        }
+        ChosenPlaces known = conditions;
+        if (known == null) {
+            return columns.push(this);
+        }
+        int[] places = new int[MOST_ROWS];
+        for (int at = 0; at < columns.size(); at += MOST_ROWS) {
+            rows += known.find(columns, at, Math.min(MOST_ROWS, columns.size() - at), places);
+        }
         return columns.size();
     }
 }

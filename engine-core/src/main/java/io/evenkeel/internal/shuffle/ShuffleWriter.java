@@ -1,6 +1,5 @@
 package io.evenkeel.internal.shuffle;
 
-import io.evenkeel.internal.codec.RecordLayout;
 import java.io.IOException;
 
 /**
@@ -8,14 +7,7 @@ import java.io.IOException;
  *
  * <p>Confined to the task's thread.
  */
-public interface ShuffleWriter {
-
-    /** Says how the records that follow are encoded; called before the first one, and again when the encoding changes. */
-    void layout(RecordLayout layout) throws IOException;
-
-    /** Takes one encoded record; the bytes are copied. */
-    void write(int reducer, byte[] bytes, int offset, int length) throws IOException;
-
+public interface ShuffleWriter extends ShuffleRecords {
     /** Makes the output readable as a whole: data written and closed first, then the index by atomic rename. */
     MapOutput commit() throws IOException;
 

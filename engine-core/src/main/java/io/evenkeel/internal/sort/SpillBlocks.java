@@ -8,6 +8,7 @@ import io.evenkeel.internal.storage.WritableFile;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import net.jpountz.lz4.LZ4Exception;
 import org.jspecify.annotations.Nullable;
@@ -143,9 +144,13 @@ final class SpillBlocks {
     }
 
     static EngineException corrupt(SpillFile spill, long position, String problem, @Nullable Throwable cause) {
+        return corrupt(spill.path(), position, problem, cause);
+    }
+
+    static EngineException corrupt(Path spill, long position, String problem, @Nullable Throwable cause) {
         return new EngineException(
                 ErrorCode.CORRUPT_DATA,
-                "spill file " + spill.path() + " is damaged at byte " + position + ": " + problem
+                "spill file " + spill + " is damaged at byte " + position + ": " + problem
                         + ". The disk may be failing; evenkeel.local.dirs says which directories are used.",
                 cause);
     }

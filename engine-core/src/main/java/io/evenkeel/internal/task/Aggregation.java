@@ -1,25 +1,28 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.error.Closing;
-import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.Codec;
-import io.evenkeel.internal.codec.EncodedLongs;
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.Shredding;
 import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.column.FlatPairs;
 import io.evenkeel.internal.combine.Combiner;
-import io.evenkeel.internal.combine.LongAggregator;
-import io.evenkeel.internal.combine.LongCombiner;
-import io.evenkeel.internal.combine.SpillingEncodedAggregator;
+import io.evenkeel.internal.combine.GroupTable;
+import io.evenkeel.internal.combine.MergedGroups;
 import io.evenkeel.internal.combine.SpillingObjectAggregator;
+import io.evenkeel.internal.flat.FlatInput;
 import io.evenkeel.internal.plan.MergeOperator.KeyedSide;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.sort.SpillContext;
 import io.evenkeel.operator.TaskContext;
+import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * The reduce side of an aggregation: what map tasks combined is combined further, per key. On bytes where all keys are
- * written by one canonical codec and all results are numbers, else on objects; the results are the same. Stateless.
+ * The reduce side of an aggregation: what map tasks combined is combined further, per key. In columns where all keys are
+ * written by one canonical codec, else on objects; the results are the same. Stateless.
  */
 final class Aggregation {
 
@@ -27,84 +30,51 @@ final class Aggregation {
 
     /** Reads the whole share of the reducer and combines it. */
     static Records<Object> of(ReduceInputs inputs, Combiner<Object, Object> combiner) throws Exception {
-        Optional<Codec<Object>> key = inputs.keyCodec().filter(Codec::canonical);
-        boolean isLongs = true;
-        for (int input = 0; input < inputs.count(); input++) {
-            isLongs &= inputs.valueCodec(input)
-                    .filter(codec -> codec.descriptor().equals(EncodedLongs.DESCRIPTOR))
-                    .isPresent();
+        Optional<Shredding> key = inputs.flatKeys();
+        Optional<Codec<Object>> numbers =
+                GroupTable.codecOf(combiner, inputs.codecs()).filter(inputs::hasOnlyValuesOf);
+        if (key.isPresent() && numbers.isPresent()) {
+            return inColumns(inputs, combiner, Shredding.pair(key.get(), Shredding.of(numbers.get())));
+        } else if (key.isPresent() && inputs.count() == 1) {
+            return HashPartitions.open(
+                    inputs, List.of(inputs.flatPairs(key.get(), 0)), new ObjectMerging(inputs, combiner));
         }
-        if (key.isPresent() && isLongs && (Combiner<?, ?>) combiner instanceof LongCombiner<?> longs) {
-            return onBytes(inputs, key.get(), longs.kind());
-        }
-        return key.isPresent() && SpillingEncodedAggregator.takes(combiner)
-                ? onBytes(inputs, key.get(), combiner)
-                : onObjects(inputs, combiner);
-    }
-
-    private static Records<Object> onBytes(ReduceInputs inputs, Codec<Object> key, Combiner<Object, Object> combiner)
-            throws Exception {
-        SpillingEncodedAggregator<Object, Object> aggregator = new SpillingEncodedAggregator<>(
-                inputs.spills(), combiner, key, inputs.codecs().tagged());
-        try {
-            for (int input = 0; input < inputs.count(); input++) {
-                mergeAll(inputs, input, key, aggregator);
-            }
-            return new AggregatedRows(aggregator.finish());
-        } catch (Throwable e) {
-            Closing.after(e, aggregator);
-            throw e;
-        }
-    }
-
-    private static void mergeAll(
-            ReduceInputs inputs, int input, Codec<Object> key, SpillingEncodedAggregator<Object, Object> aggregator)
-            throws Exception {
-        CombinedRecords records = new CombinedRecords(key, aggregator);
-        try (ShuffleCursor cursor = inputs.open(input)) {
-            while (cursor.next()) {
-                records.merge(cursor);
-            }
-        }
-    }
-
-    private static Records<Object> onBytes(ReduceInputs inputs, Codec<Object> key, LongCombiner.Kind kind)
-            throws Exception {
-        LongAggregator<Object> aggregator = LongAggregator.of(inputs.spills(), kind, key);
-        try {
-            for (int input = 0; input < inputs.count(); input++) {
-                updateAll(inputs, input, key, aggregator);
-            }
-            return new AggregatedRows(aggregator.finish());
-        } catch (Throwable e) {
-            Closing.after(e, aggregator);
-            throw e;
-        }
-    }
-
-    private static void updateAll(ReduceInputs inputs, int input, Codec<Object> key, LongAggregator<Object> aggregator)
-            throws Exception {
-        try (ShuffleCursor cursor = inputs.open(input)) {
-            ByteReader in = cursor.in();
-            while (cursor.next()) {
-                int start = in.position();
-                key.skip(in);
-                int length = in.position() - start;
-                long accumulator = EncodedLongs.read(in);
-                byte[] bytes = in.array();
-                aggregator.update(bytes, start, length, StructuralHash.hashBytes(bytes, start, length), accumulator);
-            }
-        }
-    }
-
-    private static Records<Object> onObjects(ReduceInputs inputs, Combiner<Object, Object> combiner) throws Exception {
-        Codec<Object> tagged = inputs.codecs().tagged();
-        SpillingObjectAggregator<Object, Object, Object> aggregator =
-                new SpillingObjectAggregator<>(inputs.spills(), combiner, tagged, tagged);
-        try {
+        return onObjects(inputs.spills(), inputs.codecs(), combiner, aggregator -> {
             for (int input = 0; input < inputs.count(); input++) {
                 mergeAll(inputs, input, aggregator);
             }
+        });
+    }
+
+    private static Records<Object> inColumns(ReduceInputs inputs, Combiner<Object, Object> combiner, Shredding pairs)
+            throws IOException {
+        MergedGroups groups = new MergedGroups(inputs.spills(), combiner, pairs, inputs.context()::checkCancelled);
+        try {
+            for (int input = 0; input < inputs.count(); input++) {
+                try (FlatInput combined = inputs.openFlat(input, pairs)) {
+                    groups.merge(combined);
+                }
+            }
+            return new FlatPairs(groups);
+        } catch (Throwable e) {
+            Closing.after(e, groups);
+            throw e;
+        }
+    }
+
+    /** What puts all there is into an aggregator. */
+    @FunctionalInterface
+    interface Filling {
+        void fill(SpillingObjectAggregator<Object, Object, Object> aggregator) throws Exception;
+    }
+
+    static Records<Object> onObjects(
+            SpillContext spills, CodecRegistry codecs, Combiner<Object, Object> combiner, Filling filling)
+            throws Exception {
+        SpillingObjectAggregator<Object, Object, Object> aggregator =
+                new SpillingObjectAggregator<>(spills, combiner, codecs.tagged(), codecs.tagged());
+        try {
+            filling.fill(aggregator);
             return new AggregatedRows(aggregator.finish());
         } catch (Throwable e) {
             Closing.after(e, aggregator);
@@ -133,24 +103,19 @@ final class Aggregation {
             TaskContext context,
             SpillContext spills)
             throws Exception {
-        Codec<Object> tagged = context.codecs().tagged();
-        SpillingObjectAggregator<Object, Object, Object> aggregator =
-                new SpillingObjectAggregator<>(spills, combiner, tagged, tagged);
         KeyCheck keys = new KeyCheck();
-        try (Records<Object> rows = part.open()) {
-            rows.forEachRemaining(row -> {
-                Object key = side.key().apply(row);
-                keys.check(key);
-                aggregator.add(
-                        key,
-                        StructuralHash.hash(key),
-                        Detachable.detach(side.value().apply(row)));
-                return true;
-            });
-            return new AggregatedRows(aggregator.finish());
-        } catch (Throwable e) {
-            Closing.after(e, aggregator);
-            throw e;
-        }
+        return onObjects(spills, context.codecs(), combiner, aggregator -> {
+            try (Records<Object> rows = part.open()) {
+                rows.forEachRemaining(row -> {
+                    Object key = side.key().apply(row);
+                    keys.check(key);
+                    aggregator.add(
+                            key,
+                            StructuralHash.hash(key),
+                            Detachable.detach(side.value().apply(row)));
+                    return true;
+                });
+            }
+        });
     }
 }

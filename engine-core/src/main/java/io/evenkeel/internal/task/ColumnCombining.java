@@ -98,6 +98,7 @@ final class ColumnCombining {
         rows.fetch(start, count);
         take(rows, start, count);
         separate.take(values);
+        separate.hashKeys(values);
         for (int row = 0; row < values.size(); row++) {
             output.write(values.key(row), separate.combined(row), separate.hash(row));
         }

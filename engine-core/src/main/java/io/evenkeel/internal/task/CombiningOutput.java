@@ -1,15 +1,18 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.column.ColumnRows;
 import io.evenkeel.internal.column.ColumnSink;
 import io.evenkeel.internal.column.ComponentReads;
 import io.evenkeel.internal.column.FunctionReads;
 import io.evenkeel.internal.column.PartsRead;
+import io.evenkeel.internal.column.RowPart;
 import io.evenkeel.internal.column.RowWork;
 import io.evenkeel.internal.combine.Combiner;
 import io.evenkeel.internal.combine.CombinerInputs;
+import io.evenkeel.internal.combine.GroupTable;
 import io.evenkeel.internal.combine.LongCombiner;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.shuffle.ShuffleWriter;
@@ -17,12 +20,15 @@ import io.evenkeel.internal.sort.SpillContext;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines rows of equal keys before they are written. Begins on bytes where the combiner works on longs, and goes over
- * to objects at the first record that does not fit: a null, a key of another class, or one whose bytes don't tell
- * equality. The reducer takes what both wrote. Confined to the task's thread.
+ * Combines rows of equal keys before they are written. Where values are combined to numbers, that is done in a table without
+ * objects as soon as keys come in columns, or are many. Rows that come one by one are combined on bytes where the combiner works
+ * on longs, up to the first that does not fit. All else is combined as objects. The reducer takes what each of them wrote.
+ * Confined to the task's thread.
  */
 final class CombiningOutput implements RowOutput, ColumnSink {
 
@@ -35,21 +41,14 @@ final class CombiningOutput implements RowOutput, ColumnSink {
 
     private @Nullable LongCombiningOutput longs;
 
-    private CombiningOutput(
-            SerializableFunction<Object, Object> key,
-            SerializableFunction<Object, Object> value,
-            ObjectCombiningOutput objects,
-            @Nullable LongCombiningOutput longs,
-            @Nullable List<RowWork.Input> inputs) {
-        this.key = key;
-        this.value = value;
-        this.objects = objects;
-        this.longs = longs;
-        this.inputs = inputs;
-    }
+    /** Opens the table; null where values are not combined to numbers. */
+    private final @Nullable Supplier<TableCombiningOutput> tables;
 
-    /** @param combineBytes how much memory combining on bytes may take: the rest is the writer's */
-    static CombiningOutput of(
+    private @Nullable TableCombiningOutput table;
+    private @Nullable ColumnRows last;
+
+    /** @param combineBytes how much memory combining without objects may take: the rest is the writer's */
+    CombiningOutput(
             StageOutput.ToShuffle output,
             Combiner<Object, Object> combiner,
             RowPartitioner partitioner,
@@ -58,26 +57,32 @@ final class CombiningOutput implements RowOutput, ColumnSink {
             SpillContext spills,
             long combineBytes,
             KeyWatch keys) {
-        PlainOutput plain = new PlainOutput(
-                output.key(), output.value(), partitioner, new RecordEncoder(codecs, false, true), writer, keys);
-        ObjectCombiningOutput objects = new ObjectCombiningOutput(combiner, codecs.tagged(), spills, plain);
-        LongCombiningOutput longs =
-                (Combiner<?, ?>) combiner instanceof LongCombiner<?> known && partitioner.usesHashOnly()
-                        ? new LongCombiningOutput(
-                                known.kind(),
-                                partitioner,
-                                new RecordEncoder(codecs, false, true),
-                                writer,
-                                spills,
-                                combineBytes,
-                                keys)
-                        : null;
-        return new CombiningOutput(
-                output.key(),
-                output.value(),
-                objects,
-                longs,
-                CombinerInputs.of(combiner).orElse(null));
+        this.key = output.key();
+        this.value = output.value();
+        this.inputs = CombinerInputs.of(combiner).orElse(null);
+        Optional<Codec<Object>> numbers = GroupTable.codecOf(combiner, codecs);
+        RecordEncoder encoder = new RecordEncoder(codecs, false, true);
+        numbers.ifPresent(encoder::prefer);
+        this.objects = new ObjectCombiningOutput(
+                combiner, codecs.tagged(), spills, new PlainOutput(key, value, partitioner, encoder, writer, keys));
+        this.longs = (Combiner<?, ?>) combiner instanceof LongCombiner<?> known && partitioner.usesHashOnly()
+                ? new LongCombiningOutput(
+                        known.kind(),
+                        partitioner,
+                        new RecordEncoder(codecs, false, true),
+                        writer,
+                        spills,
+                        combineBytes,
+                        keys)
+                : null;
+        if (inputs == null || numbers.isEmpty() || !partitioner.usesHashOnly()) {
+            this.tables = null;
+            return;
+        }
+        RowWork work = new RowWork(List.of(), key, value, inputs, RowWork.NO_COMPONENT);
+        FlatOutput flat = new FlatOutput(
+                partitioner, output.rule().partitions(), writer, keys, spills.memory(), combineBytes / 4);
+        this.tables = () -> new TableCombiningOutput(work, combiner, codecs, flat, spills.memory(), combineBytes);
     }
 
     @Override
@@ -93,8 +98,27 @@ final class CombiningOutput implements RowOutput, ColumnSink {
             }
             leaveBytes(onBytes);
         }
-        objects.combine(keyOfRow, valueOfRow);
+        combine(keyOfRow, valueOfRow);
         return true;
+    }
+
+    private void combine(Object keyOfRow, Object valueOfRow) throws Exception {
+        if (table != null) {
+            table.combine(keyOfRow, valueOfRow);
+            return;
+        }
+        objects.combine(keyOfRow, valueOfRow);
+        if (tables != null && objects.hasManyKeys()) {
+            moveTo(tables.get());
+        }
+    }
+
+    private void moveTo(TableCombiningOutput opened) throws Exception {
+        table = opened;
+        if (longs != null) {
+            leaveBytes(longs);
+        }
+        objects.moveTo(opened);
     }
 
     private void leaveBytes(LongCombiningOutput onBytes) throws Exception {
@@ -122,6 +146,19 @@ final class CombiningOutput implements RowOutput, ColumnSink {
 
     @Override
     public int acceptAll(ColumnRows rows) throws Exception {
+        if (table == null
+                && tables != null
+                && (objects.hasManyKeys()
+                        || (!rows.isLike(last)
+                                && RowPart.of(rows, key)
+                                        .filter(part -> !part.makesObjects())
+                                        .isPresent()))) {
+            moveTo(tables.get());
+        }
+        last = rows;
+        if (table != null) {
+            return table.combineAll(rows) ? rows.size() : rows.push(this);
+        }
         int taken = objects.combineAll(rows, key, value);
         if (taken == 0) {
             return rows.push(this);
@@ -139,12 +176,18 @@ final class CombiningOutput implements RowOutput, ColumnSink {
             longs.empty();
         }
         objects.finish();
+        if (table != null) {
+            table.finish();
+        }
     }
 
     @Override
     public void close() throws IOException {
         if (longs != null) {
             longs.close();
+        }
+        if (table != null) {
+            table.close();
         }
         objects.close();
     }

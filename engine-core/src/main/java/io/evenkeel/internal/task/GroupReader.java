@@ -4,15 +4,19 @@ import io.evenkeel.error.Closing;
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.Shredding;
 import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.combine.HeldGroups;
 import io.evenkeel.internal.combine.HotKeys;
 import io.evenkeel.internal.combine.KeyGroups;
 import io.evenkeel.internal.combine.RecordGrouper;
-import io.evenkeel.internal.combine.RowsByKey;
 import io.evenkeel.internal.combine.WordGroups;
+import io.evenkeel.internal.flat.FlatInput;
+import io.evenkeel.internal.flat.FlatRows;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,9 +45,14 @@ final class GroupReader {
     static GroupedSides read(ReduceInputs inputs, int sides) throws IOException {
         GroupReader reading = of(inputs, sides);
         if (sides == 1
+                && !inputs.hasBlocks(0)
                 && reading.keyCodec.isOneWord()
                 && reading.valueCodecs.get(0).isOneWord()) {
             return reading.readWords();
+        }
+        Optional<Shredding> keys = sides == 1 ? inputs.flatKeys() : Optional.empty();
+        if (keys.isPresent()) {
+            return readFlat(inputs, inputs.flatPairs(keys.get(), 0));
         }
         return reading.read((reader, grouper) -> {
             for (int side = 0; side < sides; side++) {
@@ -61,14 +70,56 @@ final class GroupReader {
         return new GroupReader(inputs, inputs.keyCodec().orElse(tagged), values);
     }
 
-    /** As {@link #read} for two sides, of which one is in memory in part; the cursor stands before the rest of it. */
-    static GroupedSides readBehind(ReduceInputs inputs, RowsByKey held, int side, ShuffleCursor rest)
+    /** Groups sides of flat pairs, of which one is read first. */
+    static GroupedSides read(ReduceInputs inputs, List<FlatInput> all, List<Shredding> sides, int first)
             throws IOException {
-        return of(inputs, 2).read((reader, grouper) -> {
-            held.moveTo(grouper, side);
-            reader.addAll(rest, grouper, side);
-            reader.addAll(grouper, 1 - side);
+        List<Codec<Object>> values =
+                sides.stream().map(pairs -> pairs.parts().get(1).ownCodec()).toList();
+        return new GroupReader(inputs, sides.get(0).parts().get(0).ownCodec(), values).read((reader, grouper) -> {
+            for (int i = 0; i < all.size(); i++) {
+                int side = (first + i) % all.size();
+                reader.addFlat(all.get(side), grouper, side);
+            }
         });
+    }
+
+    private void addFlat(FlatInput input, RecordGrouper<Object> grouper, int side) throws IOException {
+        for (FlatRows pairs = input.next(); pairs != null; pairs = input.next()) {
+            inputs.context().checkCancelled();
+            FlatRows keys = pairs.keys();
+            FlatRows values = pairs.values();
+            for (int row = 0; row < pairs.size(); row++) {
+                encoded.reset();
+                keys.write(row, encoded);
+                int keyLength = encoded.position();
+                values.write(row, encoded);
+                add(
+                        grouper,
+                        side,
+                        StructuralHash.hashBytes(encoded.array(), 0, keyLength),
+                        encoded.array(),
+                        0,
+                        keyLength,
+                        encoded.position());
+            }
+        }
+    }
+
+    /** Groups one side in memory, and by the grouper where that does not hold it. */
+    private static GroupedSides readFlat(ReduceInputs inputs, Shredding pairs) throws IOException {
+        try (FlatInput shuffle = inputs.openFlat(0, pairs)) {
+            HeldInput held = inputs.hold(shuffle, pairs);
+            try {
+                Optional<HeldGroups> groups = held.fill() ? HeldGroups.of(held.rows(), held) : Optional.empty();
+                return groups.isPresent()
+                        ? new GroupedSides(
+                                groups.get(), List.of(pairs.parts().get(1).ownCodec()))
+                        : read(inputs, List.of(held), List.of(pairs), 0);
+            } catch (Throwable e) {
+                held.close();
+                throw e;
+            }
+        }
     }
 
     /** Groups records of two words in memory, and by the grouper where that does not hold them. */

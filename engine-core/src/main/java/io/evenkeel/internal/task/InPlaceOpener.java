@@ -1,17 +1,17 @@
 package io.evenkeel.internal.task;
 
+import io.evenkeel.error.Closing;
 import io.evenkeel.internal.operator.MapOperator;
 import io.evenkeel.internal.plan.MergeOperator.KeyedSide;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.ReduceVisitor;
 import io.evenkeel.internal.record.Records;
-import io.evenkeel.internal.sort.SpillContext;
-import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Pair;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Opens what a reducer makes of rows that lie by their keys already. Confined to the task's thread. */
-record InPlaceOpener(List<MergedRows.Part> parts, List<KeyedSide> sides, TaskContext context, SpillContext spills)
+record InPlaceOpener(List<MergedRows.Part> parts, List<KeyedSide> sides, ReduceInputs inputs)
         implements ReduceVisitor<Records<Object>> {
 
     @Override
@@ -25,17 +25,17 @@ record InPlaceOpener(List<MergedRows.Part> parts, List<KeyedSide> sides, TaskCon
         return new MapOperator<Object, Object>(
                         "pairs",
                         row -> new Pair<>(side.key().apply(row), side.value().apply(row)))
-                .open(parts.get(0).open(), context);
+                .open(parts.get(0).open(), inputs.context());
     }
 
     @Override
     public Records<Object> aggregate(ReduceOperator.Aggregate operator) throws Exception {
-        return Aggregation.inPlace(parts.get(0), sides.get(0), operator.combiner(), context, spills);
+        return Aggregation.inPlace(parts.get(0), sides.get(0), operator.combiner(), inputs.context(), inputs.spills());
     }
 
     @Override
     public Records<Object> group(ReduceOperator.Group operator) throws Exception {
-        return new GroupedRows(groups(), operator.order(), spills);
+        return asShuffled(operator);
     }
 
     @Override
@@ -45,16 +45,28 @@ record InPlaceOpener(List<MergedRows.Part> parts, List<KeyedSide> sides, TaskCon
 
     @Override
     public Records<Object> join(ReduceOperator.Join operator) throws Exception {
-        return JoinReader.ofGroups(operator, groups());
+        return asShuffled(operator);
     }
 
     @Override
     public Records<Object> cogroup(ReduceOperator.Cogroup operator) throws Exception {
-        return new CogroupedRows(groups());
+        return asShuffled(operator);
     }
 
-    private GroupedSides groups() throws Exception {
-        return InPlaceGroups.of(parts, sides, context, spills);
+    private Records<Object> asShuffled(ReduceOperator operator) throws Exception {
+        List<LocalShuffle> kept = new ArrayList<>();
+        try {
+            for (int side = 0; side < sides.size(); side++) {
+                kept.add(new LocalShuffle(inputs.spills()));
+                try (Records<Object> rows = parts.get(side).open()) {
+                    inputs.add(rows, sides.get(side), kept.get(side));
+                }
+            }
+            return ReduceOpener.open(operator, inputs);
+        } catch (Throwable e) {
+            kept.forEach(side -> Closing.after(e, side));
+            throw e;
+        }
     }
 
     private static IllegalStateException losesKeys(ReduceOperator operator) {

@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.sketch.KeySample;
 import io.evenkeel.internal.sketch.KeySketch;
 import io.evenkeel.internal.sketch.KeySketcher;
@@ -41,6 +42,22 @@ final class KeyWatch {
         if (counting != null && counting.add(hash, length)) {
             counting.sample(sample(codec, bytes, start, keyBytes));
         }
+    }
+
+    /** The same for flat rows, with the hashes of their keys and their lengths; not those that go to no reducer. */
+    void sawAll(FlatRows keys, long[] hashes, int[] lengths, int[] reducers) {
+        KeySketcher counting = sketcher;
+        for (int row = 0; counting != null && row < keys.size(); row++) {
+            if (reducers[row] != RowPartitioner.NOWHERE && counting.add(hashes[row], lengths[row])) {
+                counting.sample(sample(keys, row));
+            }
+        }
+    }
+
+    private static KeySample sample(FlatRows keys, int row) {
+        ByteWriter key = new ByteWriter(0);
+        keys.write(row, key);
+        return sample(keys.codec(), key.array(), 0, key.position());
     }
 
     /** The same where nobody needed the hash so far: of a key that is sorted by, and that may have no hash. */

@@ -119,7 +119,7 @@ final class LastRow {
             try {
                 return sink.acceptAll(next);
             } catch (FailedRowException e) {
-                keep(next.row(e), false);
+                keep(next.row(e), arePartial);
                 throw e.reason();
             }
         }

@@ -91,7 +91,7 @@ final class LongCombiningOutput implements Closeable {
         if (encoder.fits(key, 0L)) {
             return true;
         }
-        if (!encoder.isFresh()) {
+        if (!encoder.isFresh() || key == null) {
             return false;
         }
         writer.layout(encoder.adopt(key, 0L));

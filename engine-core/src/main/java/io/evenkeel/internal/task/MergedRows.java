@@ -22,14 +22,20 @@ final class MergedRows {
     }
 
     /** Opens the merged rows, which open and close their parts. */
-    static Records<Object> open(MergeOperator operator, List<Part> parts, TaskContext context, SpillContext spills)
+    static Records<Object> open(
+            MergeOperator operator,
+            List<Part> parts,
+            TaskContext context,
+            ExecutorServices services,
+            SpillContext spills)
             throws Exception {
         if (operator instanceof MergeOperator.Coalesce) {
             return new ConcatenatedParts(parts);
         } else if (operator instanceof MergeOperator.Cartesian) {
             return CartesianRows.of(parts.get(0), parts.get(1), context, spills);
         } else if (operator instanceof MergeOperator.ReduceInPlace reduce) {
-            return reduce.operator().accept(new InPlaceOpener(parts, reduce.sides(), context, spills));
+            return reduce.operator()
+                    .accept(new InPlaceOpener(parts, reduce.sides(), new ReduceInputs(context, services, spills)));
         }
         return openBoth(operator, parts);
     }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Confined to the task's thread.
  */
 final class ObjectCombiningOutput implements Closeable {
+    private static final int FEW_KEYS = 1 << 15;
 
     private final Combiner<Object, Object> combiner;
     private final SpillingObjectAggregator<Object, Object, Object> aggregator;
@@ -111,6 +112,21 @@ final class ObjectCombiningOutput implements Closeable {
                 while (combined.next()) {
                     output.write(combined.key(), combined.combined(), combined.hash());
                 }
+            }
+        }
+    }
+
+    /** Whether it has so many keys that these are far from the processor. */
+    boolean hasManyKeys() {
+        return aggregator.entries() > FEW_KEYS;
+    }
+
+    /** Leaves what it has combined to a table; nothing is combined here any more. */
+    void moveTo(TableCombiningOutput table) throws Exception {
+        if (combining) {
+            combining = false;
+            try (AggregatedRecords<Object, Object> combined = aggregator.finish()) {
+                table.takeOver(combined, gauge);
             }
         }
     }

@@ -16,6 +16,8 @@ import io.evenkeel.internal.operator.Operator;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.ExchangeNode;
+import io.evenkeel.internal.plan.MergeNode;
+import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
@@ -127,6 +129,16 @@ public final class PartsThroughShuffles {
             if (node instanceof ReduceNode reduce) {
                 for (int side = 0; side < reduce.exchanges().size(); side++) {
                     add(reduce.exchanges().get(side), brought(reduce.operator(), side, ofNode));
+                }
+            } else if (node instanceof MergeNode merge
+                    && merge.operator() instanceof MergeOperator.ReduceInPlace reduce) {
+                for (int side = 0; side < reduce.sides().size(); side++) {
+                    MergeOperator.KeyedSide keyed = reduce.sides().get(side);
+                    add(
+                            node.inputs().get(side),
+                            readBy(keyed.key())
+                                    .and(FunctionReads.of(keyed.value())
+                                            .read(brought(reduce.operator(), side, ofNode))));
                 }
             } else {
                 PartsRead ofInputs = node instanceof PipeNode pipe

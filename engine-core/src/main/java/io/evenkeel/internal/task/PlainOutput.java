@@ -3,25 +3,26 @@ package io.evenkeel.internal.task;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.column.ColumnBytes;
 import io.evenkeel.internal.column.ColumnRows;
 import io.evenkeel.internal.column.ColumnSink;
 import io.evenkeel.internal.column.ComponentReads;
 import io.evenkeel.internal.column.FunctionReads;
 import io.evenkeel.internal.column.PartsRead;
 import io.evenkeel.internal.record.Detachable;
-import io.evenkeel.internal.shuffle.ShuffleWriter;
+import io.evenkeel.internal.shuffle.ShuffleRecords;
+import java.io.IOException;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /** Writes each row for its reducer, as it comes. Confined to the task's thread. */
 final class PlainOutput implements RowOutput, ColumnSink {
+    private static final int MOST_FETCHED = 1 << 7;
 
     private final SerializableFunction<Object, Object> key;
     private final SerializableFunction<Object, Object> value;
     private final RowPartitioner partitioner;
     private final RecordEncoder encoder;
-    private final ShuffleWriter writer;
+    private final ShuffleRecords writer;
     private final KeyWatch keys;
     private final ByteWriter encoded = new ByteWriter(256);
 
@@ -31,17 +32,12 @@ final class PlainOutput implements RowOutput, ColumnSink {
     /** The components of theirs that are looked at; null for all. */
     private @Nullable BitSet read;
 
-    /** Writes the rows that came last without making them; null where there is no such way. */
-    private @Nullable ColumnBytes bytes;
-
-    private boolean hasRefusedBytes;
-
     PlainOutput(
             SerializableFunction<Object, Object> key,
             SerializableFunction<Object, Object> value,
             RowPartitioner partitioner,
             RecordEncoder encoder,
-            ShuffleWriter writer,
+            ShuffleRecords writer,
             KeyWatch keys) {
         this.key = key;
         this.value = value;
@@ -84,39 +80,16 @@ final class PlainOutput implements RowOutput, ColumnSink {
             return whole.push(this);
         }
         ColumnRows rows = whole.of(componentsRead(whole.reads()));
-        ColumnBytes known = bytes(rows);
-        if (known == null && !rows.steps().isEmpty()) {
+        if (!rows.steps().isEmpty()) {
             return rows.push(this);
         }
-        for (int at = 0; at < rows.size(); at += ColumnBytes.MOST_ROWS) {
-            int count = Math.min(ColumnBytes.MOST_ROWS, rows.size() - at);
-            rows.fetch(at, count);
-            if (known == null) {
-                for (int row = at; row < at + count; row++) {
-                    accept(rows, row);
-                }
-            } else {
-                writeAll(rows, known, known.choose(rows, at, count));
+        for (int at = 0; at < rows.size(); at++) {
+            if (at % MOST_FETCHED == 0) {
+                rows.fetch(at, Math.min(MOST_FETCHED, rows.size() - at));
             }
-            known = bytes(rows);
+            accept(rows, at);
         }
         return rows.size();
-    }
-
-    /** What writes these rows without making them; null where there is no such way, or their codecs are not known yet. */
-    private @Nullable ColumnBytes bytes(ColumnRows rows) {
-        if (hasRefusedBytes || encoder.isFresh() || !partitioner.usesHashOnly()) {
-            return null;
-        }
-        ColumnBytes known = bytes;
-        if (known == null || !isWrittenBy(known, rows)) {
-            known = ColumnBytes.of(
-                            rows, key, encoder.keyCodec(), value, encoder.valueCodec(), componentsRead(rows.reads()))
-                    .orElse(null);
-            bytes = known;
-            hasRefusedBytes = known == null;
-        }
-        return known;
     }
 
     private void accept(ColumnRows rows, int at) throws Exception {
@@ -127,37 +100,11 @@ final class PlainOutput implements RowOutput, ColumnSink {
         }
     }
 
-    /** Writes the rows that were chosen; those by themselves that other codecs have to write. */
-    private void writeAll(ColumnRows rows, ColumnBytes known, int chosen) throws Exception {
-        int left = chosen;
-        int from = 0;
-        while (left > 0) {
-            int written = known.write(rows, from, from + left);
-            for (int row = 0; row < written; row++) {
-                write(known, row);
-            }
-            left -= written;
-            from = written;
-            boolean isWritten = true;
-            while (left > 0 && (isWritten || !isWrittenBy(known, rows))) {
-                isWritten = false;
-                accept(rows, known.place(rows, from++));
-                left--;
-            }
+    /** Goes on with codecs that take a record. */
+    void adopt(@Nullable Object keyOfRow, @Nullable Object valueOfRow) throws IOException {
+        if (!encoder.fits(keyOfRow, valueOfRow)) {
+            writer.layout(encoder.adopt(keyOfRow, valueOfRow));
         }
-    }
-
-    /** Whether records are still written by the same codecs. */
-    private boolean isWrittenBy(ColumnBytes known, ColumnRows rows) {
-        return known.takes(rows, encoder.keyCodec(), encoder.valueCodec());
-    }
-
-    private void write(ColumnBytes written, int row) throws Exception {
-        int start = written.start(row);
-        int length = written.end(row) - start;
-        long hash = written.hash(row);
-        keys.saw(hash, encoder.keyCodec(), written.array(), start, written.keyEnd(row) - start, length);
-        writer.write(partitioner.reducer(this, hash), written.array(), start, length);
     }
 
     /** Writes one record. */
@@ -166,9 +113,7 @@ final class PlainOutput implements RowOutput, ColumnSink {
         if (reducer == RowPartitioner.NOWHERE) {
             return;
         }
-        if (!encoder.fits(keyOfRow, valueOfRow)) {
-            writer.layout(encoder.adopt(keyOfRow, valueOfRow));
-        }
+        adopt(keyOfRow, valueOfRow);
         encoded.reset();
         encoder.writeKey(keyOfRow, encoded);
         int keyBytes = encoded.position();

@@ -1,212 +1,180 @@
 package io.evenkeel.internal.task;
 
-import io.evenkeel.internal.codec.Codec;
-import io.evenkeel.internal.combine.RowsByKey;
+import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.flat.FlatInput;
+import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.flat.KeyTable;
+import io.evenkeel.internal.flat.RowsByKey;
 import io.evenkeel.internal.plan.JoinType;
-import io.evenkeel.internal.record.Records;
-import io.evenkeel.internal.record.Sink;
-import io.evenkeel.record.Pair;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a join of which one side is in memory: the other one is looked up there row by row, as it is read, and is
- * neither kept nor sorted. What only the side in memory has comes at the end. Confined to the task's thread.
+ * The rows of a join of which one side is in memory: the other one is looked up there as it is read, and is neither kept nor
+ * sorted. What only the side in memory has comes at the end. Confined to the task's thread.
  */
-final class ProbedRows implements Records<Object> {
-
-    private static final long NONE = RowsByKey.NONE;
+final class ProbedRows implements FlatInput {
+    private static final int NONE = KeyTable.NONE;
 
     private final RowsByKey held;
-    private final ShuffleCursor read;
+    private final FlatInput other;
     private final JoinType type;
-    private final boolean holdsLeft;
-    private final Codec<Object> keyCodec;
-    private final Codec<Object> heldCodec;
-    private final ProbeBatch probes;
+    private final int heldSide;
+    private final FlatRows joined;
 
-    /** Whether, once the other side is read, what matched nothing in memory, or something, is still due. */
-    private final boolean hasRest;
+    /** Whether rows of the other side are given that match nothing. */
+    private final boolean keepsOther;
 
-    private boolean reading = true;
+    /** Which keys in memory the other side has; null if that makes no difference. */
+    private final boolean @Nullable [] matched;
 
-    /** All keys in memory, once the other side is read, if they have a rest. */
-    private RowsByKey.@Nullable Keys rest;
+    /** The rows of the other side that are at hand, their groups, the next one, and how many of its matches were given. */
+    private @Nullable FlatRows probes;
 
-    /** The present row of the side that is read, or the present key of the rest. */
-    private @Nullable Object key;
+    private int[] groups = {};
+    private int next;
+    private int given;
 
-    private @Nullable Object value;
+    /** Which row meets which. */
+    private final int[] places = new int[FlatRows.MOST_ROWS];
 
-    /** The key in memory that {@link #key} was decoded for. */
-    private long found = NONE;
+    private final int[] met = new int[FlatRows.MOST_ROWS];
 
-    /** The rows in memory that come next: those behind this one, to the last. */
-    private long row = NONE;
+    /** What is due of the rows in memory, once the other side is read. */
+    private @Nullable FlatInput rest;
 
-    private long lastRow = NONE;
-
-    /**
-     * Joins.
-     *
-     * @param held the side in memory, whole
-     * @param read the other side
-     * @param holdsLeft whether the side in memory is the left one
-     * @param chosen which keys are taken; null for all
-     */
-    ProbedRows(
-            RowsByKey held,
-            ShuffleCursor read,
-            JoinType type,
-            boolean holdsLeft,
-            Codec<Object> keyCodec,
-            Codec<Object> heldCodec,
-            Codec<Object> readCodec,
-            @Nullable ChosenKeys chosen) {
+    /** @param sides the pairs of the left side, and of the right one */
+    ProbedRows(RowsByKey held, int heldSide, FlatInput other, JoinType type, List<Shredding> sides) {
         this.held = held;
-        this.read = read;
+        this.heldSide = heldSide;
+        this.other = other;
         this.type = type;
-        this.holdsLeft = holdsLeft;
-        this.keyCodec = keyCodec;
-        this.heldCodec = heldCodec;
-        this.probes = new ProbeBatch(read, held, keyCodec, readCodec, chosen);
-        this.hasRest = type.givesPairs() ? keeps(type, holdsLeft) : holdsLeft;
+        this.keepsOther = keeps(1 - heldSide);
+        this.matched = (type.givesPairs() ? keeps(heldSide) : heldSide == 0)
+                ? new boolean[held.keys().size() + 1]
+                : null;
+        Shredding left = sides.get(0);
+        this.joined = new FlatRows(
+                type.givesPairs()
+                        ? Shredding.pair(
+                                left.parts().get(0),
+                                Shredding.pair(
+                                        Shredding.nullable(left.parts().get(1)),
+                                        Shredding.nullable(sides.get(1).parts().get(1))))
+                        : left);
+    }
+
+    private boolean keeps(int side) {
+        return side == 0 ? type.keepsLeft() : type.keepsRight();
     }
 
     @Override
-    public boolean tryAdvance(Sink<? super Object> sink) throws Exception {
-        Object next = next();
-        if (next == null) {
-            return false;
-        }
-        sink.accept(next);
-        return true;
-    }
-
-    @Override
-    public boolean forEachRemaining(Sink<? super Object> sink) throws Exception {
-        for (Object next = next(); next != null; next = next()) {
-            if (!sink.accept(next)) {
-                return false;
+    public @Nullable FlatRows next() throws IOException {
+        while (rest == null) {
+            FlatRows rows = probes;
+            if (rows == null || next == rows.size()) {
+                readOn();
+                continue;
+            }
+            int most = Math.min(held.rowsAtATime(), rows.rowsAtATime());
+            int count = type.givesPairs() && (keepsOther || !held.isUnique())
+                    ? pairAll(rows.size(), most)
+                    : select(Math.min(rows.size(), next + most));
+            if (count > 0) {
+                return joined(rows, count);
             }
         }
-        return true;
+        FlatRows alone = rest.next();
+        if (alone == null || !type.givesPairs()) {
+            return alone;
+        }
+        KeyTable.ascend(0, alone.size(), places);
+        put(alone, heldSide, alone.size());
+        joined.values().part(1 - heldSide).blank();
+        return joined;
     }
 
-    /** The next row; null at the end. */
-    private @Nullable Object next() {
-        while (row == NONE) {
-            if (reading) {
-                Object alone = readOne();
-                if (alone != null) {
-                    return alone;
-                }
-            } else if (!nextOfRest()) {
-                return null;
+    private void readOn() throws IOException {
+        FlatRows rows = other.next();
+        boolean[] marks = matched;
+        probes = rows;
+        if (rows == null) {
+            rest = marks == null ? () -> null : held.pairs(group -> marks[group + 1] != keeps(heldSide));
+            return;
+        }
+        FlatRows keys = rows.keys();
+        groups = groups.length < rows.size() ? new int[rows.size()] : groups;
+        held.keys().find(keys, groups);
+        if (keys.shredding().kind() == Shredding.Kind.NULLABLE && !type.matchesNull()) {
+            for (int row = 0; row < rows.size(); row++) {
+                groups[row] = keys.column(0).get(row) == 0 ? NONE : groups[row];
             }
         }
-        row = held.following(row);
-        Object heldValue = held.value(row, heldCodec);
-        if (row == lastRow) {
-            row = NONE;
+        if (marks != null) {
+            mark(rows.size(), marks);
         }
-        return type.givesPairs() ? pair(heldValue, value) : single(heldValue);
+        next = !type.givesPairs() && heldSide == 0 ? rows.size() : 0;
     }
 
-    /** Stands before rows in memory. */
-    private void standBefore(long last) {
-        lastRow = last;
-        row = last;
+    private void mark(int rows, boolean[] marks) {
+        for (int row = 0; row < rows; row++) {
+            marks[groups[row] + 1] = true;
+        }
     }
 
-    /** Reads a row of the other side and stands before those in memory that go with it; or gives the row that it is alone. */
-    private @Nullable Object readOne() {
-        if (!probes.next()) {
-            reading = false;
-            read.close();
-            value = null;
-            rest = hasRest ? held.keys() : null;
-            return null;
+    /** Takes each row once that has a match, or each that has none. */
+    private int select(int end) {
+        int withMatch = keepsOther ? 0 : 1;
+        int count = 0;
+        for (int row = next; row < end; row++) {
+            places[count] = row;
+            met[count] = groups[row];
+            count += (groups[row] >>> (Integer.SIZE - 1)) ^ withMatch;
         }
-        long match = match();
-        boolean isAlone = type.givesPairs()
-                ? match == NONE && keeps(type, !holdsLeft)
-                : !holdsLeft && (match != NONE) != type.keepsLeft();
-        if (isAlone) {
-            decodeKey(match);
-            Object alone = probes.value();
-            return type.givesPairs() ? pair(null, alone) : single(alone);
-        }
-        if (match != NONE && type.givesPairs()) {
-            value = probes.value();
-            standBefore(held.lastOf(match));
-        }
-        return null;
+        next = end;
+        return count;
     }
 
-    /** Finds the key in memory that matches, and remembers that it did where that makes a difference. */
-    private long match() {
-        long match = probes.find();
-        if (match == NONE) {
-            return NONE;
-        }
-        if (match != found) {
-            decodeKey(match);
-            if (key == null && !type.matchesNull()) {
-                found = NONE;
-                return NONE;
+    private int pairAll(int end, int most) {
+        int count = 0;
+        while (next < end && count < most) {
+            int group = groups[next];
+            int first = group == NONE ? NONE : held.start(group) + given;
+            int left = group != NONE ? held.start(group + 1) - first : keepsOther ? 1 : 0;
+            int taken = Math.min(left, most - count);
+            for (int i = 0; i < taken; i++) {
+                places[count] = next;
+                met[count++] = first + i;
             }
-            if (hasRest) {
-                held.match(match);
-            }
+            given = taken == left ? 0 : given + taken;
+            next += taken == left ? 1 : 0;
         }
-        return match;
+        return count;
     }
 
-    private void decodeKey(long match) {
-        if (match == NONE || match != found) {
-            key = probes.key();
-            found = match;
+    private FlatRows joined(FlatRows rows, int count) {
+        if (!type.givesPairs()) {
+            joined.pick(rows, places, 0, count);
+            return joined;
         }
-    }
-
-    /** Moves to rows in memory that are due though nothing read goes with them, or because something did. */
-    private boolean nextOfRest() {
-        RowsByKey.Keys keys = rest;
-        while (keys != null && keys.next()) {
-            boolean isWanted = type.givesPairs() ? !keys.isMatched() : keys.isMatched() != type.keepsLeft();
-            if (isWanted) {
-                key = keys.key(keyCodec);
-                standBefore(keys.lastRow());
-                return true;
-            }
+        put(rows, 1 - heldSide, count);
+        FlatRows side = joined.values().part(heldSide);
+        if (keepsOther) {
+            side.pickPresent(held.values(), met, count);
+        } else {
+            side.column(0).fill(1);
+            side.part(0).pick(held.values(), met, 0, count);
         }
-        rest = null;
-        return false;
+        return joined;
     }
 
-    private static boolean keeps(JoinType type, boolean left) {
-        return left ? type.keepsLeft() : type.keepsRight();
-    }
-
-    @SuppressWarnings("NullAway") // keys and values may be null
-    private Object pair(@Nullable Object heldValue, @Nullable Object readValue) {
-        return new Pair<>(key, holdsLeft ? new Pair<>(heldValue, readValue) : new Pair<>(readValue, heldValue));
-    }
-
-    @SuppressWarnings("NullAway") // keys and values may be null
-    private Object single(@Nullable Object left) {
-        return new Pair<>(key, left);
-    }
-
-    @Override
-    public void close() throws IOException {
-        row = NONE;
-        rest = null;
-        if (reading) {
-            reading = false;
-            read.close();
-        }
-        held.close();
+    /** Takes keys and values of a side. */
+    private void put(FlatRows pairs, int side, int count) {
+        joined.size(count);
+        joined.keys().pick(pairs.keys(), places, 0, count);
+        FlatRows values = joined.values().part(side);
+        values.column(0).fill(1);
+        values.part(0).pick(pairs.values(), places, 0, count);
     }
 }

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses how keys and values are written: by the codec of the first one's class, and from the first on that this codec
- * does not take by the one that takes anything. So a task changes its layout at most twice for keys and for values.
+ * does not take by the one that takes anything. Where keys are compared, null only makes it a codec that takes
+ * null, too. So a task changes its layout a few times at most, and never goes back to one.
  *
  * <p>Confined to the task's thread.
  */
@@ -19,6 +20,7 @@ final class RecordEncoder {
     private final boolean checkKeys;
     private @Nullable Codec<Object> keyCodec;
     private @Nullable Codec<Object> valueCodec;
+    private @Nullable Codec<Object> firstOfValues;
 
     /**
      * @param keyless whether records have no key
@@ -28,6 +30,11 @@ final class RecordEncoder {
         this.codecs = codecs;
         this.checkKeys = checkKeys;
         this.keyCodec = keyless ? codecs.none() : null;
+    }
+
+    /** Values are written by this codec as long as it takes them. */
+    void prefer(Codec<Object> ofValues) {
+        firstOfValues = ofValues;
     }
 
     /** Whether no record was adopted yet. */
@@ -47,14 +54,16 @@ final class RecordEncoder {
             StructuralEquality.check(key);
             StructuralEquality.checkCopy(key, adoptedKey);
         }
-        Codec<Object> adoptedValue = adopted(valueCodec, value);
+        Codec<Object> adoptedValue = adopted(valueCodec == null ? firstOfValues : valueCodec, value);
         keyCodec = adoptedKey;
         valueCodec = adoptedValue;
         return new RecordLayout(adoptedKey.descriptor(), adoptedValue.descriptor());
     }
 
     private Codec<Object> adopted(@Nullable Codec<Object> present, @Nullable Object value) {
-        if (present == null) {
+        if (checkKeys) {
+            return codecs.widened(present, value);
+        } else if (present == null) {
             return codecs.forValue(value);
         }
         return present.accepts(value) ? present : codecs.tagged();

@@ -4,7 +4,12 @@ import io.evenkeel.id.ShuffleId;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RecordLayout;
+import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.flat.FlatInput;
+import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.plan.adapt.KeyChoice;
+import io.evenkeel.internal.read.ChunkReader;
+import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
 import io.evenkeel.internal.sort.SpillContext;
@@ -14,13 +19,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The shuffles that a reduce step reads, and how their records are encoded. Confined to the task's thread. */
 final class ReduceInputs {
 
     /** What is read of one shuffle. */
-    private record Input(ShuffleId shuffle, List<MapStatus> statuses, ShufflePartitionSpec share) {}
+    private record Input(Supplier<ChunkReader> chunks, Set<RecordLayout> layouts, LongSupplier bytes) {}
 
     private final TaskContext context;
     private final ExecutorServices services;
@@ -35,7 +43,30 @@ final class ReduceInputs {
     }
 
     void add(List<MapStatus> statuses, ShuffleId shuffle, ShufflePartitionSpec share) {
-        inputs.add(new Input(shuffle, statuses, share));
+        Set<RecordLayout> layouts = new LinkedHashSet<>();
+        statuses.forEach(status -> layouts.addAll(status.layouts()));
+        inputs.add(new Input(
+                () -> services.chunks().open(shuffle, share, statuses, context.counters()),
+                layouts,
+                () -> bytes(statuses, share)));
+    }
+
+    /** Adds rows that no shuffle brought; they are read once, and closed then. */
+    void add(Records<Object> rows, MergeOperator.KeyedSide side, LocalShuffle kept) throws Exception {
+        try (ColumnOutput output = new ColumnOutput(
+                side.key(),
+                side.value(),
+                RowPartitioner.of(new PartitionRule.ByHash(1), 0, codecs()),
+                1,
+                kept,
+                KeyWatch.none(),
+                services,
+                spills.memory())) {
+            rows.forEachRemaining(output);
+            output.finish();
+        }
+        kept.finish();
+        inputs.add(new Input(() -> kept, new LinkedHashSet<>(kept.layouts()), kept::bytes));
     }
 
     /** Only some of the rows are taken, by their keys. */
@@ -68,53 +99,95 @@ final class ReduceInputs {
 
     /** Starts to read one of the shuffles; the caller closes the cursor. */
     ShuffleCursor open(int number) {
-        Input input = inputs.get(number);
-        return new ShuffleCursor(
-                services.chunks().open(input.shuffle(), input.share(), input.statuses(), context.counters()), context);
+        return new ShuffleCursor(inputs.get(number).chunks().get(), context);
+    }
+
+    /** The same as flat pairs, of the keys that are taken. */
+    FlatInput openFlat(int number, Shredding pairs) {
+        return new FlatShuffle(open(number), pairs, chosen(pairs.parts().get(0).ownCodec()));
+    }
+
+    /** What takes pairs into memory, and leaves room for other structures of the task. */
+    HeldInput hold(FlatInput input, Shredding pairs) {
+        return new HeldInput(input, pairs, spills.memory(), services.combineBytes());
+    }
+
+    /** The pairs of one input, with such keys. */
+    Shredding flatPairs(Shredding keys, int number) {
+        return Shredding.pair(keys, Shredding.of(covering(valueCodecs(number)).orElse(codecs().tagged())));
+    }
+
+    /** The columns that take all keys of all inputs, if keys are equal where these are. */
+    Optional<Shredding> flatKeys() {
+        return covering(keyCodecs()).filter(Codec::canonical).map(Shredding::of);
+    }
+
+    /** Whether some records of an input lie column by column. */
+    boolean hasBlocks(int number) {
+        return inputs.get(number).layouts().stream().anyMatch(RecordLayout::isInColumns);
+    }
+
+    /** Whether no value of any input is written by another codec. */
+    boolean hasOnlyValuesOf(Codec<Object> codec) {
+        return IntStream.range(0, count())
+                .allMatch(number -> Set.of(codec.descriptor()).containsAll(valueCodecs(number)));
+    }
+
+    private Optional<Codec<Object>> covering(Set<String> names) {
+        Optional<Codec<Object>> all = names.stream().findFirst().map(codecs()::fromDescriptor);
+        for (String name : names) {
+            all = all.flatMap(codec -> codecs().covering(codec, codecs().fromDescriptor(name)));
+        }
+        return all;
     }
 
     /** How many bytes there are to read of one shuffle, about. */
     long bytes(int number) {
-        Input input = inputs.get(number);
+        return inputs.get(number).bytes().getAsLong();
+    }
+
+    private static long bytes(List<MapStatus> statuses, ShufflePartitionSpec share) {
         long bytes = 0;
-        for (MapStatus status : input.statuses()) {
-            for (int reducer = input.share().first(); reducer < input.share().end(); reducer++) {
+        for (MapStatus status : statuses) {
+            for (int reducer = share.first(); reducer < share.end(); reducer++) {
                 bytes += status.sizes().bytes(reducer);
             }
         }
-        return bytes / input.share().parts();
+        return bytes / share.parts();
     }
 
-    /** How much memory a side of a join may take that is not sorted, so that other structures of the task have room. */
+    /** How much memory values of groups may take that are not sorted, so that other structures of the task have room. */
     long joinBytes() {
         return services.combineBytes() / 2;
     }
 
     /** The codec that all keys of all inputs are written by; empty if they differ, or nothing was written. */
     Optional<Codec<Object>> keyCodec() {
+        return only(keyCodecs());
+    }
+
+    private Set<String> keyCodecs() {
         Set<String> names = new LinkedHashSet<>();
         for (int i = 0; i < inputs.size(); i++) {
-            layouts(i).forEach(layout -> names.add(layout.keyCodec()));
+            inputs.get(i).layouts().forEach(layout -> names.add(layout.keyCodec()));
         }
-        return only(names);
+        return names;
     }
 
     /** The codec that all values of one input are written by; empty if they differ, or nothing was written. */
     Optional<Codec<Object>> valueCodec(int number) {
+        return only(valueCodecs(number));
+    }
+
+    private Set<String> valueCodecs(int number) {
         Set<String> names = new LinkedHashSet<>();
-        layouts(number).forEach(layout -> names.add(layout.valueCodec()));
-        return only(names);
+        inputs.get(number).layouts().forEach(layout -> names.add(layout.inRows().valueCodec()));
+        return names;
     }
 
     private Optional<Codec<Object>> only(Set<String> names) {
         return names.size() == 1
                 ? Optional.of(codecs().fromDescriptor(names.iterator().next()))
                 : Optional.empty();
-    }
-
-    private Set<RecordLayout> layouts(int number) {
-        Set<RecordLayout> layouts = new LinkedHashSet<>();
-        inputs.get(number).statuses().forEach(status -> layouts.addAll(status.layouts()));
-        return layouts;
     }
 }

@@ -1,8 +1,11 @@
 package io.evenkeel.internal.task;
 
+import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.column.FlatPairs;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.ReduceVisitor;
 import io.evenkeel.internal.record.Records;
+import java.util.Optional;
 
 /** Opens the reduce side of exchanges. Confined to the task's thread. */
 record ReduceOpener(ReduceInputs inputs) implements ReduceVisitor<Records<Object>> {
@@ -18,7 +21,10 @@ record ReduceOpener(ReduceInputs inputs) implements ReduceVisitor<Records<Object
 
     @Override
     public Records<Object> pairs(ReduceOperator.Pairs operator) throws Exception {
-        return new RowsOfShuffle(inputs.open(0), true);
+        Optional<Shredding> keys = inputs.hasBlocks(0) ? inputs.flatKeys() : Optional.empty();
+        return keys.isPresent()
+                ? new FlatPairs(inputs.openFlat(0, inputs.flatPairs(keys.get(), 0)))
+                : new RowsOfShuffle(inputs.open(0), true);
     }
 
     @Override

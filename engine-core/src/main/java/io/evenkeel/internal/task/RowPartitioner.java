@@ -6,6 +6,7 @@ import io.evenkeel.function.Partitioner;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.flat.BlockScatter;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 abstract class RowPartitioner {
 
     /** Stands for a reducer where a row is not written. */
-    static final int NOWHERE = -1;
+    static final int NOWHERE = BlockScatter.NOWHERE;
 
     /**
      * The reducer of the next row, or {@link #NOWHERE}.

@@ -1,9 +1,12 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.codec.ByteReader;
+import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RecordLayout;
+import io.evenkeel.internal.flat.ColumnBlocks;
+import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.read.Chunk;
 import io.evenkeel.internal.read.ChunkReader;
 import io.evenkeel.operator.TaskContext;
@@ -26,6 +29,13 @@ final class ShuffleCursor implements Closeable {
     private @Nullable Chunk chunk;
     private int left;
 
+    private final ColumnBlocks blocks = new ColumnBlocks();
+    private final ByteWriter rows = new ByteWriter(0);
+    private @Nullable FlatRows flat;
+
+    /** Whether the records that are left lie in {@link #flat}. */
+    private boolean isInColumns;
+
     ShuffleCursor(ChunkReader reader, TaskContext context) {
         this.reader = reader;
         this.codecs = context.codecs();
@@ -41,17 +51,45 @@ final class ShuffleCursor implements Closeable {
                 return false;
             }
         }
+        if (isInColumns) {
+            toRows();
+        }
         left--;
         return true;
     }
 
-    /** The same, but false also at the end of a chunk, whose bytes stay valid. */
-    boolean nextInChunk() {
-        if (left == 0) {
-            return false;
+    /** Takes the next records, of one chunk, as flat pairs of the codecs of the moment; null at the end. Not after {@link #next}. */
+    @Nullable
+    FlatRows nextFlat() {
+        while (left == 0) {
+            if (!nextChunk()) {
+                return null;
+            }
         }
-        left--;
-        return true;
+        FlatRows pairs = flat();
+        if (!isInColumns) {
+            pairs.readAll(in, Math.min(left, FlatRows.MOST_ROWS));
+        }
+        left -= pairs.size();
+        return pairs;
+    }
+
+    private FlatRows flat() {
+        if (flat == null) {
+            flat = FlatRows.ofPairs(keyCodec, valueCodec);
+        }
+        return flat;
+    }
+
+    /** Writes the records of a block one behind the other. */
+    private void toRows() {
+        FlatRows pairs = flat();
+        rows.reset();
+        for (int row = 0; row < pairs.size(); row++) {
+            pairs.write(row, rows);
+        }
+        in.reset(rows.array(), 0, rows.position());
+        isInColumns = false;
     }
 
     private boolean nextChunk() {
@@ -71,7 +109,13 @@ final class ShuffleCursor implements Closeable {
         if (!read.layout().equals(layout)) {
             layout = read.layout();
             keyCodec = codecs.fromDescriptor(read.layout().keyCodec());
-            valueCodec = codecs.fromDescriptor(read.layout().valueCodec());
+            valueCodec = codecs.fromDescriptor(read.layout().inRows().valueCodec());
+            flat = null;
+        }
+        isInColumns = read.layout().isInColumns();
+        if (isInColumns) {
+            blocks.read(in, read.records(), read.from(), read.to(), flat());
+            return true;
         }
         for (int skipped = 0; skipped < read.from(); skipped++) {
             keyCodec.skip(in);

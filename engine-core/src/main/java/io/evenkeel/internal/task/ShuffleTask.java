@@ -132,8 +132,19 @@ final class ShuffleTask {
         }
         Combiner<Object, Object> combiner = output.combiner();
         if (combiner != null) {
-            return CombiningOutput.of(
+            return new CombiningOutput(
                     output, combiner, partitioner, writer, services.codecs(), spills, services.combineBytes(), keys);
+        }
+        if (partitioner.usesHashOnly()) {
+            return new ColumnOutput(
+                    output.key(),
+                    output.value(),
+                    partitioner,
+                    rule.partitions(),
+                    writer,
+                    keys,
+                    services,
+                    spills.memory());
         }
         boolean keyless = rule instanceof PartitionRule.ByOrdinal;
         RecordEncoder encoder = new RecordEncoder(services.codecs(), keyless, partitioner.usesHash());

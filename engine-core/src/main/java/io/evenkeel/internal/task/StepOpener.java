@@ -166,7 +166,8 @@ final class StepOpener implements Closeable {
                     : step.reads(at.partition());
             List<MergedRows.Part> parts = new ArrayList<>();
             places.forEach(place -> parts.add(() -> openPart(place)));
-            return Optional.of(MergedRows.open(step.operator(), parts, task, spills));
+            Records<Object> rows = MergedRows.open(step.operator(), parts, task, services, spills);
+            return Optional.of(step.operator() instanceof MergeOperator.ReduceInPlace ? lastRow.watch(rows) : rows);
         }
 
         @Override

@@ -274,13 +274,28 @@ class ColumnWorkTest {
         assertThat(values.longs(0)[3]).isEqualTo(503);
     }
 
+    @Test
+    void numbersThatAreOnlyComputedBecomeColumns() throws Exception {
+        ColumnRows rows = rows();
+        SerializableFunction<Object, Object> function =
+                of(row -> new Pair<>(row.word(), row.number() > 2 ? row.number() / 2.0 : -1));
+        ColumnRows computed = mapped(rows, function);
+        assertThat(computed.isMapped()).isFalse();
+        for (int at = 0; at < rows.size(); at++) {
+            assertThat(computed.row(at)).isEqualTo(function.apply(rows.row(at)));
+        }
+        assertThat(mapped(rows, of(row -> 1 / (row.number() - 3))).isMapped())
+                .as("what fails is left to fail at its row")
+                .isTrue();
+    }
+
     /** They are called where they do anything else, if only by what a cast or an accessor of the program's does. */
     @Test
     void functionsThatDoMoreAreCalled() throws Exception {
         ColumnRows rows = rows();
         List<Object> seen = new ArrayList<>();
         for (SerializableFunction<Object, Object> function : List.of(
-                of(row -> row.number() + 1),
+                of(row -> row.number() + System.nanoTime()),
                 of(row -> row.number() == 3 ? row : row.word()),
                 of(row -> new Own(row.number())),
                 of(row -> new Pair<>(row.word().trim(), row)),

@@ -156,7 +156,7 @@ class ComponentReadsTest {
         assertRead(function(row -> revenue(row, 3)), 3, 4, 5);
         assertRead(function(row -> row.number() + revenue(row, 3)), 1, 3, 4, 5);
         assertThat(reads.components(function(row -> same(row)))).isNull();
-        assertThat(reads.components(function(row -> same(row).number()))).isNull();
+        assertCopied(function(row -> same(row).number()), 1, Integer.class);
     }
 
     @Test

@@ -114,7 +114,7 @@ class FunctionReadsTest {
                 .isEqualTo("key.number value.word");
         assertThat(read(both -> both.right() == null)).isEqualTo("value?");
         assertThat(read(both -> (both.left() == null ? both.right() : both.left()).number()))
-                .isEqualTo("key.number value");
+                .isEqualTo("key.number value.number");
         assertThat(read(both -> {
                     Row row = both.left();
                     for (int i = 0; i < 3; i++) {
@@ -160,7 +160,7 @@ class FunctionReadsTest {
         SerializableFunction<Row, Object> one = Row::word;
         SerializableFunction<Row, Object> other = Row::number;
         boolean isOne = seen.isEmpty();
-        assertThat(read(both -> (isOne ? one : other).apply(both.left()))).isEqualTo("key");
+        assertThat(read(both -> (isOne ? one : other).apply(both.left()))).isEqualTo("key.number key.word");
         assertThat(new ComponentReads(Row.class)
                         .components((SerializableFunction<Row, Object>) row -> (isOne ? one : other).apply(row)))
                 .isNull();

@@ -109,11 +109,11 @@ final class ByteAggregationMapTest {
     }
 
     /**
-     * SPARK-19500: it is sorted with one key less than fills it, with just as many, and after it refused one more; and after
+     * SPARK-19500: it is read with one key less than fills it, with just as many, and after it refused one more; and after
      * a table that was not granted, the next one is.
      */
     @Test
-    void sortsAtItsLimitAndGrowsAfterARefusal() throws IOException {
+    void isReadAtItsLimitAndGrowsAfterARefusal() throws IOException {
         TestKeys keys = new TestKeys(1000, 0, 0);
         for (int count = 127; count <= 129; count++) {
             try (SpillSceneMemory memory = new SpillSceneMemory(false);
@@ -122,12 +122,13 @@ final class ByteAggregationMapTest {
                 for (int i = 0; i < count; i++) {
                     assertThat(update(map, keys, "key" + i, 1)).isEqualTo(i < 128);
                 }
-                long[] pointers = map.sortPointers();
+
                 assertThat(map.size()).isEqualTo(Math.min(128, count));
-                for (int i = 1; i < map.size(); i++) {
-                    assertThat(Long.compareUnsigned(pointers[2 * i - 2], pointers[2 * i]))
-                            .isLessThanOrEqualTo(0);
+                int read = 0;
+                for (ByteAggregationMap.Entries entries = map.entries(); entries.next(); ) {
+                    read++;
                 }
+                assertThat(read).isEqualTo(map.size());
             }
         }
         try (TaskMemory task = new MemoryManager(1 << 16).forTask(SpillSceneMemory.anyTask())) {

@@ -2,11 +2,15 @@ package io.evenkeel.internal.combine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.config.Configuration;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.codec.ByteWriter;
-import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.CodecSettings;
+import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.sort.SpillScene;
+import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -80,13 +84,6 @@ final class SpillingAggregatorsTest {
         assertThat(actual).isEqualTo(expected);
     }
 
-    /** Takes what was combined for an encoded key. */
-    @FunctionalInterface
-    private interface Updating {
-
-        void update(byte[] key, int offset, int length, long hash, long combined) throws Exception;
-    }
-
     private record LongInput(TestKeys keys, LongCombiner.Kind kind, List<@Nullable String> order, List<Long> values) {
 
         static LongInput random(Random random) {
@@ -108,68 +105,41 @@ final class SpillingAggregatorsTest {
             }
             return result;
         }
-
-        void feed(Updating aggregator, Disturbance disturbance) throws Exception {
-            Codec<String> codec = TestCodecs.texts(true);
-            ByteWriter out = new ByteWriter(64);
-            for (int i = 0; i < order.size(); i++) {
-                out.reset();
-                out.writeByte(1);
-                write(codec, order.get(i), out);
-                disturbance.maybe();
-                aggregator.update(out.array(), 1, out.position() - 1, keys.hash(order.get(i)), values.get(i));
-            }
-        }
     }
 
     @SuppressWarnings("NullAway") // null is a key like any other
-    private static void write(Codec<String> codec, @Nullable String key, ByteWriter out) {
-        codec.write(key, out);
-    }
-
     private static List<Row> aggregateLongs(SpillScene scene, LongInput input, Random random, int often, long[] spills)
             throws Exception {
         Disturbance disturbance = new Disturbance(scene, random, often);
-        try (SpillingLongAggregator<String> aggregator = new SpillingLongAggregator<>(
-                scene.context(), input.kind, TestCodecs.texts(true), 1 << (8 + random.nextInt(10)))) {
-            input.feed(aggregator::update, disturbance);
-            List<Row> rows = read(aggregator.finish(), false, disturbance);
-            spills[0] += aggregator.spills();
-            return rows;
+        CodecRegistry codecs = new CodecRegistry(Row.class.getClassLoader(), CodecSettings.from(Configuration.empty()));
+        FlatRows pairs = FlatRows.ofPairs(codecs.fromDescriptor("nullable:string"), codecs.forValue(0L));
+        int[] next = {0};
+        List<Row> rows = new ArrayList<>();
+        try (MergedGroups groups = new MergedGroups(
+                scene.context(), Combiners.untyped(new LongCombiner<>(input.kind)), pairs.shredding(), () -> {})) {
+            groups.merge(() -> {
+                pairs.size(0);
+                for (int i = random.nextInt(50); i >= 0 && next[0] < input.order.size(); i--) {
+                    disturbance.maybe();
+                    pairs.add(new Pair<>(input.order.get(next[0]), input.values.get(next[0]++)), new ByteWriter(0));
+                }
+                return pairs.size() == 0 ? null : pairs;
+            });
+            for (FlatRows some = groups.next(); some != null; some = groups.next()) {
+                for (int row = 0; row < some.size(); row++) {
+                    disturbance.maybe();
+                    String key = (String) some.keys().value(row);
+                    rows.add(new Row(input.keys.hash(key), key, some.values().value(row)));
+                }
+            }
         }
-    }
-
-    private static List<Row> aggregateNumbers(
-            SpillScene scene, LongInput input, Random random, int often, long[] spills) throws Exception {
-        Disturbance disturbance = new Disturbance(scene, random, often);
-        try (SpillingEncodedAggregator<String, Long> aggregator = new SpillingEncodedAggregator<>(
-                scene.context(), new LongCombiner<>(input.kind), TestCodecs.texts(true), TestCodecs.longs())) {
-            input.feed(aggregator::merge, disturbance);
-            List<Row> rows = read(aggregator.finish(), false, disturbance);
-            spills[0] += aggregator.spills();
-            return rows;
-        }
-    }
-
-    /** One of the aggregators of longs. */
-    @FunctionalInterface
-    private interface Aggregating {
-
-        List<Row> aggregate(SpillScene scene, LongInput input, Random random, int often, long[] spills)
-                throws Exception;
-    }
-
-    @Test
-    void longsAreCombinedAsAHashMapDoesWithEveryAmountOfMemory() {
-        assertCombined(SpillingAggregatorsTest::aggregateLongs);
+        spills[0] += scene.counters().snapshot(0).spills();
+        return rows;
     }
 
     @Test
     void numbersAreCombinedAsAHashMapDoesWithEveryAmountOfMemory() {
-        assertCombined(SpillingAggregatorsTest::aggregateNumbers);
-    }
 
-    private void assertCombined(Aggregating longs) {
         long[] spills = new long[1];
         Seeds.each("SpillingAggregatorsTest", 30, seed -> {
             Random random = new Random(seed);
@@ -177,18 +147,18 @@ final class SpillingAggregatorsTest {
             List<Row> unspilled;
             try (SpillScene scene = new SpillScene(temp, 100 << 20, SpillScene.small(4), SpillScene.anyPages(random))) {
                 long[] none = new long[1];
-                unspilled = longs.aggregate(scene, input, new Random(17), 0, none);
+                unspilled = aggregateLongs(scene, input, new Random(17), 0, none);
                 assertSameAs(input.expected(), unspilled, input.keys);
                 scene.assertNothingLeft();
             }
             try (SpillScene scene = new SpillScene(
                     temp, 12_000 + random.nextInt(30_000), SpillScene.small(3), SpillScene.anyPages(random))) {
-                assertThat(longs.aggregate(scene, input, random, 0, spills))
+                assertThat(aggregateLongs(scene, input, random, 0, spills))
                         .containsExactlyInAnyOrderElementsOf(unspilled);
                 scene.assertNothingLeft();
             }
             try (SpillScene scene = new SpillScene(temp, 300_000, SpillScene.small(3), SpillScene.anyPages(random))) {
-                assertThat(longs.aggregate(scene, input, random, 1 + random.nextInt(400), spills))
+                assertThat(aggregateLongs(scene, input, random, 1 + random.nextInt(400), spills))
                         .containsExactlyInAnyOrderElementsOf(unspilled);
                 scene.assertNothingLeft();
             }

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Joins of shuffles, whichever side is taken into memory, and whether it fits there or not, against a naive join. */
 final class JoinReaderTest {
 
-    private static final int JOINS = 60;
-    private static final long LITTLE = 48 << 10;
+    private static final int JOINS = 100;
+    private static final long LITTLE = 32 << 10;
     private static final long PLENTY = 2 << 20;
     private static final long MUCH = 64 << 20;
 
@@ -70,7 +70,7 @@ final class JoinReaderTest {
             List<String> actual = new ArrayList<>();
             try (Records<Object> rows = scene.open(new ReduceOperator.Join(type))) {
                 String side = left.size() < right.size() ? ", left " : ", right ";
-                if (rows instanceof ProbedRows) {
+                if (scene.spills() == 0) {
                     ways.add(type + side + "held");
                 } else if (Math.min(left.size(), right.size()) <= FEW) {
                     ways.add(type + side + "moved");
@@ -82,7 +82,7 @@ final class JoinReaderTest {
                 rows.forEachRemaining(row -> actual.add(String.valueOf(row)));
                 assertThat(rows.tryAdvance(row -> true)).isFalse();
             }
-            assertThat(actual).containsExactlyInAnyOrderElementsOf(expected);
+            assertThat(sorted(actual)).isEqualTo(sorted(expected));
             closedHalfRead(scene, type, random.nextInt(1 + expected.size()));
             scene.assertReleased();
         }
@@ -118,7 +118,7 @@ final class JoinReaderTest {
             shuffle(scene, right, random);
             List<String> actual = new ArrayList<>();
             try (Records<Object> rows = scene.open(new ReduceOperator.Join(type))) {
-                assertThat(rows).isInstanceOf(ProbedRows.class);
+                assertThat(scene.spills()).isZero();
                 rows.forEachRemaining(row -> actual.add(String.valueOf(row)));
             }
             assertThat(sorted(actual)).isEqualTo(sorted(naive(left, right, type)));
@@ -150,7 +150,9 @@ final class JoinReaderTest {
         int nulls = random.nextInt(3) == 0 ? 20 : count + 1;
         List<Pair<Integer, String>> rows = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            rows.add(Pair.of(random.nextInt(nulls) == 0 ? null : random.nextInt(2 * keys), side + i));
+            rows.add(Pair.of(
+                    random.nextInt(nulls) == 0 ? null : random.nextInt(2 * keys),
+                    side.repeat(keys > 100 ? 60 : 1) + i));
         }
         return rows;
     }

@@ -157,7 +157,7 @@ final class ReduceScene implements AutoCloseable {
     Records<Object> merge(MergeOperator operator, List<List<Object>> parts) throws Exception {
         List<MergedRows.Part> opening = new ArrayList<>();
         parts.forEach(rows -> opening.add(() -> new IteratorRecords<>(rows.iterator())));
-        return MergedRows.open(operator, opening, task, spills);
+        return MergedRows.open(operator, opening, task, services, spills);
     }
 
     long spills() {

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.shuffle.segment;
 
+import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.memory.MemoryConsumer;
 import io.evenkeel.internal.shuffle.ShuffleSettings;
@@ -27,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * behind whatever was written there before. Later ones are compressed and stay in memory as long as there is some; else they go
  * to the {@link SegmentSink}, reducer by reducer, so that each reducer's lie together.
  *
- * <p>Rows of many reducers go to their buffers by way of a {@link RowStage}. Rows of one reducer and layout keep the order
- * they came in.
+ * <p>Rows of many reducers go to their buffers by way of a {@link RowStage}. Rows of one reducer keep the order they came in,
+ * unless a layout comes again behind another one.
  *
  * <p>Memory: what encoding and committing need is acquired at the start, with a little for buffers, so that a row can
  * always be taken. Buffers and chunks acquire as they come. Acquiring can call {@link #spill} on this very object; nothing
@@ -147,6 +148,20 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         writeSlowly(reducer, bytes, offset, length);
     }
 
+    /** Takes rows that are a chunk as they are. */
+    public void writeBlock(int reducer, RecordLayout layout, ByteWriter block, int count) throws IOException {
+        checkOpen();
+        try {
+            drain();
+            memory.settleEntries(chunks);
+            writeAlone(layouts.numberOf(layout), reducer, block.array(), 0, block.position(), count);
+            records += count;
+        } catch (IOException | RuntimeException | Error e) {
+            state = State.FAILED;
+            throw e;
+        }
+    }
+
     private static boolean add(@Nullable ReducerBuffer buffer, byte[] bytes, int offset, int length) {
         return buffer != null && buffer.add(bytes, offset, length);
     }
@@ -223,12 +238,14 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
     private void put(Lane taken, int reducer, byte[] bytes, int offset, int length) throws IOException {
         ReducerBuffer buffer = taken.of(reducer);
         if (!buffer.takes(length, chunkBytes)) {
-            seal(taken, reducer);
+            for (Lane earlier : lanes.upTo(taken)) {
+                seal(earlier, reducer);
+            }
         }
         boolean hasRoom = length <= buffer.capacity() - buffer.filled();
         boolean fits = length <= chunkBytes && (hasRoom || grow(buffer, length));
         if (!fits || !buffer.add(bytes, offset, length)) {
-            writeAlone(taken, reducer, bytes, offset, length);
+            writeAlone(taken.layout(), reducer, bytes, offset, length, 1);
         }
     }
 
@@ -308,18 +325,19 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         return segment;
     }
 
-    /** Writes a row that no buffer has room for, behind all that its reducer got before. */
-    private void writeAlone(Lane taken, int reducer, byte[] bytes, int offset, int length) throws IOException {
+    /** Writes rows as a chunk of their own, behind all that their reducer got before. */
+    private void writeAlone(int layout, int reducer, byte[] bytes, int offset, int length, int count)
+            throws IOException {
         Segment segment = segmentOf(reducer);
         if (placed.takesNext()) {
             placeBuffered(segment, reducer);
-            segment.place(placed.write(taken.layout(), bytes, offset, length, 1));
+            segment.place(placed.write(layout, bytes, offset, length, count));
             chunks++;
             return;
         }
         FileAppender out = sink.begin(reducer);
         int run = writeKept(segment, out) + writeBuffered(segment, reducer, out);
-        segment.wrote(encoder.encode(out, taken.layout(), bytes, offset, length, 1));
+        segment.wrote(encoder.encode(out, layout, bytes, offset, length, count));
         segment.endRun(run + 1);
         sink.end();
         chunks++;

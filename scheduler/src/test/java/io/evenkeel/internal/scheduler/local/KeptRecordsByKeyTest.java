@@ -12,12 +12,16 @@ import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.testing.Seeds;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -226,6 +230,37 @@ class KeptRecordsByKeyTest {
                             .values()
                             .collect())
                     .containsExactly(List.of(), List.of());
+        }
+    }
+
+    record Line(int number, String word) {}
+
+    /** A reader fills the same columns again and again unless it is told that they are kept. */
+    @Test
+    void rowsOfAFileThatAreKeptBehindAStepStayAsTheyWere() throws IOException {
+        List<Line> lines = IntStream.range(0, 60_000)
+                .mapToObj(i -> new Line(i, "w" + i % 7))
+                .toList();
+        Path file = Files.write(
+                directory.resolve("lines.csv"),
+                Stream.concat(Stream.of("number,word"), lines.stream().map(line -> line.number() + "," + line.word()))
+                        .toList());
+        try (TestCluster cluster = TestCluster.of(1, 2, directory)) {
+            Dataset<Line> kept = cluster.session()
+                    .csv(file.toString())
+                    .records(Line.class)
+                    .keyBy(Line::word)
+                    .values()
+                    .cache();
+            assertThat(kept.collect().equals(lines)).isTrue();
+        }
+    }
+
+    @Test
+    void onlyTheFirstOfKeptPairsLacksAValue() {
+        try (TestCluster cluster = TestCluster.of(1, 2, directory)) {
+            Dataset<Pair<Long, Long>> pairs = cluster.session().range(0, 1_000).map(i -> Pair.of(i, i == 0 ? null : i));
+            assertThat(pairs.cache().collect()).isEqualTo(pairs.collect());
         }
     }
 }

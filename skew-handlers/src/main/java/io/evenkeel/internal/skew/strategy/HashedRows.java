@@ -17,9 +17,18 @@ import org.jspecify.annotations.Nullable;
  * @param bits how many first bits the directory goes by
  * @param starts where in the other arrays each pattern begins; one more at the end
  * @param keys by place; empty where their hashes tell them apart
+ * @param filter has a bit for the last bits of each hash: most keys that are not there show here, near the processor
  */
 @SuppressWarnings("ArrayRecordComponent") // made once and broadcast
-record HashedRows(int bits, int[] starts, long[] hashes, Object[] keys, PlacedValues values, Keys kind)
+record HashedRows(
+        int bits,
+        int[] starts,
+        long[] hashes,
+        Object[] keys,
+        PlacedValues values,
+        Keys kind,
+        long[] filter,
+        boolean isUnique)
         implements HeldSide {
 
     private static final int MOST_BITS = 24;
@@ -47,13 +56,27 @@ record HashedRows(int bits, int[] starts, long[] hashes, Object[] keys, PlacedVa
             orderedValues[place] = values.get(row);
         }
         Keys kind = Keys.ofAll(keys);
+        long[] filter = new long[Math.max(1, (1 << bits) / Long.BYTES)];
+        boolean isUnique = true;
+        for (int place = 0; place < rows; place++) {
+            filter[word(hashes[place], filter)] |= 1L << hashes[place];
+            for (int other = starts[pattern(hashes[place], bits)]; isUnique && other < place; other++) {
+                isUnique = hashes[other] != hashes[place];
+            }
+        }
         return new HashedRows(
                 bits,
                 starts,
                 hashes,
                 kind == Keys.ANY ? orderedKeys : new Object[0],
                 PlacedValues.of(Arrays.asList(orderedValues)),
-                kind);
+                kind,
+                filter,
+                isUnique);
+    }
+
+    private static int word(long hash, long[] filter) {
+        return (int) (hash >>> 6) & (filter.length - 1);
     }
 
     /** What all keys are. */
@@ -82,20 +105,40 @@ record HashedRows(int bits, int[] starts, long[] hashes, Object[] keys, PlacedVa
         return find(key) != NONE;
     }
 
-    /** The place of the first row with this key; {@link #NONE} if there is none. */
-    int find(@Nullable Object key) {
+    @Override
+    public int find(@Nullable Object key) {
         return kind == Keys.ANY || kind == Keys.of(key) ? first(StructuralHash.hash(key), key) : NONE;
     }
 
     @Override
-    public int find(RowValues rows, int row) {
-        Class<?> numbers = rows.numberKeys();
-        if (numbers == Integer.class && kind == Keys.INTEGERS) {
-            return first(StructuralHash.ofInteger(rows.numberKey(row)), null);
-        } else if (numbers == Long.class && kind == Keys.LONGS) {
-            return first(StructuralHash.ofLong(rows.numberKey(row)), null);
+    public void findAll(RowValues rows, int[] into) {
+        if (kind == Keys.ANY || rows.numberKeys() != (kind == Keys.INTEGERS ? Integer.class : Long.class)) {
+            for (int row = 0; row < rows.size(); row++) {
+                into[row] = find(rows.key(row));
+            }
+            return;
         }
-        return find(rows.key(row));
+        int[] likely = new int[rows.size()];
+        int count = filter(rows.keyNumbers(), likely);
+        Arrays.fill(into, 0, rows.size(), NONE);
+        for (int i = 0; i < count; i++) {
+            into[likely[i]] = first(hash(rows.numberKey(likely[i])), null);
+        }
+    }
+
+    /** Finds the rows whose keys may be there; gives how many they are. */
+    private int filter(long[] numbers, int[] into) {
+        int count = 0;
+        for (int row = 0; row < into.length; row++) {
+            long hash = hash(numbers[row]);
+            into[count] = row;
+            count += (int) (filter[word(hash, filter)] >>> hash) & 1;
+        }
+        return count;
+    }
+
+    private long hash(long number) {
+        return kind == Keys.INTEGERS ? StructuralHash.ofInteger(number) : StructuralHash.ofLong(number);
     }
 
     @Override

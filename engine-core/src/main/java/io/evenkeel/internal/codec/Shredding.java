@@ -1,0 +1,112 @@
+package io.evenkeel.internal.codec;
+
+import io.evenkeel.record.Pair;
+import java.lang.invoke.MethodType;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the values of a codec fall into columns: a tree whose leaves are the parts of an encoding, in their order there. It
+ * follows from the codec alone, so writers and readers of one layout agree on it. Immutable.
+ *
+ * @param type a primitive type for numbers; else a class that all values have
+ * @param codec null for a primitive component of a record
+ * @param columns how many it has
+ */
+public record Shredding(Kind kind, Class<?> type, @Nullable Codec<Object> codec, List<Shredding> parts, int columns) {
+    /** What has more stays encoded: the JVM does not compile the method that would put it together. */
+    private static final int MOST_COLUMNS = 256;
+
+    /** What a part is. */
+    public enum Kind {
+        /** A column of primitive values. */
+        NUMBER,
+        /** A column of values that can't be taken apart. */
+        ENCODED,
+        /** A column that tells whether there is a value, and the columns of that. */
+        NULLABLE,
+        /** The columns of a record's components, or of the elements of an array of a fixed length. */
+        PARTS
+    }
+
+    /** That of a codec. */
+    public static Shredding of(Codec<Object> codec) {
+        return of(codec, Object.class, new HashSet<>());
+    }
+
+    /** @param open the records that this is a part of: one that contains itself is taken apart once */
+    private static Shredding of(Codec<Object> codec, Class<?> declared, Set<Codec<Object>> open) {
+        if (codec instanceof NullableCodec nullable) {
+            return nullable(of(nullable.ofValues(), declared, open));
+        } else if (codec instanceof TupleCodec tuple) {
+            List<Shredding> parts = new ArrayList<>();
+            for (Codec<Object> part : tuple.parts()) {
+                parts.add(of(part, Object.class, open));
+            }
+            return ofParts(tuple.type(), codec, parts);
+        } else if (codec instanceof RecordCodec record && isPlain(record.shape()) && open.add(codec)) {
+            List<Shredding> parts = new ArrayList<>();
+            for (RecordCodec.Part part : record.parts()) {
+                Class<?> type = part.component().type();
+                parts.add(part.codec() == null ? leaf(Kind.NUMBER, type, null) : of(part.codec(), type, open));
+            }
+            open.remove(codec);
+            Shredding all = ofParts(record.shape().type(), codec, parts);
+            return all.columns() <= MOST_COLUMNS ? all : leaf(Kind.ENCODED, declared, codec);
+        }
+        Class<?> type = codec instanceof LeafCodec<?> leaf ? leaf.type() : declared;
+        Class<?> number = MethodType.methodType(type).unwrap().returnType();
+        return codec instanceof LeafCodec<?> && number.isPrimitive()
+                ? leaf(Kind.NUMBER, number, codec)
+                : leaf(Kind.ENCODED, type, codec);
+    }
+
+    private static boolean isPlain(RecordShape shape) {
+        return shape.compilersConstructor()
+                && shape.compilersEquality()
+                && !shape.components().isEmpty();
+    }
+
+    private static Shredding leaf(Kind kind, Class<?> type, @Nullable Codec<Object> codec) {
+        return new Shredding(kind, type, codec, List.of(), 1);
+    }
+
+    private static Shredding ofParts(Class<?> type, @Nullable Codec<Object> codec, List<Shredding> parts) {
+        int columns = 0;
+        for (Shredding part : parts) {
+            columns += part.columns();
+        }
+        return new Shredding(Kind.PARTS, type, codec, List.copyOf(parts), columns);
+    }
+
+    /** The values of another one, or null. */
+    public static Shredding nullable(Shredding value) {
+        return new Shredding(
+                Kind.NULLABLE, Object.class, new NullableCodec(value.ownCodec()), List.of(value), 1 + value.columns());
+    }
+
+    /** Pairs of the values of two. */
+    public static Shredding pair(Shredding key, Shredding value) {
+        return ofParts(
+                Pair.class, new TupleCodec(Pair.class, List.of(key.ownCodec(), value.ownCodec())), List.of(key, value));
+    }
+
+    /** The codec of what is an object. */
+    public Codec<Object> ownCodec() {
+        return Objects.requireNonNull(codec);
+    }
+
+    /** Whether its values never change, so that rows may share one. */
+    public boolean isImmutable() {
+        return codec instanceof EnumCodec || (codec instanceof LeafCodec<?> && ConstantClasses.isValue(type));
+    }
+
+    /** That of the values which are not null. */
+    public Shredding withoutNull() {
+        return kind == Kind.NULLABLE ? parts.get(0) : this;
+    }
+}

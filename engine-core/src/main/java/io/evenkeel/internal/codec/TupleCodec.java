@@ -1,0 +1,114 @@
+package io.evenkeel.internal.codec;
+
+import io.evenkeel.record.Pair;
+import java.lang.reflect.Array;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fixed number of values, one after the other, each by a codec of its own. What aggregations keep of a group is written
+ * so. Immutable.
+ *
+ * <pre>
+ * descriptor:  tuple:KIND:LENGTH:DESCRIPTOR…     KIND is d for a double[], o for an Object[], p for a Pair
+ * </pre>
+ */
+public final class TupleCodec implements Codec<Object> {
+    static final String PREFIX = "tuple:";
+
+    private static final String KINDS = "dop";
+    private static final List<Class<?>> TYPES = List.of(double[].class, Object[].class, Pair.class);
+
+    private final Class<?> type;
+    private final List<Codec<Object>> parts;
+
+    TupleCodec(Class<?> type, List<Codec<Object>> parts) {
+        this.type = type;
+        this.parts = List.copyOf(parts);
+    }
+
+    /** The descriptor for tuples of a class whose parts have these. */
+    public static String descriptor(Class<?> type, List<String> parts) {
+        StringBuilder text = new StringBuilder(PREFIX).append(KINDS.charAt(TYPES.indexOf(type)));
+        for (String part : parts) {
+            RecordDescriptor.append(text, part);
+        }
+        return text.toString();
+    }
+
+    static TupleCodec parse(String descriptor, CodecRegistry codecs) {
+        try {
+            List<Codec<Object>> parts = new ArrayList<>();
+            for (String part : RecordDescriptor.fields(descriptor, PREFIX.length() + 1)) {
+                parts.add(codecs.fromDescriptor(part));
+            }
+            return new TupleCodec(TYPES.get(KINDS.indexOf(descriptor.charAt(PREFIX.length()))), parts);
+        } catch (IndexOutOfBoundsException | NumberFormatException e) {
+            throw new MalformedEncodingException("not the descriptor of a tuple: '" + descriptor + "'");
+        }
+    }
+
+    Class<?> type() {
+        return type;
+    }
+
+    List<Codec<Object>> parts() {
+        return parts;
+    }
+
+    @Override
+    public String descriptor() {
+        return descriptor(type, parts.stream().map(Codec::descriptor).toList());
+    }
+
+    private static Object part(Object tuple, int place) {
+        if (tuple instanceof Pair<?, ?> pair) {
+            return place == 0 ? pair.key() : pair.value();
+        }
+        return tuple instanceof double[] numbers ? (Object) numbers[place] : ((Object[]) tuple)[place];
+    }
+
+    @Override
+    public boolean accepts(@Nullable Object value) {
+        if (value == null
+                || value.getClass() != type
+                || (type != Pair.class && Array.getLength(value) != parts.size())) {
+            return false;
+        }
+        for (int i = 0; i < parts.size(); i++) {
+            if (!parts.get(i).accepts(part(value, i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public void write(Object value, ByteWriter out) {
+        for (int i = 0; i < parts.size(); i++) {
+            parts.get(i).write(part(value, i), out);
+        }
+    }
+
+    @Override
+    public Object read(ByteReader in) {
+        if (type == double[].class) {
+            double[] numbers = new double[parts.size()];
+            for (int i = 0; i < numbers.length; i++) {
+                numbers[i] = Primitives.readDouble(in);
+            }
+            return numbers;
+        }
+        Object[] values = new Object[parts.size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = parts.get(i).read(in);
+        }
+        return type == Pair.class ? new Pair<>(values[0], values[1]) : values;
+    }
+
+    @Override
+    public boolean canonical() {
+        return false;
+    }
+}

@@ -1,0 +1,191 @@
+package io.evenkeel.internal.column;
+
+import io.evenkeel.internal.codec.ByteReader;
+import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.column.RowForm.Column;
+import io.evenkeel.internal.column.RowForm.Elements;
+import io.evenkeel.internal.column.RowForm.Made;
+import io.evenkeel.internal.column.RowForm.Perhaps;
+import io.evenkeel.internal.flat.FlatColumn;
+import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.flat.KeyTable;
+import io.evenkeel.internal.flat.ValuePool;
+import io.evenkeel.internal.flat.WordKind;
+import java.lang.reflect.Array;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes typed columns of flat rows. A part counts as always there until it has been missing once: functions on it can be looked
+ * into then. Confined to the task's thread.
+ */
+final class TypedColumns {
+    /** A pool that takes more is not decoded as a whole: nobody has granted the memory for that. */
+    private static final long MOST_DECODED_BYTES = 1 << 23;
+
+    private final Shredding shredding;
+    private final Source[] sources;
+    private final ByteReader in = new ByteReader();
+    private @Nullable RecordLoops loops;
+
+    /** What is known of a column. */
+    private static final class Source {
+        /** What is in it; null where no typed column is made of it. */
+        @Nullable
+        Shredding part;
+
+        /** Whether it tells of a part, which was always there so far. */
+        boolean isWatched;
+
+        boolean hadGaps;
+
+        /** The pool that came last, for how many rows, and its values where they were decoded. */
+        @Nullable
+        ValuePool pool;
+
+        long rows;
+
+        @Nullable
+        ValueColumn decoded;
+
+        /** The column of rows none of which has a value. */
+        @Nullable
+        Object blank;
+    }
+
+    TypedColumns(Shredding shredding) {
+        this.shredding = shredding;
+        this.sources = new Source[shredding.columns()];
+        Arrays.setAll(sources, column -> new Source());
+    }
+
+    /** The rows, which are pairs, in columns that are never written again. */
+    ColumnBatch of(FlatRows rows) {
+        RecordLoops known = loops(rows);
+        Object[] columns = new Object[sources.length];
+        for (int i = 0; i < columns.length; i++) {
+            Shredding part = sources[i].part;
+            if (part != null) {
+                columns[i] = column(sources[i], part, rows.column(i), rows.size());
+            }
+        }
+        return new ColumnBatch(known, columns, rows.size(), 0, null);
+    }
+
+    private RecordLoops loops(FlatRows rows) {
+        if (loops == null) {
+            form(shredding, 0);
+        }
+        for (int i = 0; i < sources.length; i++) {
+            if (sources[i].isWatched) {
+                rows.column(i).settle(rows.size());
+                if (!rows.column(i).isConstant() || rows.column(i).get(0) == 0) {
+                    sources[i].hadGaps = true;
+                    loops = null;
+                }
+            }
+        }
+        if (loops == null) {
+            loops = RecordLoops.of((Made) form(shredding, 0)).orElseThrow();
+        }
+        return loops;
+    }
+
+    /** The form of a part whose columns begin there; tells the sources what is made of them. */
+    private RowForm form(Shredding part, int first) {
+        Source source = sources[first];
+        if (part.parts().isEmpty()) {
+            source.part = part;
+            return new Column(first, part.type());
+        } else if (part.kind() == Shredding.Kind.NULLABLE) {
+            RowForm value = form(part.withoutNull(), first + 1);
+            source.isWatched = !source.hadGaps && part.withoutNull().kind() != Shredding.Kind.ENCODED;
+            source.part = source.hadGaps ? part : null;
+            return source.hadGaps ? new Perhaps(first, value) : value;
+        }
+        List<RowForm> forms = new ArrayList<>();
+        int next = first;
+        for (Shredding inner : part.parts()) {
+            forms.add(form(inner, next));
+            next += inner.columns();
+        }
+        return part.type().isArray() ? new Elements(part.type(), forms) : new Made(RecordShape.of(part.type()), forms);
+    }
+
+    private Object column(Source source, Shredding part, FlatColumn column, int rows) {
+        boolean isEncoded = part.kind() == Shredding.Kind.ENCODED;
+        Class<?> type = part.kind() == Shredding.Kind.NULLABLE ? boolean.class : part.type();
+        if (!column.isConstant() || column.get(0) != 0) {
+            return isEncoded ? values(source, part, column, rows) : numbers(type, column.words(rows), rows);
+        } else if (source.blank == null) {
+            source.blank = PickedRows.blank(type, FlatRows.MOST_ROWS);
+        }
+        return source.blank;
+    }
+
+    /** A pool becomes a dictionary once there were as many rows as it has values. */
+    private ValueColumn values(Source source, Shredding part, FlatColumn column, int rows) {
+        ValuePool pool = column.pool();
+        if (pool != source.pool) {
+            source.pool = pool;
+            source.rows = 0;
+            source.decoded = null;
+        }
+        source.rows += rows;
+        int[] numbers = ints(column.words(rows), rows);
+        if (source.decoded == null
+                && part.isImmutable()
+                && pool.size() <= source.rows
+                && pool.bytes() <= MOST_DECODED_BYTES) {
+            int[] all = new int[pool.size()];
+            KeyTable.ascend(0, all.length, all);
+            source.decoded = ValueColumn.of(part.type(), all, decode(pool, part, all));
+        }
+        return source.decoded != null
+                ? source.decoded.at(numbers, rows)
+                : ValueColumn.of(part.type(), null, decode(pool, part, numbers));
+    }
+
+    private @Nullable Object[] decode(ValuePool pool, Shredding part, int[] numbers) {
+        @Nullable Object[] values = Dictionary.array(part.type(), numbers.length);
+        for (int i = 0; i < values.length; i++) {
+            values[i] = pool.value(numbers[i], part.ownCodec(), in);
+        }
+        return values;
+    }
+
+    private static Object numbers(Class<?> type, long[] words, int rows) {
+        if (type == int.class) {
+            return ints(words, rows);
+        } else if (type == long.class) {
+            return Arrays.copyOf(words, rows);
+        } else if (type == double.class) {
+            return doubles(words, rows);
+        }
+        WordKind kind = WordKind.of(type);
+        Object numbers = Array.newInstance(type, rows);
+        for (int row = 0; row < rows; row++) {
+            kind.put(words[row], numbers, row);
+        }
+        return numbers;
+    }
+
+    private static int[] ints(long[] words, int rows) {
+        int[] numbers = new int[rows];
+        for (int row = 0; row < rows; row++) {
+            numbers[row] = (int) words[row];
+        }
+        return numbers;
+    }
+
+    private static double[] doubles(long[] words, int rows) {
+        double[] numbers = new double[rows];
+        for (int row = 0; row < rows; row++) {
+            numbers[row] = Double.longBitsToDouble(words[row]);
+        }
+        return numbers;
+    }
+}

@@ -1,0 +1,174 @@
+package io.evenkeel.internal.flat;
+
+import io.evenkeel.internal.codec.ByteReader;
+import io.evenkeel.internal.codec.ByteWriter;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+
+/**
+ * Writes flat rows as a block of bytes, and reads them. Numbers are stored as distances from the least one, in as few bytes as
+ * these need; encoded values stand once in a block. Confined to the task's thread.
+ *
+ * <pre>
+ * block:    column ... | 8 bytes of nothing, so that numbers are read as whole words
+ * column:   numbers, or for encoded values:
+ *           how many there are (varint) | their lengths (numbers) | the sum of these (4) | their bytes | numbers, 0 for none
+ * numbers:  width, 0 to 8 | shift | least (varlong) | for each row (word - least) >>> shift, little-endian, of that width
+ * </pre>
+ */
+public final class ColumnBlocks {
+    private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+    private final FlatColumn picked = new FlatColumn();
+    private final FlatColumn lengths = new FlatColumn();
+
+    /** The numbers that values of a pool have in the block; all 0 between two columns. */
+    private int[] inBlock = {};
+
+    /** The other way round. */
+    private final FlatColumn inPool = new FlatColumn();
+
+    private long least;
+    private long most;
+
+    /** Writes the rows at the places between two. */
+    void write(FlatRows rows, int[] places, int from, int to, ByteWriter out) {
+        for (int column = 0; column < rows.columns(); column++) {
+            picked.pick(rows.column(column), places, from, to);
+            int count = picked.isConstant() ? 1 : to - from;
+            if (rows.isEncoded(column)) {
+                writeValues(picked.pool(), picked.words(count), count, out);
+            }
+            writeNumbers(picked.words(count), count, out);
+        }
+        out.writeLong(0);
+    }
+
+    /** Writes the values that rows have, and changes their numbers to those in the block. */
+    private void writeValues(ValuePool pool, long[] numbers, int count, ByteWriter out) {
+        if (inBlock.length < pool.size()) {
+            inBlock = new int[pool.size() + pool.size() / 2];
+        }
+        long[] used = inPool.open(count);
+        int values = renumber(numbers, count, used);
+        long[] lengthsOfValues = lengths.open(values);
+        int length = measure(pool, used, values, lengthsOfValues);
+        out.writeVarInt(values);
+        writeNumbers(lengthsOfValues, values, out);
+        out.writeInt(length);
+        int start = out.skip(length);
+        copy(pool, used, values, out.array(), start);
+    }
+
+    private int renumber(long[] numbers, int count, long[] used) {
+        int[] known = inBlock;
+        int values = 0;
+        for (int row = 0; row < count; row++) {
+            int number = (int) numbers[row];
+            if (known[number] == 0 && number != 0) {
+                used[values++] = number;
+                known[number] = values;
+            }
+            numbers[row] = known[number];
+        }
+        return values;
+    }
+
+    private int measure(ValuePool pool, long[] used, int values, long[] into) {
+        int length = 0;
+        for (int i = 0; i < values; i++) {
+            int number = (int) used[i];
+            inBlock[number] = 0;
+            into[i] = pool.length(number);
+            length += pool.length(number);
+        }
+        return length;
+    }
+
+    private static void copy(ValuePool pool, long[] used, int values, byte[] into, int start) {
+        int at = start;
+        for (int i = 0; i < values; i++) {
+            at = pool.copy((int) used[i], into, at);
+        }
+    }
+
+    private void writeNumbers(long[] words, int count, ByteWriter out) {
+        int shift = Long.numberOfTrailingZeros(findBounds(words, count)) % Long.SIZE;
+        int width = (Long.SIZE - Long.numberOfLeadingZeros((most - least) >>> shift) + Byte.SIZE - 1) / Byte.SIZE;
+        out.writeByte(width);
+        out.writeByte(shift);
+        out.writeVarLong(least);
+        if (width > 0) {
+            int start = out.skip(width * count + Long.BYTES);
+            pack(words, count, shift, out.array(), start, width);
+            out.truncate(start + width * count);
+        }
+    }
+
+    /** Gives the bits in which the words differ. */
+    private long findBounds(long[] words, int count) {
+        long first = count == 0 ? 0 : words[0];
+        long low = first;
+        long high = first;
+        long differing = 0;
+        for (int row = 0; row < count; row++) {
+            long word = words[row];
+            low = Math.min(low, word);
+            high = Math.max(high, word);
+            differing |= word ^ first;
+        }
+        least = low;
+        most = high;
+        return differing;
+    }
+
+    private void pack(long[] words, int count, int shift, byte[] into, int start, int width) {
+        long low = least;
+        for (int row = 0; row < count; row++) {
+            WORD.set(into, start + row * width, (words[row] - low) >>> shift);
+        }
+    }
+
+    /** Reads the rows from one up to another of a block that has so many. */
+    public void read(ByteReader in, int rows, int from, int to, FlatRows into) {
+        for (int column = 0; column < into.columns(); column++) {
+            if (into.isEncoded(column)) {
+                int values = in.readVarInt();
+                readNumbers(in, values, 0, values, lengths);
+                int length = in.readInt();
+                ValuePool pool = new ValuePool(values, length);
+                pool.addAll(in, length, lengths, values);
+                into.column(column).use(pool);
+            }
+            readNumbers(in, rows, from, to, into.column(column));
+        }
+        in.skip(Long.BYTES);
+        into.size(to - from);
+    }
+
+    private static void readNumbers(ByteReader in, int rows, int from, int to, FlatColumn into) {
+        int width = in.readByte();
+        int shift = in.readByte();
+        long low = in.readVarLong();
+        if (width == 0) {
+            into.fill(low);
+        } else {
+            unpack(
+                    in.array(),
+                    in.skip(width * rows) + width * from,
+                    width,
+                    shift,
+                    low,
+                    into.open(to - from),
+                    to - from);
+        }
+    }
+
+    private static void unpack(byte[] bytes, int start, int width, int shift, long low, long[] into, int count) {
+        long mask = -1L >>> (Long.SIZE - Byte.SIZE * width);
+        for (int row = 0; row < count; row++) {
+            into[row] = low + (((long) WORD.get(bytes, start + row * width) & mask) << shift);
+        }
+    }
+}

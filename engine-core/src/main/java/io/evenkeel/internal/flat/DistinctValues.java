@@ -1,0 +1,130 @@
+package io.evenkeel.internal.flat;
+
+import io.evenkeel.internal.codec.StructuralHash;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pool in which equal bytes have one number. A value of another pool is looked up once, however many rows have it. Confined
+ * to the task's thread.
+ */
+final class DistinctValues {
+    /** The number of what is not there. */
+    private static final int MISSING = -1;
+
+    /** Known numbers are kept as so much more: 0 says that one is not known. */
+    private static final int KNOWN = 2;
+
+    private final ValuePool pool = new ValuePool();
+    private final FlatColumn numbers = new FlatColumn();
+    private long[] slots = {};
+
+    /** The pool whose values came last, and their numbers here. */
+    private @Nullable ValuePool source;
+
+    private int[] known = {};
+    private int[] asked = {};
+    private int[] hashes = {};
+    private final int[] fetched = new int[HashSlots.MOST_FETCHED];
+
+    @SuppressWarnings("UnusedVariable") // it is written so that reads for the processor are not left out
+    private long touched;
+
+    ValuePool pool() {
+        return pool;
+    }
+
+    /**
+     * The numbers here of the values of a column; good until the next call.
+     *
+     * @param adds whether new values are added, else they have a number below 0; once it was false it stays so
+     */
+    FlatColumn numbers(FlatColumn values, int rows, boolean adds) {
+        ValuePool from = values.pool();
+        if (from != source) {
+            source = from;
+            known = new int[from.size()];
+            known[0] = KNOWN;
+        } else if (known.length < from.size()) {
+            known = Arrays.copyOf(known, 2 * from.size());
+        }
+        long[] words = values.words(rows);
+        long[] into = numbers.open(rows);
+        if (!translate(words, rows, into)) {
+            if (asked.length < rows) {
+                asked = new int[rows];
+                hashes = new int[rows];
+            }
+            int count = ask(from, words, rows);
+            slots = HashSlots.withRoom(slots, pool.size() + (adds ? count : 0));
+            for (int first = 0; first < count; first += fetched.length) {
+                int end = Math.min(count, first + fetched.length);
+                touched = fetch(first, end);
+                lookUp(from, first, end, adds);
+            }
+            translate(words, rows, into);
+        }
+        return numbers;
+    }
+
+    /** False if some are not known. */
+    private boolean translate(long[] words, int rows, long[] into) {
+        int[] all = known;
+        int unknown = 0;
+        for (int row = 0; row < rows; row++) {
+            int number = all[(int) words[row]];
+            unknown |= number - 1;
+            into[row] = (long) number - KNOWN;
+        }
+        return unknown >= 0;
+    }
+
+    /** Hashes the values that are not known; gives how many they are. */
+    private int ask(ValuePool from, long[] words, int rows) {
+        int count = 0;
+        for (int row = 0; row < rows; row++) {
+            int number = (int) words[row];
+            if (known[number] == 0) {
+                known[number] = MISSING + KNOWN;
+                asked[count] = number;
+                hashes[count++] = (int) StructuralHash.hashBytes(from.array(), from.start(number), from.length(number));
+            }
+        }
+        return count;
+    }
+
+    /** Reads the values that those are compared with which are asked for, as {@link HashSlots#fetch} does. */
+    private int fetch(int first, int end) {
+        int shift = HashSlots.shift(slots);
+        for (int i = first; i < end; i++) {
+            int at = hashes[i] >>> shift;
+            int differing = HashSlots.hash(slots[at]) ^ hashes[i];
+            fetched[i - first] =
+                    (int) slots[(at + ((differing | -differing) >>> (Integer.SIZE - 1))) & (slots.length - 1)];
+        }
+        int all = 0;
+        for (int i = 0; i < end - first; i++) {
+            all += pool.fetch(fetched[i]);
+        }
+        return all;
+    }
+
+    private void lookUp(ValuePool from, int first, int end, boolean adds) {
+        int shift = HashSlots.shift(slots);
+        for (int i = first; i < end; i++) {
+            int at = hashes[i] >>> shift;
+            while (slots[at] != 0
+                    && !(HashSlots.hash(slots[at]) == hashes[i] && pool.isEqual((int) slots[at], from, asked[i]))) {
+                at = (at + 1) & (slots.length - 1);
+            }
+            if (slots[at] == 0 && adds) {
+                slots[at] = HashSlots.slot(hashes[i], pool.add(from, asked[i]));
+            }
+            known[asked[i]] = (slots[at] == 0 ? MISSING : (int) slots[at]) + KNOWN;
+        }
+    }
+
+    long bytes() {
+        return pool.bytes() + (long) Long.BYTES * slots.length;
+    }
+}

@@ -1,0 +1,300 @@
+package io.evenkeel.internal.flat;
+
+import io.evenkeel.internal.codec.ByteReader;
+import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.EncodedLongs;
+import io.evenkeel.internal.codec.Shredding;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Values of one codec as the columns of its {@link Shredding}. They come from encodings, and become these again, without any
+ * object being made. Filled again and again. Confined to the task's thread.
+ */
+public final class FlatRows {
+    /** So many rows are worked on at a time at most. */
+    public static final int MOST_ROWS = 1 << 12;
+
+    /** Rows that are worked on at a time are fewer where their encoded values would take more. */
+    public static final int MOST_BYTES = 1 << 22;
+
+    private final Shredding shredding;
+    private final Leaf[] leaves;
+    private int size;
+
+    /**
+     * A column, and what is in it.
+     *
+     * @param kind null for encoded values
+     * @param below how many columns behind it have no value where it has 0
+     */
+    private record Leaf(FlatColumn column, @Nullable WordKind kind, Shredding part, int below) {}
+
+    public FlatRows(Shredding shredding) {
+        this.shredding = shredding;
+        this.leaves = new Leaf[shredding.columns()];
+        addLeaves(shredding, 0);
+    }
+
+    private FlatRows(Shredding shredding, Leaf[] leaves) {
+        this.shredding = shredding;
+        this.leaves = leaves;
+    }
+
+    /** Pairs of keys and values. */
+    public static FlatRows ofPairs(Codec<Object> keys, Codec<Object> values) {
+        return new FlatRows(Shredding.pair(Shredding.of(keys), Shredding.of(values)));
+    }
+
+    private int addLeaves(Shredding part, int first) {
+        int next = first;
+        switch (part.kind()) {
+            case NUMBER -> leaves[next++] = new Leaf(new FlatColumn(), WordKind.of(part.type()), part, 0);
+            case ENCODED -> leaves[next++] = new Leaf(new FlatColumn(), null, part, 0);
+            case NULLABLE -> leaves[next++] = new Leaf(new FlatColumn(), WordKind.BOOLEAN, part, part.columns() - 1);
+            case PARTS -> {}
+        }
+        for (Shredding inner : part.parts()) {
+            next = addLeaves(inner, next);
+        }
+        return next;
+    }
+
+    /** A part of the rows, in the same columns. How many rows there are is not shared from then on. */
+    public FlatRows part(int number) {
+        int first = shredding.kind() == Shredding.Kind.NULLABLE ? 1 : 0;
+        for (int i = 0; i < number; i++) {
+            first += shredding.parts().get(i).columns();
+        }
+        Shredding part = shredding.parts().get(number);
+        FlatRows rows = new FlatRows(part, Arrays.copyOfRange(leaves, first, first + part.columns()));
+        rows.size = size;
+        return rows;
+    }
+
+    /** The first {@link #part} of pairs. */
+    public FlatRows keys() {
+        return part(0);
+    }
+
+    /** The second {@link #part} of pairs. */
+    public FlatRows values() {
+        return part(1);
+    }
+
+    public Shredding shredding() {
+        return shredding;
+    }
+
+    public Codec<Object> codec() {
+        return shredding.ownCodec();
+    }
+
+    public int columns() {
+        return leaves.length;
+    }
+
+    public FlatColumn column(int number) {
+        return leaves[number].column();
+    }
+
+    boolean isEncoded(int column) {
+        return leaves[column].kind() == null;
+    }
+
+    public int size() {
+        return size;
+    }
+
+    /** Says how many rows the columns have. */
+    public void size(int rows) {
+        size = rows;
+    }
+
+    /** No row has any value. */
+    public void blank() {
+        for (Leaf leaf : leaves) {
+            leaf.column().fill(0);
+            leaf.column().use(null);
+        }
+    }
+
+    /**
+     * Takes an object that the codec accepts as the next row.
+     *
+     * @param scratch has its encoding afterwards
+     */
+    @SuppressWarnings("NullAway") // a codec that accepts null writes null
+    public void add(@Nullable Object value, ByteWriter scratch) {
+        scratch.reset();
+        codec().write(value, scratch);
+        read(new ByteReader(scratch.array()));
+    }
+
+    /** Takes rows of a narrower codec in place of its own. */
+    public void recode(FlatRows narrower) {
+        ByteWriter scratch = new ByteWriter(0);
+        size = 0;
+        for (int row = 0; row < narrower.size(); row++) {
+            add(narrower.value(row), scratch);
+        }
+    }
+
+    /** The next row has no value at all. */
+    public void addBlank() {
+        read(new ByteReader(), leaves.length);
+    }
+
+    /** Takes the encoding that a reader stands before as the next row. */
+    public void read(ByteReader in) {
+        read(in, 0);
+    }
+
+    private void read(ByteReader in, int blanks) {
+        int row = size++;
+        int missing = blanks;
+        for (Leaf leaf : leaves) {
+            WordKind kind = leaf.kind();
+            long word = 0;
+            if (row == 0 && kind == null) {
+                leaf.column().renewPool();
+            }
+            if (missing > 0) {
+                missing--;
+            } else if (kind == null) {
+                word = readValue(leaf, in);
+            } else {
+                word = kind.read(in);
+                missing = leaf.below() > 0 && word == 0 ? leaf.below() : 0;
+            }
+            leaf.column().open(size)[row] = word;
+        }
+    }
+
+    private static int readValue(Leaf leaf, ByteReader in) {
+        int start = in.position();
+        leaf.part().ownCodec().skip(in);
+        return leaf.column().pool().add(in.array(), start, in.position() - start);
+    }
+
+    /** Takes so many encodings in place of its rows. */
+    public void readAll(ByteReader in, int count) {
+        int width = 0;
+        for (Leaf leaf : leaves) {
+            width = width >= 0 && (leaf.kind() == WordKind.LONG) ? width + Long.BYTES : -1;
+        }
+        if (width < 0) {
+            for (size = 0; size < count; ) {
+                read(in);
+            }
+        } else {
+            int start = in.skip(width * count);
+            for (int i = 0; i < leaves.length; i++) {
+                EncodedLongs.readAll(
+                        in.array(), start + i * Long.BYTES, width, column(i).open(count), count);
+            }
+            size = count;
+        }
+        settle();
+    }
+
+    /** Finds the columns that are the same in all rows. */
+    public void settle() {
+        for (Leaf leaf : leaves) {
+            leaf.column().settle(size);
+        }
+    }
+
+    /** Writes a row as its codec does. */
+    public void write(int row, ByteWriter out) {
+        int next = 0;
+        while (next < leaves.length) {
+            Leaf leaf = leaves[next++];
+            long word = leaf.column().get(row);
+            WordKind kind = leaf.kind();
+            if (kind == null) {
+                ValuePool pool = leaf.column().pool();
+                out.writeBytes(pool.array(), pool.start((int) word), pool.length((int) word));
+            } else {
+                kind.write(word, out);
+                next += word == 0 ? leaf.below() : 0;
+            }
+        }
+    }
+
+    /** Makes the object of a row, by way of its encoding. */
+    public Object value(int row) {
+        ByteWriter out = new ByteWriter(Long.BYTES * leaves.length);
+        write(row, out);
+        return codec().read(new ByteReader(out.array()));
+    }
+
+    /** Tells how long the encoding of each row is; numbers count also where they are missing. */
+    public void lengths(int[] into) {
+        int fixed = 0;
+        for (Leaf leaf : leaves) {
+            fixed += leaf.kind() == null ? 0 : leaf.kind().width();
+        }
+        Arrays.fill(into, 0, size, fixed);
+        for (Leaf leaf : leaves) {
+            if (leaf.column().longestValue() > 0) {
+                addLengths(leaf.column().pool(), leaf.column().words(size), into);
+            }
+        }
+    }
+
+    private void addLengths(ValuePool pool, long[] numbers, int[] into) {
+        for (int row = 0; row < size; row++) {
+            into[row] += pool.length((int) numbers[row]);
+        }
+    }
+
+    /** Puts other rows of the same codec behind its own. */
+    public void append(FlatRows more) {
+        for (int i = 0; i < leaves.length && more.size > 0; i++) {
+            column(i).append(size, more.column(i), more.size);
+        }
+        size += more.size;
+    }
+
+    /** Takes the rows that others have at the places between two. */
+    public void pick(FlatRows source, int[] places, int from, int to) {
+        for (int i = 0; i < leaves.length; i++) {
+            column(i).pick(source.column(i), places, from, to);
+        }
+        size = to - from;
+    }
+
+    /** Takes so many values of others, and null for each place below 0; it has a column more than these, for that. */
+    public void pickPresent(FlatRows values, int[] places, int count) {
+        FlatColumn there = new FlatColumn();
+        there.fill(1);
+        for (int i = 0; i < leaves.length; i++) {
+            column(i).pickPresent(i == 0 ? there : values.column(i - 1), places, count);
+        }
+        size = count;
+    }
+
+    /** What the rows take, without room for more. */
+    public long bytes() {
+        long bytes = 0;
+        for (Leaf leaf : leaves) {
+            bytes += leaf.column().bytes(size);
+        }
+        return bytes;
+    }
+
+    /** How many of these rows may be worked on at a time. */
+    public int rowsAtATime() {
+        long longest = 1;
+        for (Leaf leaf : leaves) {
+            longest += leaf.column().longestValue();
+        }
+        return rowsAtATime(longest);
+    }
+
+    static int rowsAtATime(long longest) {
+        return (int) Math.max(1, Math.min(MOST_ROWS, MOST_BYTES / longest));
+    }
+}

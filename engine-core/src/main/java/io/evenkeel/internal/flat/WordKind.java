@@ -1,0 +1,107 @@
+package io.evenkeel.internal.flat;
+
+import io.evenkeel.internal.codec.ByteReader;
+import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.Primitives;
+
+/** What the words of a column are, and how one stands in an encoded row. */
+public enum WordKind {
+    BOOLEAN(boolean.class, 1),
+    BYTE(byte.class, 1),
+    SHORT(short.class, 2),
+    CHAR(char.class, 2),
+    INT(int.class, 4),
+    LONG(long.class, 8),
+    FLOAT(float.class, 4),
+    DOUBLE(double.class, 8);
+
+    private final Class<?> type;
+    private final int width;
+
+    WordKind(Class<?> type, int width) {
+        this.type = type;
+        this.width = width;
+    }
+
+    /** That of a primitive type. */
+    public static WordKind of(Class<?> type) {
+        for (WordKind kind : values()) {
+            if (kind.type == type) {
+                return kind;
+            }
+        }
+        throw new IllegalArgumentException(type + " is not primitive");
+    }
+
+    int width() {
+        return width;
+    }
+
+    long read(ByteReader in) {
+        return switch (this) {
+            case BOOLEAN -> Primitives.readBoolean(in) ? 1 : 0;
+            case BYTE -> Primitives.readByte(in);
+            case SHORT -> Primitives.readShort(in);
+            case CHAR -> Primitives.readChar(in);
+            case INT -> Primitives.readInt(in);
+            case LONG -> Primitives.readLong(in);
+            case FLOAT -> Float.floatToRawIntBits(Primitives.readFloat(in));
+            case DOUBLE -> Double.doubleToRawLongBits(Primitives.readDouble(in));
+        };
+    }
+
+    void write(long word, ByteWriter out) {
+        switch (this) {
+            case BOOLEAN -> Primitives.writeBoolean(word != 0, out);
+            case BYTE -> Primitives.writeByte((byte) word, out);
+            case SHORT -> Primitives.writeShort((short) word, out);
+            case CHAR -> Primitives.writeChar((char) word, out);
+            case INT -> Primitives.writeInt((int) word, out);
+            case LONG -> Primitives.writeLong(word, out);
+            case FLOAT -> Primitives.writeFloat(Float.intBitsToFloat((int) word), out);
+            case DOUBLE -> Primitives.writeDouble(Double.longBitsToDouble(word), out);
+        }
+    }
+
+    /** The value of a word as an object. */
+    public Object boxed(long word) {
+        return switch (this) {
+            case BOOLEAN -> word != 0;
+            case BYTE -> (byte) word;
+            case SHORT -> (short) word;
+            case CHAR -> (char) word;
+            case INT -> (int) word;
+            case LONG -> word;
+            case FLOAT -> Float.intBitsToFloat((int) word);
+            case DOUBLE -> Double.longBitsToDouble(word);
+        };
+    }
+
+    /** The word of an element of an array of the type. */
+    public long word(Object array, int at) {
+        return switch (this) {
+            case BOOLEAN -> ((boolean[]) array)[at] ? 1 : 0;
+            case BYTE -> ((byte[]) array)[at];
+            case SHORT -> ((short[]) array)[at];
+            case CHAR -> ((char[]) array)[at];
+            case INT -> ((int[]) array)[at];
+            case LONG -> ((long[]) array)[at];
+            case FLOAT -> Float.floatToRawIntBits(((float[]) array)[at]);
+            case DOUBLE -> Double.doubleToRawLongBits(((double[]) array)[at]);
+        };
+    }
+
+    /** Puts the value of a word into an array of the type. */
+    public void put(long word, Object array, int at) {
+        switch (this) {
+            case BOOLEAN -> ((boolean[]) array)[at] = word != 0;
+            case BYTE -> ((byte[]) array)[at] = (byte) word;
+            case SHORT -> ((short[]) array)[at] = (short) word;
+            case CHAR -> ((char[]) array)[at] = (char) word;
+            case INT -> ((int[]) array)[at] = (int) word;
+            case LONG -> ((long[]) array)[at] = word;
+            case FLOAT -> ((float[]) array)[at] = Float.intBitsToFloat((int) word);
+            case DOUBLE -> ((double[]) array)[at] = Double.longBitsToDouble(word);
+        }
+    }
+}

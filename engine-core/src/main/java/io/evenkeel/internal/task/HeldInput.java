@@ -1,0 +1,73 @@
+package io.evenkeel.internal.task;
+
+import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.combine.GroupTable;
+import io.evenkeel.internal.combine.Unspillable;
+import io.evenkeel.internal.flat.FlatInput;
+import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.flat.RowsByKey;
+import io.evenkeel.internal.memory.MemoryLease;
+import io.evenkeel.internal.memory.TaskMemory;
+import java.io.IOException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes flat pairs into memory, by their keys, as far as there is room. Where there was not for all, it gives them again, and
+ * the rest behind them; those of a key keep their order. Nothing is spilled from here. Confined to the task's thread.
+ */
+final class HeldInput implements FlatInput {
+    private final MemoryLease memory;
+    private final long mostBytes;
+    private final FlatInput input;
+    private @Nullable RowsByKey held;
+    private @Nullable FlatInput again;
+    private @Nullable FlatRows refused;
+
+    /** Closing it gives the memory back, and leaves the input open. */
+    HeldInput(FlatInput input, Shredding pairs, TaskMemory memory, long mostBytes) {
+        this.input = input;
+        this.held = new RowsByKey(pairs);
+        this.memory = memory.lease(new Unspillable("rows by their keys"));
+        this.mostBytes = Math.min(mostBytes, GroupTable.MOST_BYTES);
+    }
+
+    /** Reads the input; false if there was no room for all. */
+    boolean fill() throws IOException {
+        RowsByKey rows = rows();
+        for (refused = input.next(); refused != null; refused = input.next()) {
+            if (!memory.growWithin(rows.bytes(refused), mostBytes)) {
+                return false;
+            }
+            rows.add(refused);
+        }
+        rows.finish();
+        return true;
+    }
+
+    /** What is in memory, until that is given again. */
+    RowsByKey rows() {
+        return Objects.requireNonNull(held);
+    }
+
+    @Override
+    public @Nullable FlatRows next() throws IOException {
+        if (held == null) {
+            return input.next();
+        }
+        again = again == null ? held.pairs(group -> true) : again;
+        FlatRows rows = again.next();
+        if (rows != null) {
+            return rows;
+        }
+        close();
+        return refused;
+    }
+
+    @Override
+    public void close() {
+        held = null;
+        again = null;
+        memory.close();
+    }
+}

@@ -1,0 +1,114 @@
+package io.evenkeel.internal.flat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.config.Configuration;
+import io.evenkeel.internal.codec.ByteReader;
+import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.CodecSettings;
+import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.record.Pair;
+import io.evenkeel.testing.Seeds;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Rows come out of blocks as they went in, with the hashes and the encodings that they have as objects. */
+@SuppressWarnings("NullAway") // components may be null
+final class ColumnBlocksTest {
+    private static final int PARTITIONS = 3;
+
+    record Inner(boolean truth, byte tiny, short small, char letter, float ratio, Inner next) {}
+
+    record Row(int number, long large, double share, String text, Double boxed, Inner inner, List<String> list) {}
+
+    private final CodecRegistry codecs =
+            new CodecRegistry(getClass().getClassLoader(), CodecSettings.from(Configuration.empty()));
+
+    private static Row row(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        double share = List.of(0.0, -0.0, Double.NaN, Double.NEGATIVE_INFINITY, 3.0, random.nextDouble())
+                .get(random.nextInt(6));
+        long bits = random.nextLong() >> random.nextInt(64);
+        Inner inner = null;
+        while (random.nextBoolean()) {
+            inner = new Inner(bits < 0, (byte) bits, (short) bits, (char) bits, (float) share, inner);
+        }
+        return new Row(
+                (int) bits,
+                bits,
+                share,
+                random.nextInt(4) == 0 ? null : (random.nextBoolean() ? "a" : "\ud800").repeat(random.nextInt(20)),
+                random.nextBoolean() ? null : (Double) share,
+                inner,
+                List.of("x" + bits % 3));
+    }
+
+    @Test
+    void eachPartitionGetsItsRowsInOrder() {
+        Shredding shredding = Shredding.of(codecs.forValue(row(0)));
+        Seeds.each("ColumnBlocksTest", 100, seed -> {
+            Random random = new Random(new SplittableRandom(seed).nextLong());
+            Map<Integer, List<Object>> expected = new HashMap<>();
+            Map<Integer, List<Object>> actual = new HashMap<>();
+            BlockScatter scatter =
+                    new BlockScatter(shredding, PARTITIONS, 1 << random.nextInt(22), (partition, block, count) -> {
+                        int cut = random.nextInt(count + 1);
+                        List<Object> rows = actual.computeIfAbsent(partition, any -> new ArrayList<>());
+                        rows.addAll(read(shredding, block, count, 0, cut));
+                        rows.addAll(read(shredding, block, count, cut, count));
+                    });
+            FlatRows rows = new FlatRows(shredding);
+            for (int round = 0; round < 10; round++) {
+                int different = random.nextBoolean() ? 1 : 1 << random.nextInt(10);
+                long first = 100 * seed + random.nextInt(2);
+                int[] partitions = random.ints(1 + random.nextInt(100), BlockScatter.NOWHERE, PARTITIONS)
+                        .toArray();
+                rows.size(0);
+                for (int partition : partitions) {
+                    Row row = row(first + random.nextInt(different));
+                    rows.add(row, new ByteWriter(0));
+                    expected.computeIfAbsent(partition, any -> new ArrayList<>())
+                            .add(row);
+                }
+                rows.settle();
+                scatter.add(rows, partitions);
+            }
+            scatter.flush();
+            expected.remove(BlockScatter.NOWHERE);
+            assertThat(actual).isEqualTo(expected);
+        });
+    }
+
+    private static List<Object> read(Shredding shredding, ByteWriter block, int count, int from, int to) {
+        FlatRows rows = new FlatRows(shredding);
+        ByteReader in = new ByteReader(block.toByteArray());
+        new ColumnBlocks().read(in, count, from, to, rows);
+        assertThat(in.remaining()).isZero();
+        List<Object> values =
+                IntStream.range(0, to - from).mapToObj(rows::value).toList();
+        assertThat(Arrays.copyOf(new FlatHashes().of(rows), values.size()))
+                .isEqualTo(values.stream().mapToLong(StructuralHash::hash).toArray());
+        return values;
+    }
+
+    @Test
+    void numbersTakeTheBytesThatTheirRangeNeeds() {
+        FlatRows rows = FlatRows.ofPairs(codecs.forValue(0L), codecs.forValue(""));
+        for (long i = 0; i < 1_000; i++) {
+            rows.add(Pair.of((1L << 50) + i % 200, ""), new ByteWriter(0));
+        }
+        rows.column(1).fill(1);
+        ByteWriter block = new ByteWriter(0);
+        new ColumnBlocks().write(rows, IntStream.range(0, 1_000).toArray(), 0, 1_000, block);
+        assertThat(block.position()).isBetween(1_000, 1_040);
+    }
+}

@@ -1,0 +1,104 @@
+package io.evenkeel.internal.flat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.config.Configuration;
+import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.CodecSettings;
+import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.testing.Seeds;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Groups against a hash map, while the ranges of keys move and grow. */
+@SuppressWarnings("NullAway") // texts may be null
+final class KeyTableTest {
+    record Key(long first, int second, String text, long third) {}
+
+    private final CodecRegistry codecs =
+            new CodecRegistry(getClass().getClassLoader(), CodecSettings.from(Configuration.empty()));
+
+    /** Numbers around some place, which may drift, also over the ends of all longs. */
+    private static LongSupplier numbers(Random random) {
+        long[] at = {
+            List.of(0L, -40L, Long.MAX_VALUE - 500, Long.MIN_VALUE + 500, random.nextLong())
+                    .get(random.nextInt(5))
+        };
+        long drift = random.nextInt(3) == 0 ? random.nextInt(5) - 2 : 0;
+        int different = random.nextBoolean() ? 1 : 1 << random.nextInt(12);
+        int shift = random.nextInt(3) == 0 ? random.nextInt(64) : 0;
+        return () -> {
+            at[0] += drift;
+            return at[0] + ((long) random.nextInt(different) << shift);
+        };
+    }
+
+    private static Supplier<Key> keys(Random random) {
+        List<LongSupplier> parts = List.of(numbers(random), numbers(random), numbers(random), numbers(random));
+        return () -> {
+            long text = parts.get(2).getAsLong();
+            return new Key(
+                    parts.get(0).getAsLong(),
+                    (int) parts.get(1).getAsLong(),
+                    text % 7 == 0 ? null : text % 7 == 1 ? "" : "text " + text,
+                    parts.get(3).getAsLong());
+        };
+    }
+
+    private static List<Key> fill(FlatRows rows, Random random, Supplier<Key> keys) {
+        List<Key> all = Stream.generate(keys)
+                .limit(1 + random.nextInt(1 << random.nextInt(12)))
+                .toList();
+        rows.size(0);
+        all.forEach(key -> rows.add(key, new ByteWriter(0)));
+        rows.settle();
+        return all;
+    }
+
+    @Test
+    void groupsAreThoseOfAHashMap() {
+        Seeds.each("KeyTableTest", 200, seed -> {
+            Random random = new Random(new SplittableRandom(seed).nextLong());
+            Supplier<Key> keys = keys(random);
+            FlatRows rows = new FlatRows(Shredding.of(codecs.forValue(keys.get())));
+            KeyTable table = new KeyTable(rows);
+            Map<Key, Integer> expected = new LinkedHashMap<>();
+            int[] groups = new int[FlatRows.MOST_ROWS];
+            for (int round = 0; round < 25; round++) {
+                int[] wanted = fill(rows, random, keys).stream()
+                        .mapToInt(key -> {
+                            Integer known = expected.putIfAbsent(key, expected.size());
+                            return known == null ? ~expected.get(key) : known;
+                        })
+                        .toArray();
+                table.add(rows, groups);
+                assertThat(Arrays.copyOf(groups, rows.size())).isEqualTo(wanted);
+            }
+            List<Key> known = List.copyOf(expected.keySet());
+            List<Supplier<Key>> asked = List.of(keys, keys(random), () -> known.get(random.nextInt(known.size())));
+            for (int round = 0; round < 5; round++) {
+                int[] wanted = fill(
+                                rows, random, () -> asked.get(random.nextInt(3)).get())
+                        .stream()
+                        .mapToInt(key -> expected.getOrDefault(key, KeyTable.NONE))
+                        .toArray();
+                table.find(rows, groups);
+                assertThat(Arrays.copyOf(groups, rows.size())).isEqualTo(wanted);
+            }
+            int[] some = random.ints(50, 0, known.size()).toArray();
+            table.keys(some, some.length, rows);
+            for (int row = 0; row < some.length; row++) {
+                assertThat(rows.value(row)).isEqualTo(known.get(some[row]));
+            }
+        });
+    }
+}

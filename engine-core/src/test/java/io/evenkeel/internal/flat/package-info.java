@@ -1,0 +1,4 @@
+@NullMarked
+package io.evenkeel.internal.flat;
+
+import org.jspecify.annotations.NullMarked;

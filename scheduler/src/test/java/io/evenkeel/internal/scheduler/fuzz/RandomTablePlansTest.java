@@ -1,0 +1,83 @@
+package io.evenkeel.internal.scheduler.fuzz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.config.ByteSize;
+import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.internal.plan.NaiveRunner;
+import io.evenkeel.internal.scheduler.local.TestCluster;
+import io.evenkeel.internal.task.ExecutorSize;
+import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Seeds;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Plans on rows in columns give what {@link NaiveRunner} gives row by row, with every writer, skew and little memory. */
+class RandomTablePlansTest {
+    @TempDir(factory = MemoryDirectory.class)
+    private Path directory;
+
+    @Test
+    void someInEveryBuild() {
+        run("someInEveryBuild", 60);
+    }
+
+    @Test
+    @Tag("fuzz")
+    void atLength() {
+        run("atLength", 1_200);
+    }
+
+    private TestCluster cluster(String fraction, String manager) {
+        return TestCluster.of(
+                new ExecutorSize(1, 2, ByteSize.ofMib(64)),
+                directory,
+                "evenkeel.default.parallelism",
+                "3",
+                "evenkeel.memory.fraction",
+                fraction,
+                "evenkeel.shuffle.manager",
+                manager,
+                "evenkeel.shuffle.sort.bypassMergeThreshold",
+                manager.equals("sort") ? "0" : "200",
+                "evenkeel.shuffle.compress",
+                manager.equals("hash") ? "true" : "auto",
+                "evenkeel.sort.pageSize",
+                "8k",
+                "evenkeel.spill.blockSize",
+                "4k",
+                "evenkeel.shuffle.chunkSize",
+                "8k",
+                "evenkeel.adaptive.split.minRecords",
+                "500");
+    }
+
+    private void run(String test, int plans) {
+        try (TestCluster plenty = cluster("0.9", "auto");
+                TestCluster little = cluster("0.15", "auto");
+                TestCluster hashing = cluster("0.3", "hash");
+                TestCluster sorting = cluster("0.9", "sort");
+                EngineSession naive = EngineSession.builder()
+                        .runners(new NaiveRunner())
+                        .config("evenkeel.default.parallelism", "3")
+                        .build()) {
+            Seeds.each("RandomTablePlansTest#" + test, plans, seed -> {
+                TestCluster cluster = List.of(plenty, little, hashing, plenty, little, sorting)
+                        .get((int) (seed % 6));
+                Map<Object, Integer> surplus = RandomTablePlan.counted(cluster.session(), seed, true);
+                RandomTablePlan.counted(naive, seed, false)
+                        .forEach((row, count) -> surplus.merge(row, -count, Integer::sum));
+                assertThat(surplus.entrySet().stream()
+                                .filter(row -> row.getValue() != 0)
+                                .limit(10))
+                        .isEmpty();
+                cluster.forgetEvents();
+            });
+            assertThat(Seeds.isReplay() || little.spills() > 0).as("spills").isTrue();
+        }
+    }
+}
