@@ -10,12 +10,12 @@ import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /** The removal of a directory with all in it; links are removed, not followed. */
-final class FileTree {
+public final class FileTree {
 
     private FileTree() {}
 
     /** Does nothing if it is not there. */
-    static void delete(Path root) throws IOException {
+    public static void delete(Path root) throws IOException {
         try {
             Files.walkFileTree(root, new Remover());
         } catch (NoSuchFileException e) {

@@ -1,5 +1,6 @@
 package io.evenkeel.perf.workload;
 
+import io.evenkeel.examples.Rehearsal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,9 @@ final class ClassArchive {
             return;
         }
         make(file, directory, INTERPRETED, AT_EXIT);
-        make(ofExecutors(file), directory, "-Devenkeel.executor.extraJavaOptions=" + INTERPRETED + " " + AT_EXIT);
+        if (command.stream().anyMatch(word -> word.endsWith(PerfCommand.OWN_PROCESSES))) {
+            make(ofExecutors(file), directory, "-Devenkeel.executor.extraJavaOptions=" + INTERPRETED + " " + AT_EXIT);
+        }
     }
 
     /** The place where the driver looks for one of its executors. */
@@ -66,6 +69,7 @@ final class ClassArchive {
         line.addAll(1, SILENT);
         line.addAll(1, List.of(options));
         line.set(options.length, line.get(options.length) + unfinished);
+        line.add(line.size() - 1, Rehearsal.class.getName());
         line.addAll(List.of("W8", "zipf", "1", directory.toString()));
         new ProcessBuilder(line)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)

@@ -1,6 +1,7 @@
 package io.evenkeel.perf.workload;
 
 import io.evenkeel.config.ByteSize;
+import io.evenkeel.internal.file.FileTree;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -9,9 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A run in a process of its own, so that no run warms up another one or inherits its heap. Immutable.
@@ -25,8 +24,14 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
     private static final double NANOS = 1e9;
 
     /** What {@code bin/evenkeel} gives every JVM. */
-    private static final List<String> COMPILING =
-            List.of("-XX:CompileThresholdScaling=3", "-XX:FreqInlineSize=150", "-Dio.netty.jfr.enabled=false");
+    private static final List<String> COMPILING = List.of(
+            "-XX:CompileThresholdScaling=3",
+            "-XX:FreqInlineSize=150",
+            "-XX:Tier3MinInvocationThreshold=2",
+            "-XX:Tier4MinInvocationThreshold=5",
+            "-XX:+UseCondCardMark",
+            "-XX:MetaspaceSize=128m",
+            "-Dio.netty.jfr.enabled=false");
 
     /** What it gives a JVM whose heap is larger than that. */
     private static final String YOUNG = "-XX:MaxNewSize=128m";
@@ -93,7 +98,7 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
         if (archived) {
             Files.createDirectories(request.directory());
             new ClassArchive(request.directory(), command).make(request.directory());
-            remove(request.directory().resolve("out"));
+            FileTree.delete(request.directory().resolve("out"));
         }
     }
 
@@ -110,7 +115,7 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
                     run(archived ? new ClassArchive(request.directory(), command).command() : command, request, log);
             return Measurement.ofJson(last).ofProcess((System.nanoTime() - start) / NANOS);
         } finally {
-            remove(request.directory().resolve("out"));
+            FileTree.delete(request.directory().resolve("out"));
         }
     }
 
@@ -138,17 +143,5 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
             throw new IOException("the run ended with exit code " + code + ": " + last);
         }
         return last;
-    }
-
-    /** Removes a directory with all that is in it, if it is there. */
-    static void remove(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

@@ -15,7 +15,7 @@ import java.util.Set;
 public final class PerfCommand implements Command {
 
     private static final String OWN = "evenkeel";
-    private static final String OWN_PROCESSES = "evenkeel-processes";
+    static final String OWN_PROCESSES = "evenkeel-processes";
     private static final int DONE = 0;
     private static final int FAILED = 1;
     private static final int WRONG_USAGE = 2;

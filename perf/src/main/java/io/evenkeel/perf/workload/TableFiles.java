@@ -3,6 +3,7 @@ package io.evenkeel.perf.workload;
 import io.evenkeel.dataset.CsvWriter;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.internal.file.FileTree;
 import io.evenkeel.parquet.ParquetFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +52,7 @@ final class TableFiles {
                         .overwrite(true)
                         .saveRecords(type);
                 Files.move(unfinished.resolve("part-00000.csv"), target, StandardCopyOption.ATOMIC_MOVE);
-                ForkedRun.remove(unfinished);
+                FileTree.delete(unfinished);
             }
         }
     }

@@ -1,0 +1,75 @@
+package io.evenkeel.examples;
+
+import io.evenkeel.aggregate.Aggregators;
+import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.dataset.Skew;
+import io.evenkeel.internal.file.FileTree;
+import io.evenkeel.parquet.ParquetFiles;
+import io.evenkeel.record.Pair;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Asks some questions of a small table, and then starts a program: an archive of classes that is made of this run has those of
+ * programs on tables, too. Stateless.
+ */
+public final class Rehearsal {
+    /** Just enough to lie in columns. */
+    private static final int ROWS = 600;
+
+    private Rehearsal() {}
+
+    record Sale(int id, String shop, LocalDate day, double amount) {}
+
+    /** @param arguments the main class of the program, and its arguments */
+    public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
+        Path directory = Files.createTempDirectory("evenkeel-rehearsal");
+        try (EngineSession session = EngineSession.builder()
+                .master("local[1]")
+                .config("evenkeel.default.parallelism", "1")
+                .config("evenkeel.text.minSplitSize", "1m")
+                .build()) {
+            rehearse(session, directory);
+        } finally {
+            FileTree.delete(directory);
+        }
+        Class.forName(arguments[0]).getMethod("main", String[].class).invoke(null, (Object)
+                Arrays.copyOfRange(arguments, 1, arguments.length));
+    }
+
+    private static void rehearse(EngineSession session, Path directory) throws IOException {
+        List<String> lines = new ArrayList<>(List.of("id,shop,day,amount"));
+        for (int id = 0; id < ROWS; id++) {
+            lines.add(id + ",shop " + id % 3 + ",2020-02-20,1.5");
+        }
+        Dataset<Sale> sales = session.csv(
+                        Files.write(directory.resolve("sales.csv"), lines).toString())
+                .records(Sale.class)
+                .cache();
+        KeyedDataset<Integer, Double> amounts =
+                sales.filter(sale -> sale.amount() > 0).keyBy(Sale::id).mapValues(sale -> 2 * sale.amount());
+        sales.keyBy(Sale::id)
+                .join(amounts)
+                .values()
+                .keyBy(both -> both.left().shop())
+                .aggregate(Aggregators.both(Aggregators.count(), Aggregators.average(Pair::right)))
+                .collect();
+        sales.keyBy(Sale::id)
+                .withSkew(Skew.broadcast())
+                .join(amounts.reduceByKey(Double::sum))
+                .values()
+                .summarize(Aggregators.sumDouble(Pair::right));
+        if (Rehearsal.class.getResource("/io/evenkeel/parquet/ParquetFiles.class") != null) {
+            String files = directory.resolve("parquet").toString();
+            ParquetFiles.write(sales, files).saveRecords(Sale.class);
+            ParquetFiles.read(session, files).records(Sale.class).top(1, Sale::amount);
+        }
+    }
+}
