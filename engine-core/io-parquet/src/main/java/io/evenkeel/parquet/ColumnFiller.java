@@ -1,143 +1,86 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.internal.column.NumberedValues;
+import io.evenkeel.internal.column.OpenRecords;
+import io.evenkeel.internal.column.SliceValues;
+import io.evenkeel.internal.column.Slices;
 import io.evenkeel.internal.column.ValueColumn;
+import io.evenkeel.internal.column.ValueMaker;
+import io.evenkeel.internal.column.Words;
+import java.io.IOException;
 import java.lang.reflect.Array;
 import java.lang.reflect.RecordComponent;
-import java.util.Arrays;
-import org.apache.parquet.column.Dictionary;
-import org.apache.parquet.column.values.ValuesReader;
+import java.nio.ByteBuffer;
+import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
+import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the values of a column of a file into that of a component. Numbers that need no conversion are copied; of bytes that stand
- * in a dictionary of the file each entry is made into a value, and looked up, once. Confined to one thread.
+ * Puts the values of a column of a file into that of a component. Numbers that need no conversion are copied; other values are
+ * made once for each entry of the file's dictionary, or for equal bytes. Confined to one thread.
  */
 final class ColumnFiller {
 
-    private static final int UNKNOWN = -1;
-
-    /** So many of them are remembered, each in the one place that it may have. */
-    private static final int KNOWN_NUMBERS = 1 << 12;
-
-    private static final long SPREAD = 0x9E3779B97F4A7C15L;
-
     private final ScalarReading reading;
     private final PrimitiveTypeName physical;
-
-    /** Whether values are those of the column's own numbers. */
-    private final boolean isPlain;
-
-    private final Class<?> record;
-    private final Class<?> component;
-    private final ScalarConverter values;
+    private final RecordComponent component;
+    private final PageValues pages;
+    private final boolean isCopied;
+    private final ScalarConverter converter;
     private @Nullable Object last;
 
-    /** Where values go, and the next one's place. */
-    private Object column = new Object[0];
+    /** Of the rows at hand: which have a value, and these as numbers or as bytes. */
+    private final int[] marks = new int[Slices.MOST_ROWS];
 
+    private final int[] numbers = new int[Slices.MOST_ROWS];
+    private final Slices slices = new Slices(Slices.MOST_ROWS);
+    private final SliceValues plain;
+
+    /** The file's dictionary, and its entries: an array where they are copied, else {@link NumberedValues}. */
+    private Slices dictionary = new Slices(0);
+
+    private Object entries = new int[0];
+
+    /** The place of the next value, and why that was refused. */
     private int at;
 
-    /** By their numbers in the file's dictionary: their numbers in the column's. */
-    private int[] codes = {};
+    private @Nullable RuntimeException refusal;
 
-    private io.evenkeel.internal.column.@Nullable Dictionary known;
-
-    /** Numbers that stand for other values, such as days, and the numbers of these in the column's dictionary. */
-    private long[] numbers = {};
-
-    private int[] codesOfNumbers = {};
-
-    ColumnFiller(ScalarReading reading, RecordComponent component) {
+    /** @param columns how many the record has */
+    ColumnFiller(ScalarReading reading, RecordComponent component, ChunkPages chunks, int columns) {
         this.reading = reading;
         this.physical = reading.projection().getPrimitiveTypeName();
-        this.record = component.getDeclaringRecord();
-        this.component = component.getType();
-        this.isPlain = isPlain(physical, this.component) && reading.projection().getLogicalTypeAnnotation() == null;
-        this.values = new ScalarConverter(reading.decoding(), reading.place(), value -> last = value);
+        this.component = component;
+        this.pages = new PageValues(reading.projection(), chunks);
+        this.isCopied = NumberArrays.takes(reading.projection(), component.getType());
+        this.converter = new ScalarConverter(reading.decoding(), reading.place(), value -> last = value);
+        Class<?> made = component.getType() == Object.class
+                ? Decodings.natural(reading.projection()).orElseThrow()
+                : component.getType();
+        this.plain = new SliceValues(slices, row -> value(slices, row), made, columns);
     }
 
-    private static boolean isPlain(PrimitiveTypeName physical, Class<?> component) {
-        return (physical == PrimitiveTypeName.INT32 && component == int.class)
-                || (physical == PrimitiveTypeName.INT64 && component == long.class)
-                || (physical == PrimitiveTypeName.DOUBLE && component == double.class);
+    /** Goes on with another row group. */
+    void begin(ColumnChunkMetaData chunk) {
+        pages.begin(chunk);
     }
 
     /** Reads so many values into a column, from a place on. */
-    void fill(PageValues pages, Object into, int from, int count) {
-        column = into;
+    void fill(Object into, int from, int count) throws IOException {
         at = from;
-        if (into instanceof ValueColumn components) {
-            components.settle();
-            if (known != components.dictionary()) {
-                known = components.dictionary();
-                Arrays.fill(codes, UNKNOWN);
-                Arrays.fill(codesOfNumbers, UNKNOWN);
+        while (at < from + count) {
+            int rows = pages.take(Math.min(from + count - at, Slices.MOST_ROWS));
+            int present = pages.present(marks, rows);
+            int read = into instanceof ValueColumn values
+                    ? objects(values, rows, present)
+                    : primitives(into, present == rows ? rows : beforeNull());
+            at += read;
+            if (read < rows) {
+                throw refusal != null
+                        ? refusal
+                        : RecordReading.nullIn(reading.place(), component.getType(), component.getDeclaringRecord());
             }
-        }
-        for (int left = count; left > 0; ) {
-            int rows = pages.take(left);
-            if (isPlain && !(into instanceof ValueColumn)) {
-                copy(pages, into, rows);
-            } else {
-                convert(pages, rows);
-            }
-            left -= rows;
-        }
-    }
-
-    /** Takes the column's own numbers as they are. */
-    private void copy(PageValues pages, Object into, int rows) {
-        ValuesReader values = pages.values();
-        boolean areAllThere = pages.areAllThere();
-        int end = at + rows;
-        if (into instanceof int[] own) {
-            while (at < end) {
-                requireValue(areAllThere || pages.isThere());
-                own[at] = values.readInteger();
-                at++;
-            }
-        } else if (into instanceof long[] own) {
-            while (at < end) {
-                requireValue(areAllThere || pages.isThere());
-                own[at] = values.readLong();
-                at++;
-            }
-        } else {
-            double[] own = (double[]) into;
-            while (at < end) {
-                requireValue(areAllThere || pages.isThere());
-                own[at] = values.readDouble();
-                at++;
-            }
-        }
-    }
-
-    private void convert(PageValues pages, int rows) {
-        ValuesReader read = pages.values();
-        boolean isNumbered = pages.isNumbered() && values.hasDictionarySupport();
-        for (int row = 0; row < rows; row++) {
-            if (!pages.isThere()) {
-                put(null);
-            } else if (isNumbered) {
-                addNumbered(read.readValueDictionaryId());
-            } else {
-                add(read);
-            }
-        }
-    }
-
-    private void add(ValuesReader read) {
-        switch (physical) {
-            case INT32 -> addInt(read.readInteger());
-            case INT64 -> addLong(read.readLong());
-            case DOUBLE -> values.addDouble(read.readDouble());
-            case FLOAT -> values.addFloat(read.readFloat());
-            case BOOLEAN -> values.addBoolean(read.readBoolean());
-            case BINARY, FIXED_LEN_BYTE_ARRAY, INT96 -> values.addBinary(read.readBytes());
-        }
-        if (physical != PrimitiveTypeName.INT32 && physical != PrimitiveTypeName.INT64) {
-            putLast();
         }
     }
 
@@ -146,101 +89,126 @@ final class ColumnFiller {
         return at;
     }
 
-    private void requireValue(boolean isThere) {
-        if (!isThere) {
-            put(null);
+    private int beforeNull() {
+        int row = 0;
+        while (marks[row] == 1) {
+            row++;
         }
+        return row;
     }
 
-    private void put(@Nullable Object value) {
-        if (column instanceof ValueColumn components) {
-            components.add(value);
-        } else if (value == null) {
-            throw RecordReading.nullIn(reading.place(), component, record);
+    private int primitives(Object into, int rows) {
+        boolean isNumbered = readsNumbers(rows);
+        if (!isCopied) {
+            return converted(into, rows, isNumbered);
+        } else if (isNumbered) {
+            NumberArrays.pick(entries, numbers, into, at, rows);
         } else {
-            Array.set(column, at, value);
+            NumberArrays.copy(pages.plain(rows), physical, into, at, rows);
         }
-        at++;
+        return rows;
     }
 
-    private void putLast() {
-        Object value = last;
-        last = null;
-        put(value);
+    private int converted(Object into, int rows, boolean isNumbered) {
+        if (!isNumbered) {
+            pages.slice(slices, rows);
+        }
+        for (int row = 0; row < rows; row++) {
+            Object value = isNumbered ? value(dictionary, numbers[row]) : value(slices, row);
+            if (value == ValueMaker.REFUSED) {
+                return row;
+            }
+            OpenRecords.set(into, at + row, value);
+        }
+        return rows;
     }
 
-    /** Says what the numbers of some pages stand for. */
-    void setDictionary(Dictionary dictionary) {
-        if (values.hasDictionarySupport()) {
-            values.setDictionary(dictionary);
-            codes = new int[dictionary.getMaxId() + 1];
-            Arrays.fill(codes, UNKNOWN);
+    private int objects(ValueColumn into, int rows, int present) {
+        if (readsNumbers(present)) {
+            requireEntries(present);
+            spread(numbers, present, rows, dictionary.starts().length);
+            return ((NumberedValues) entries).addTo(into, numbers, rows);
         }
+        pages.slice(slices, present);
+        if (present < rows) {
+            int[] starts = slices.starts();
+            int first = present == 0 ? 0 : starts[0];
+            int end = present == 0 ? 0 : starts[present - 1] + slices.lengths()[present - 1];
+            spread(starts, present, rows, end);
+            spread(slices.lengths(), present, rows, Slices.ABSENT);
+            starts[0] = first;
+        }
+        return into.takesBytes() ? plain.addTexts(into, rows) : plain.addTo(into, rows);
     }
 
-    private void addNumbered(int id) {
-        if (!(column instanceof ValueColumn components)) {
-            values.addValueFromDictionary(id);
-            putLast();
-            return;
-        }
-        if (codes[id] != UNKNOWN && components.hasCodes()) {
-            components.addCode(codes[id]);
-        } else {
-            values.addValueFromDictionary(id);
-            codes[id] = components.add(last);
-        }
-        at++;
-    }
-
-    private void addInt(int value) {
-        if (!isAdded(value)) {
-            values.addInt(value);
-            putLast(value);
-        }
-    }
-
-    private void addLong(long value) {
-        if (!isAdded(value)) {
-            values.addLong(value);
-            putLast(value);
-        }
-    }
-
-    /** Adds the value that a number stands for, if that has a code which is remembered. */
-    private boolean isAdded(long number) {
-        int place = place(number);
-        if (codesOfNumbers.length == 0
-                || codesOfNumbers[place] == UNKNOWN
-                || numbers[place] != number
-                || !(column instanceof ValueColumn components)
-                || !components.hasCodes()) {
+    /** Reads so many values if they are numbers of the dictionary. */
+    private boolean readsNumbers(int count) {
+        NumberRuns runs = pages.numbers();
+        if (runs == null) {
             return false;
         }
-        components.addCode(codesOfNumbers[place]);
-        at++;
+        if (dictionary != pages.dictionary()) {
+            use(pages.dictionary());
+        }
+        runs.read(numbers, count);
         return true;
     }
 
-    /** Adds the value that a number stands for, and remembers its code. */
-    private void putLast(long number) {
-        if (!(column instanceof ValueColumn components)) {
-            putLast();
-            return;
+    /** The number behind the last entry stands for null. */
+    private void use(Slices changed) {
+        dictionary = changed;
+        int count = changed.starts().length;
+        if (isCopied) {
+            entries = Array.newInstance(component.getType(), count);
+            NumberArrays.copy(ByteBuffer.wrap(changed.bytes()), physical, entries, 0, count);
+        } else {
+            entries = new NumberedValues(count + 1, number -> number == count ? null : value(changed, number));
         }
-        if (codesOfNumbers.length == 0) {
-            numbers = new long[KNOWN_NUMBERS];
-            codesOfNumbers = new int[KNOWN_NUMBERS];
-            Arrays.fill(codesOfNumbers, UNKNOWN);
-        }
-        int place = place(number);
-        numbers[place] = number;
-        codesOfNumbers[place] = components.add(last);
-        last = null;
-        at++;
     }
 
-    private static int place(long number) {
-        return (int) ((number * SPREAD) >>> (Long.SIZE - Integer.numberOfTrailingZeros(KNOWN_NUMBERS)));
+    private void requireEntries(int count) {
+        int highest = dictionary.starts().length - 1;
+        int signs = 0;
+        for (int i = 0; i < count; i++) {
+            signs |= highest - numbers[i];
+        }
+        if (signs < 0) {
+            throw pages.damaged("has numbers that its dictionary has not");
+        }
+    }
+
+    /** Moves what is known of the values to the places of their rows. */
+    private void spread(int[] ofValues, int present, int rows, int absent) {
+        int next = present;
+        for (int row = rows - 1; row >= next; row--) {
+            int mark = marks[row];
+            next -= mark;
+            ofValues[row] = absent ^ ((absent ^ ofValues[next]) & -mark);
+        }
+    }
+
+    private @Nullable Object value(Slices of, int index) {
+        byte[] bytes = of.bytes();
+        int start = of.starts()[index];
+        int length = of.lengths()[index];
+        if (length == Slices.ABSENT) {
+            return null;
+        }
+        long word = Words.get(bytes, start);
+        try {
+            switch (physical) {
+                case INT32 -> converter.addInt((int) word);
+                case INT64 -> converter.addLong(word);
+                case DOUBLE -> converter.addDouble(Double.longBitsToDouble(word));
+                case FLOAT -> converter.addFloat(Float.intBitsToFloat((int) word));
+                case BOOLEAN -> converter.addBoolean((byte) word != 0);
+                case BINARY, FIXED_LEN_BYTE_ARRAY, INT96 ->
+                    converter.addBinary(Binary.fromReusedByteArray(bytes, start, length));
+            }
+            return last;
+        } catch (RuntimeException e) {
+            refusal = e;
+            return ValueMaker.REFUSED;
+        }
     }
 }

@@ -5,14 +5,27 @@ import io.evenkeel.internal.file.PathColumn;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.parquet.hadoop.metadata.BlockMetaData;
+import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
+import org.apache.parquet.io.SeekableInputStream;
 import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.Type;
 
-/** What a file says of itself at its end. Immutable. */
-record Footer(FilePiece file, MessageType columns, List<BlockMetaData> rowGroups, String createdBy) {
+/**
+ * What a file says of itself at its end. Immutable.
+ *
+ * @param withoutNulls the columns of row groups that are known to have a value in each row
+ */
+record Footer(
+        FilePiece file,
+        MessageType columns,
+        List<BlockMetaData> rowGroups,
+        Set<ColumnChunkMetaData> withoutNulls,
+        String createdBy) {
 
     /** What is known of the file without a look at its rows, for people. */
     String words() {
@@ -42,12 +55,33 @@ record Footer(FilePiece file, MessageType columns, List<BlockMetaData> rowGroups
                 .toList();
     }
 
+    /** Reads one whose row groups may lack their statistics. */
     static Footer read(FilePiece file) {
+        file.requireUnchanged();
+        try (SeekableInputStream in = new PieceInput(file).newStream()) {
+            return read(file, in);
+        } catch (IOException e) {
+            return withBounds(file); // which says why it can't be read
+        }
+    }
+
+    /** The same of a file that is open. */
+    static Footer read(FilePiece file, SeekableInputStream in) {
+        Optional<Footer> flat = FlatFooter.read(file, in);
+        return flat.isPresent() ? flat.get() : withBounds(file);
+    }
+
+    static Footer withBounds(FilePiece file) {
         try (OpenFile open = OpenFile.open(file)) {
             return new Footer(
                     file,
                     open.columns(),
                     List.copyOf(open.rowGroups()),
+                    open.rowGroups().stream()
+                            .flatMap(group -> group.getColumns().stream())
+                            .filter(chunk -> !chunk.isEncrypted()
+                                    && chunk.getStatistics().getNumNulls() == 0)
+                            .collect(Collectors.toUnmodifiableSet()),
                     Objects.requireNonNullElse(open.createdBy(), ""));
         } catch (IOException e) {
             throw OpenFile.failed(file, "it could not be closed", e);

@@ -23,9 +23,13 @@ final class Footers {
         this.read = read;
     }
 
-    static Footers of(WantedFiles files) {
+    /** @param needsBounds whether somebody asks between which values those of a row group lie */
+    static Footers of(WantedFiles files, boolean needsBounds) {
         return new Footers(
-                files, files.read().parallelStream().map(Footer::read).toList());
+                files,
+                files.read().parallelStream()
+                        .map(needsBounds ? Footer::withBounds : Footer::read)
+                        .toList());
     }
 
     /** Those of files that are read. */

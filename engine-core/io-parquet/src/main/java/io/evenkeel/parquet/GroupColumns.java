@@ -2,19 +2,18 @@ package io.evenkeel.parquet;
 
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.column.OpenRecords;
-import io.evenkeel.internal.column.ValueColumn;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import org.apache.parquet.column.ColumnDescriptor;
-import org.apache.parquet.column.page.PageReadStore;
+import org.apache.parquet.crypto.ParquetCryptoRuntimeException;
 import org.apache.parquet.hadoop.metadata.BlockMetaData;
-import org.apache.parquet.schema.MessageType;
-import org.apache.parquet.schema.PrimitiveType;
+import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
+import org.apache.parquet.io.SeekableInputStream;
 import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +23,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupColumns implements Closeable {
 
+    /** So much of a column is read ahead: little stays near the processor, but each request to another machine takes long. */
+    private static final int AHEAD_BYTES = 1 << 15;
+
+    private static final int REMOTE_AHEAD_BYTES = 1 << 24;
+
     private final RowGroups part;
-    private final OpenFile file;
+    private final PieceInput input;
+    private final SeekableInputStream file;
+    private final Footer footer;
     private final List<ColumnReading> components;
     private final RecordComponent[] types;
 
@@ -38,8 +44,6 @@ final class GroupColumns implements Closeable {
     private long left;
 
     /** By component; null for those that are not read. */
-    private @Nullable PageValues[] readers;
-
     private final @Nullable ColumnFiller[] fillers;
 
     /** The components that the row group at hand may have no value for, though they need one: that refuses the row. */
@@ -48,39 +52,41 @@ final class GroupColumns implements Closeable {
     /** What was met behind the rows that were read; it is thrown next. */
     private @Nullable RuntimeException failure;
 
-    private GroupColumns(RowGroups part, OpenFile file, List<ColumnReading> components, Class<?> type) {
+    private GroupColumns(RowGroups part, PieceInput input, SeekableInputStream file, RowShape.OfRecords<?> shape) {
         this.part = part;
+        this.input = input;
         this.file = file;
-        this.components = components;
-        this.types = type.getRecordComponents();
+        this.footer = Footer.read(part.file(), file);
+        this.components =
+                ParquetSource.reading(part.file(), footer.columns(), shape).parts();
+        this.types = shape.type().getRecordComponents();
         this.group = part.first() - 1;
-        this.readers = new PageValues[types.length];
         this.fillers = new ColumnFiller[types.length];
-        for (int i = 0; i < types.length; i++) {
-            fillers[i] = components.get(i) instanceof ScalarReading scalar ? new ColumnFiller(scalar, types[i]) : null;
-        }
-        for (BlockMetaData block : file.rowGroups().subList(0, part.first())) {
+        for (BlockMetaData block : footer.rowGroups().subList(0, part.first())) {
             before += block.getRowCount();
         }
     }
 
     /** Opens a part; there is none of it where components are of other kinds. */
     static Optional<GroupColumns> open(RowGroups part, RowShape.OfRecords<?> shape) {
-        OpenFile file = OpenFile.open(part.file());
+        part.file().requireUnchanged();
+        PieceInput input = new PieceInput(part.file());
         try {
-            GroupReading reading = ParquetSource.reading(part.file(), file.columns(), shape);
-            boolean isFlat = reading.parts().stream()
-                    .allMatch(column -> column instanceof ScalarReading || column instanceof FixedReading);
-            if (isFlat) {
-                return Optional.of(new GroupColumns(part, file, reading.parts(), shape.type()));
+            SeekableInputStream file = input.newStream();
+            try {
+                GroupColumns columns = new GroupColumns(part, input, file, shape);
+                if (columns.components.stream()
+                        .allMatch(column -> column instanceof ScalarReading || column instanceof FixedReading)) {
+                    return Optional.of(columns);
+                }
+            } catch (RuntimeException | Error e) {
+                Closing.after(e, file);
+                throw e;
             }
             file.close();
             return Optional.empty();
         } catch (IOException e) {
             throw OpenFile.failed(part.file(), "row group " + part.first(), e);
-        } catch (RuntimeException | Error e) {
-            Closing.after(e, file);
-            throw e;
         }
     }
 
@@ -96,16 +102,10 @@ final class GroupColumns implements Closeable {
                 }
                 begin(into);
             }
-            int wanted = (int) Math.min(left, into.room());
-            int count = wanted;
+            int count = (int) Math.min(left, into.room());
             for (int component = 0; component < types.length; component++) {
                 if (isRead(component, into)) {
                     count = fill(component, into.column(component), into.size(), count);
-                }
-            }
-            for (int component = 0; component < types.length && count < wanted; component++) {
-                if (isRead(component, into) && into.column(component) instanceof ValueColumn values) {
-                    values.truncate(into.size() + count);
                 }
             }
             into.added(count);
@@ -120,26 +120,19 @@ final class GroupColumns implements Closeable {
         return into.isWanted(component) || mayBeRefused.get(component);
     }
 
-    private boolean mayBeNull(PrimitiveType column) {
-        return !column.isRepetition(Type.Repetition.REQUIRED)
-                && file.rowGroups().get(group).getColumns().stream()
-                        .filter(chunk -> chunk.getPath().toArray()[0].equals(column.getName()))
-                        .anyMatch(chunk -> chunk.getStatistics().getNumNulls() != 0); // -1 where that is not known
-    }
-
     /** Reads one component of so many rows; gives of how many it could. */
     private int fill(int component, Object column, int from, int count) {
         ColumnFiller filler = fillers[component];
-        PageValues reader = readers[component];
-        if (filler == null || reader == null) {
+        if (filler == null) {
             return repeat(((FixedReading) components.get(component)).value(), component, column, from, count);
         }
         try {
-            filler.fill(reader, column, from, count);
+            filler.fill(column, from, count);
             return count;
-        } catch (RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             int read = filler.reached() - from;
-            failure = OpenFile.failed(part.file(), "row " + (before + done + read), e);
+            failure = OpenFile.failed(
+                    part.file(), e instanceof IOException ? "row group " + group : "row " + (before + done + read), e);
             return read;
         }
     }
@@ -162,41 +155,17 @@ final class GroupColumns implements Closeable {
 
     /** Opens the row group at hand, with the columns that are wanted. */
     private void begin(OpenRecords into) {
-        before += group == part.first() ? 0 : file.rowGroups().get(group - 1).getRowCount();
+        before += group == part.first() ? 0 : footer.rowGroups().get(group - 1).getRowCount();
         done = 0;
-        left = file.rowGroups().get(group).getRowCount();
-        for (int component = 0; component < types.length; component++) {
-            mayBeRefused.set(
-                    component,
-                    types[component].getType().isPrimitive()
-                            && components.get(component) instanceof ScalarReading column
-                            && mayBeNull(column.projection()));
+        left = footer.rowGroups().get(group).getRowCount();
+        Map<String, ColumnChunkMetaData> chunks = new HashMap<>();
+        for (ColumnChunkMetaData chunk : footer.rowGroups().get(group).getColumns()) {
+            chunks.put(chunk.getPath().toArray()[0], chunk);
         }
-        List<Type> read = new ArrayList<>();
-        for (int component = 0; component < types.length; component++) {
-            ColumnFiller filler = fillers[component];
-            if (filler != null && isRead(component, into)) {
-                read.add(components.get(component).projection());
-            }
-        }
-        readers = new PageValues[types.length];
-        if (read.isEmpty() || left == 0) {
-            return;
-        }
-        MessageType schema = new MessageType("row", read);
-        file.readOnly(schema);
         try {
-            PageReadStore pages = file.rowGroup(group);
-            for (int component = 0; component < types.length; component++) {
-                ColumnFiller filler = fillers[component];
-                if (filler != null && isRead(component, into)) {
-                    ColumnDescriptor column = schema.getColumnDescription(
-                            new String[] {components.get(component).projection().getName()});
-                    PageValues values = new PageValues(column, pages.getPageReader(column), file.createdBy());
-                    if (values.dictionary() != null) {
-                        filler.setDictionary(values.dictionary());
-                    }
-                    readers[component] = values;
+            for (int component = 0; component < types.length && left != 0; component++) {
+                if (components.get(component) instanceof ScalarReading column) {
+                    begin(component, column, chunks.get(column.projection().getName()), into);
                 }
             }
         } catch (RuntimeException e) {
@@ -204,9 +173,35 @@ final class GroupColumns implements Closeable {
         }
     }
 
+    private void begin(int component, ScalarReading column, @Nullable ColumnChunkMetaData chunk, OpenRecords into) {
+        if (chunk == null || left < 0) {
+            throw new IllegalArgumentException("it has no rows of column " + column.place());
+        }
+        mayBeRefused.set(
+                component,
+                types[component].getType().isPrimitive()
+                        && !column.projection().isRepetition(Type.Repetition.REQUIRED)
+                        && !footer.withoutNulls().contains(chunk));
+        if (!isRead(component, into)) {
+            fillers[component] = null;
+            return;
+        }
+        if (chunk.isEncrypted()) {
+            throw new ParquetCryptoRuntimeException("column " + column.place());
+        }
+        ColumnFiller filler = fillers[component];
+        if (filler == null) {
+            boolean isLocal = "file".equals(part.file().file().stored().place().getScheme());
+            ChunkPages pages = new ChunkPages(file, isLocal ? AHEAD_BYTES : REMOTE_AHEAD_BYTES);
+            filler = new ColumnFiller(column, types[component], pages, types.length);
+            fillers[component] = filler;
+        }
+        filler.begin(chunk);
+    }
+
     /** How many bytes were read since this was last asked. */
     long takeBytesRead() {
-        return file.takeBytesRead();
+        return input.takeBytesRead();
     }
 
     /** Where it stands, for messages. */

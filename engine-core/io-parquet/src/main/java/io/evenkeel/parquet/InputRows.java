@@ -50,7 +50,7 @@ record InputRows<R>(RowShape<R> shape, List<StoredFile> files, List<ParquetSourc
             long minSplitBytes,
             long maxSplitBytes) {
         WantedFiles wanted = WantedFiles.of(input, where);
-        Footers footers = Footers.of(wanted);
+        Footers footers = Footers.of(wanted, where.isPresent());
         List<Footer> files = footers.read();
         RowShape<R> known = shape.apply(footers);
         if (where.isPresent()) {

@@ -31,7 +31,6 @@ final class OpenFile implements Closeable {
     private final FilePiece piece;
     private final PieceInput input;
     private final ParquetFileReader reader;
-    private long bytesTaken;
 
     private OpenFile(FilePiece piece, PieceInput input, ParquetFileReader reader) {
         this.piece = piece;
@@ -85,10 +84,7 @@ final class OpenFile implements Closeable {
 
     /** How many bytes were read since this was last asked. */
     long takeBytesRead() {
-        long now = input.bytesRead();
-        long since = now - bytesTaken;
-        bytesTaken = now;
-        return since;
+        return input.takeBytesRead();
     }
 
     /** From now on only these columns are read. */

@@ -11,6 +11,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import net.jpountz.lz4.LZ4Exception;
@@ -24,6 +25,7 @@ import org.xerial.snappy.Snappy;
 final class PageCodecs implements CompressionCodecFactory {
 
     private static final int ZSTD_LEVEL = 3;
+    private static final int GZIP_BUFFER_BYTES = 1 << 14;
 
     @Override
     public BytesInputCompressor getCompressor(CompressionCodecName name) {
@@ -92,18 +94,35 @@ final class PageCodecs implements CompressionCodecFactory {
 
     private static byte[] unpack(CompressionCodecName name, byte[] packed, int plainBytes) throws IOException {
         byte[] plain = new byte[plainBytes];
-        if (plainBytes == 0 && packed.length == 0) {
-            return plain; // Where all values are null, some writers pack nothing at all.
+        unpack(name, packed, 0, packed.length, plain, plainBytes);
+        return plain;
+    }
+
+    /** Unpacks a page to the start of a buffer, of which it may overwrite more than the page has. */
+    static void unpack(
+            CompressionCodecName name, byte[] packed, int start, int packedBytes, byte[] plain, int plainBytes)
+            throws IOException {
+        if (plainBytes == 0 && packedBytes == 0) {
+            return; // Where all values are null, some writers pack nothing at all.
         }
         int length;
         try {
             length = switch (name) {
-                case SNAPPY -> unpackSnappy(packed, plain);
-                case ZSTD -> (int) Zstd.decompressByteArray(plain, 0, plainBytes, packed, 0, packed.length);
-                case LZ4_RAW -> Lz4.decompressor().decompress(packed, plain);
-                case LZ4 -> Lz4Pages.unpack(packed, plain);
-                case GZIP -> unpackAll(new GZIPInputStream(new ByteArrayInputStream(packed)), plain);
-                case BROTLI -> unpackAll(new BrotliInputStream(new ByteArrayInputStream(packed)), plain);
+                case SNAPPY -> unpackSnappy(packed, start, packedBytes, plain, plainBytes);
+                case ZSTD -> (int) Zstd.decompressByteArray(plain, 0, plainBytes, packed, start, packedBytes);
+                case LZ4_RAW -> Lz4.decompressor().decompress(packed, start, packedBytes, plain, 0, plainBytes);
+                case LZ4 -> unpackOldLz4(Arrays.copyOfRange(packed, start, start + packedBytes), plain, plainBytes);
+                case GZIP ->
+                    unpackAll(
+                            new GZIPInputStream(
+                                    new ByteArrayInputStream(packed, start, packedBytes), GZIP_BUFFER_BYTES),
+                            plain,
+                            plainBytes);
+                case BROTLI ->
+                    unpackAll(
+                            new BrotliInputStream(new ByteArrayInputStream(packed, start, packedBytes)),
+                            plain,
+                            plainBytes);
                 case UNCOMPRESSED, LZO -> throw unreadable(name);
             };
         } catch (ZstdException | LZ4Exception e) {
@@ -112,20 +131,27 @@ final class PageCodecs implements CompressionCodecFactory {
         if (length != plainBytes) {
             throw new IOException("a page has " + length + " bytes instead of " + plainBytes);
         }
-        return plain;
     }
 
-    private static int unpackSnappy(byte[] packed, byte[] plain) throws IOException {
-        int length = SnappyBlock.length(packed);
-        if (length == plain.length) {
-            SnappyBlock.unpack(packed, plain);
+    private static int unpackSnappy(byte[] packed, int start, int packedBytes, byte[] plain, int plainBytes)
+            throws IOException {
+        int length = SnappyBlock.length(packed, start, packedBytes);
+        if (length == plainBytes) {
+            SnappyBlock.unpack(packed, start, packedBytes, plain);
         }
         return length;
     }
 
-    private static int unpackAll(InputStream unpacked, byte[] plain) throws IOException {
+    private static int unpackOldLz4(byte[] packed, byte[] plain, int plainBytes) throws IOException {
+        byte[] exact = new byte[plainBytes];
+        int length = Lz4Pages.unpack(packed, exact);
+        System.arraycopy(exact, 0, plain, 0, plainBytes);
+        return length;
+    }
+
+    private static int unpackAll(InputStream unpacked, byte[] plain, int plainBytes) throws IOException {
         try (unpacked) {
-            int length = unpacked.readNBytes(plain, 0, plain.length);
+            int length = unpacked.readNBytes(plain, 0, plainBytes);
             return unpacked.read() < 0 ? length : length + 1;
         }
     }

@@ -1,151 +1,244 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.internal.column.Slices;
 import java.io.IOException;
-import org.apache.parquet.CorruptDeltaByteArrays;
-import org.apache.parquet.bytes.ByteBufferInputStream;
-import org.apache.parquet.bytes.BytesUtils;
-import org.apache.parquet.column.ColumnDescriptor;
-import org.apache.parquet.column.Dictionary;
-import org.apache.parquet.column.Encoding;
-import org.apache.parquet.column.ValuesType;
-import org.apache.parquet.column.page.DataPage;
-import org.apache.parquet.column.page.DataPageV1;
-import org.apache.parquet.column.page.DataPageV2;
-import org.apache.parquet.column.page.DictionaryPage;
-import org.apache.parquet.column.page.PageReader;
-import org.apache.parquet.column.values.RequiresPreviousReader;
-import org.apache.parquet.column.values.ValuesReader;
-import org.apache.parquet.column.values.rle.RunLengthBitPackingHybridDecoder;
+import java.nio.ByteBuffer;
+import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 import org.apache.parquet.io.ParquetDecodingException;
+import org.apache.parquet.schema.PrimitiveType;
+import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
+import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of a column that repeats nothing, in one row group, page after page. Who reads them asks for some rows of a page at a
- * time, of each whether it has a value, and then for that. Confined to one thread.
+ * The values of a column that repeats nothing, page after page. Who reads them takes some rows of a page at a time, asks which
+ * have a value, and then for these: whatever their encoding, they are numbers of a dictionary, or plain bytes. Truth values are
+ * numbers of a dictionary of two. Confined to one thread.
  */
 final class PageValues {
 
-    private final ColumnDescriptor column;
-    private final PageReader pages;
-    private final @Nullable String createdBy;
-    private final @Nullable Dictionary dictionary;
+    /** Encodings, as parquet.thrift numbers them. */
+    private static final int PLAIN = 0;
 
-    /** The level of a row that has a value; 0 where all have. */
-    private final int whole;
+    private static final int PLAIN_DICTIONARY = 2;
+    private static final int RLE = 3;
+    private static final int BIT_PACKED = 4;
+    private static final int DELTA_BINARY_PACKED = 5;
+    private static final int DELTA_LENGTH_BYTE_ARRAY = 6;
+    private static final int DELTA_BYTE_ARRAY = 7;
+    private static final int RLE_DICTIONARY = 8;
+    private static final int BYTE_STREAM_SPLIT = 9;
 
+    /** Fields of the headers. */
+    private static final int COUNT = 1;
+
+    private static final int ENCODING = 2;
+    private static final int LEVEL_ENCODING = 3;
+    private static final int V2_ENCODING = 4;
+    private static final int V2_LEVEL_BYTES = 5;
+    private static final int V2_REPETITION_BYTES = 6;
+    private static final int V2_IS_PACKED = 7;
+
+    private final PrimitiveType column;
+    private final PrimitiveTypeName physical;
+    private final boolean isOptional;
+    private final ChunkPages pages;
+    private final PlainPages plain = new PlainPages();
+    private final DeltaSlices deltas = new DeltaSlices();
+
+    /** How many bytes a value has; 0 where each says it. */
+    private final int width;
+
+    private @Nullable Slices dictionary;
+    private byte[] dictionaryBytes = {};
+    private long leftInChunk;
+
+    /** Of the page at hand. */
     private int left;
-    private Levels levels = () -> 0;
-    private @Nullable ValuesReader values;
-    private boolean isNumbered;
 
-    /** Tells of row after row how much of the column's path there is. */
-    @FunctionalInterface
-    private interface Levels {
-        int next() throws IOException;
+    private @Nullable NumberRuns levels;
+    private @Nullable NumberRuns numbers;
+    private PageBytes values = PageBytes.empty();
+    private boolean hasDeltaSlices;
+
+    PageValues(PrimitiveType column, ChunkPages pages) {
+        this.column = column;
+        this.physical = column.getPrimitiveTypeName();
+        this.isOptional = !column.isRepetition(Type.Repetition.REQUIRED);
+        this.pages = pages;
+        this.width = switch (physical) {
+            case BOOLEAN -> 1;
+            case INT32, FLOAT -> Integer.BYTES;
+            case INT64, DOUBLE -> Long.BYTES;
+            case INT96 -> Long.BYTES + Integer.BYTES;
+            case FIXED_LEN_BYTE_ARRAY -> column.getTypeLength();
+            case BINARY -> 0;
+        };
     }
 
-    PageValues(ColumnDescriptor column, PageReader pages, @Nullable String createdBy) {
-        this.column = column;
-        this.pages = pages;
-        this.createdBy = createdBy;
-        this.whole = column.getMaxDefinitionLevel();
-        DictionaryPage page = pages.readDictionaryPage();
-        try {
-            this.dictionary = page == null ? null : page.getEncoding().initDictionary(column, page);
-        } catch (IOException e) {
-            throw new ParquetDecodingException("the dictionary of column " + column + " can't be read", e);
+    /** Goes on with another row group. */
+    void begin(ColumnChunkMetaData chunk) {
+        pages.begin(chunk);
+        leftInChunk = chunk.getValueCount();
+        left = 0;
+        dictionary = null;
+        if (physical == PrimitiveTypeName.BOOLEAN) {
+            keepDictionary(new PageBytes(new byte[] {0, 1}, 0, 2), 2);
         }
     }
 
-    /** What the values of some pages are numbers of. */
-    @Nullable
-    Dictionary dictionary() {
-        return dictionary;
-    }
-
     /** How many of so many rows are in the page at hand, which is a new one where the last has ended. */
-    int take(int rows) {
+    int take(int rows) throws IOException {
         while (left == 0) {
-            DataPage page = pages.readPage();
-            if (page == null) {
-                throw new ParquetDecodingException("column " + column + " has fewer values than there are rows");
+            if (leftInChunk <= 0) {
+                throw damaged("has fewer values than there are rows");
             }
-            try {
-                open(page);
-            } catch (IOException e) {
-                throw new ParquetDecodingException("a page of column " + column + " can't be read", e);
-            }
+            open(pages.next());
         }
         int taken = Math.min(left, rows);
         left -= taken;
         return taken;
     }
 
-    private void open(DataPage page) throws IOException {
-        int count = page.getValueCount();
-        left = count;
-        if (page instanceof DataPageV1 first) {
-            ByteBufferInputStream in = first.getBytes().toInputStream();
-            first.getRlEncoding()
-                    .getValuesReader(column, ValuesType.REPETITION_LEVEL)
-                    .initFromPage(count, in);
-            ValuesReader ofPage = first.getDlEncoding().getValuesReader(column, ValuesType.DEFINITION_LEVEL);
-            ofPage.initFromPage(count, in);
-            levels = ofPage::readInteger;
-            open(first.getValueEncoding(), in, count);
-        } else {
-            DataPageV2 second = (DataPageV2) page;
-            if (whole > 0) {
-                levels = new RunLengthBitPackingHybridDecoder(
-                        BytesUtils.getWidthFromMaxInt(whole),
-                        second.getDefinitionLevels().toInputStream())::readInt;
+    private void open(ChunkPages.Page page) throws IOException {
+        ThriftStruct header = page.header();
+        PageBytes packed = page.packed();
+        if (page.kind() == ChunkPages.DICTIONARY) {
+            int encoding = header.count(ENCODING);
+            requireFor(encoding, encoding == PLAIN || encoding == PLAIN_DICTIONARY);
+            keepDictionary(pages.unpack(packed, page.plainBytes()), header.count(COUNT));
+            return;
+        }
+        left = header.count(COUNT);
+        leftInChunk -= left;
+        if (leftInChunk < 0) {
+            throw damaged("has more values than the footer says");
+        } else if (left > 0 && page.kind() == ChunkPages.DATA) {
+            PageBytes in = pages.unpack(packed, page.plainBytes());
+            levels = isOptional ? openLevels(header.count(LEVEL_ENCODING), in) : null;
+            openValues(header.count(ENCODING), in);
+        } else if (left > 0) {
+            int start = packed.take(header.count(V2_REPETITION_BYTES));
+            PageBytes ofLevels = packed.part(header.count(V2_LEVEL_BYTES));
+            levels = isOptional ? new NumberRuns(ofLevels, 1) : null;
+            boolean isPacked = !header.has(V2_IS_PACKED) || header.isTrue(V2_IS_PACKED);
+            int plainBytes = page.plainBytes() - (packed.position() - start);
+            openValues(header.count(V2_ENCODING), isPacked ? pages.unpack(packed, plainBytes) : packed);
+        }
+    }
+
+    private void keepDictionary(PageBytes in, int count) {
+        if (dictionary != null || count > in.remaining()) {
+            throw damaged("has a dictionary that can't be read");
+        }
+        dictionaryBytes = PageBytes.room(dictionaryBytes, in.remaining());
+        System.arraycopy(in.array(), in.position(), dictionaryBytes, 0, in.remaining());
+        dictionary = new Slices(count);
+        new PageBytes(dictionaryBytes, 0, in.remaining()).slice(width, dictionary, count);
+    }
+
+    private NumberRuns openLevels(int encoding, PageBytes in) {
+        if (encoding == RLE) {
+            return new NumberRuns(in.part(in.readInt(Integer.BYTES)), 1);
+        }
+        requireFor(encoding, encoding == BIT_PACKED);
+        PageBytes bits = in.part((left + 7L) / Byte.SIZE);
+        byte[] bytes = bits.array();
+        for (int at = bits.position(); at < in.position(); at++) {
+            bytes[at] = (byte) (Integer.reverse(bytes[at]) >>> 24); // these begin with the highest bit
+        }
+        return NumberRuns.ofBits(bits);
+    }
+
+    private void openValues(int encoding, PageBytes in) {
+        values = in;
+        numbers = null;
+        hasDeltaSlices = false;
+        if (in.remaining() == 0) {
+            return; // no row has a value
+        }
+        boolean isTruth = physical == PrimitiveTypeName.BOOLEAN;
+        switch (encoding) {
+            case PLAIN -> numbers = isTruth ? NumberRuns.ofBits(in) : null;
+            case PLAIN_DICTIONARY, RLE_DICTIONARY -> {
+                requireFor(encoding, !isTruth);
+                numbers = new NumberRuns(in, in.readByte());
             }
-            open(second.getDataEncoding(), second.getData().toInputStream(), count);
+            case RLE -> {
+                requireFor(encoding, isTruth);
+                numbers = openLevels(RLE, in);
+            }
+            case DELTA_BINARY_PACKED -> {
+                requireFor(encoding, physical == PrimitiveTypeName.INT32 || physical == PrimitiveTypeName.INT64);
+                values = plain.ofDifferences(in, width, left);
+            }
+            case DELTA_LENGTH_BYTE_ARRAY, DELTA_BYTE_ARRAY -> {
+                requireFor(encoding, width == 0 || physical == PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY);
+                deltas.begin(in, encoding == DELTA_BYTE_ARRAY, left);
+                hasDeltaSlices = true;
+            }
+            default -> {
+                requireFor(encoding, encoding == BYTE_STREAM_SPLIT && width > 0 && !isTruth);
+                values = plain.ofStreams(in, width, left);
+            }
         }
     }
 
-    private void open(Encoding encoding, ByteBufferInputStream in, int count) throws IOException {
-        ValuesReader before = values;
-        isNumbered = encoding.usesDictionary();
-        if (isNumbered && dictionary == null) {
-            throw new ParquetDecodingException("column " + column + " has no dictionary for its numbers");
-        }
-        ValuesReader opened = isNumbered
-                ? encoding.getDictionaryBasedValuesReader(column, ValuesType.VALUES, dictionary)
-                : encoding.getValuesReader(column, ValuesType.VALUES);
-        opened.initFromPage(count, in);
-        if (before instanceof RequiresPreviousReader
-                && opened instanceof RequiresPreviousReader next
-                && CorruptDeltaByteArrays.requiresSequentialReads(createdBy, encoding)) {
-            next.setPreviousReader(before);
-        }
-        values = opened;
-    }
-
-    /** Whether all rows have a value: then {@link #isThere} need not be asked. */
-    boolean areAllThere() {
-        return whole == 0;
-    }
-
-    /** Whether the next row has a value; asked once for each. */
-    boolean isThere() {
-        try {
-            return whole == 0 || levels.next() == whole;
-        } catch (IOException e) {
-            throw new ParquetDecodingException("a page of column " + column + " can't be read", e);
+    private void requireFor(int encoding, boolean fits) {
+        if (!fits) {
+            throw damaged("has a page in encoding " + encoding + ", which can't be read for it");
         }
     }
 
-    /** Whether the values of the page at hand are numbers of the dictionary. */
-    boolean isNumbered() {
-        return isNumbered;
+    /** How many of the rows that were taken have a value. Unless all have, the array says which: by 1, the others by 0. */
+    int present(int[] marks, int rows) {
+        NumberRuns runs = levels;
+        if (runs == null || runs.skips(1, rows)) {
+            return rows;
+        }
+        runs.read(marks, rows);
+        int count = 0;
+        int bits = 0;
+        for (int row = 0; row < rows; row++) {
+            count += marks[row];
+            bits |= marks[row];
+        }
+        if (bits > 1) {
+            throw damaged("has levels that it can't have");
+        }
+        return count;
     }
 
-    /** What gives the values of the page at hand. */
-    ValuesReader values() {
-        if (values == null) {
-            throw new IllegalStateException("no row was taken");
+    /** The values of the page at hand as numbers of the dictionary; null if they are plain. */
+    @Nullable
+    NumberRuns numbers() {
+        return numbers;
+    }
+
+    /** The plain values that numbers stand for, from the start of their buffer on; another one for each row group. */
+    Slices dictionary() {
+        if (dictionary == null) {
+            throw damaged("has no dictionary for its numbers");
         }
-        return values;
+        return dictionary;
+    }
+
+    /** Takes plain values. */
+    void slice(Slices into, int count) {
+        if (hasDeltaSlices) {
+            deltas.slice(values, into, count);
+        } else {
+            values.slice(width, into, count);
+        }
+    }
+
+    /** Takes plain values that are numbers. */
+    ByteBuffer plain(int count) {
+        return ByteBuffer.wrap(values.array(), values.take((long) count * width), count * width);
+    }
+
+    /** What to throw where the column is not as it must be. */
+    RuntimeException damaged(String what) {
+        return new ParquetDecodingException("column [" + column.getName() + "] " + column + " " + what);
     }
 }

@@ -11,6 +11,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,10 @@ final class ParquetRecords<R> implements Records<R> {
 
     private static final int CHECK_EVERY = 1 << 12;
 
+    /** From so many rows on it pays to find out which columns are looked at before any is read. */
+    private static final int MANY_ROWS = 1 << 16;
+
+    private final boolean isLarge;
     private final RowShape<R> shape;
     private final TaskContext context;
     private Iterator<RowGroups> parts;
@@ -37,9 +42,10 @@ final class ParquetRecords<R> implements Records<R> {
 
     private long rowsOfPart;
 
-    ParquetRecords(RowShape<R> shape, Iterator<RowGroups> parts, TaskContext context) {
+    ParquetRecords(RowShape<R> shape, List<RowGroups> parts, TaskContext context) {
         this.shape = shape;
-        this.parts = parts;
+        this.parts = parts.iterator();
+        this.isLarge = parts.stream().mapToLong(RowGroups::rows).sum() >= MANY_ROWS;
         this.context = context;
         this.batches = shape instanceof RowShape.OfRecords<R> records
                 ? OpenRecords.of(records.type()).map(BatchedRows::new).orElse(null)
@@ -62,6 +68,9 @@ final class ParquetRecords<R> implements Records<R> {
         if (batches != null) {
             @SuppressWarnings("unchecked") // the rows are records of the class that was asked for
             Sink<Object> any = (Sink<Object>) sink;
+            if (isLarge) {
+                batches.beginFor(any);
+            }
             return batches.pushAll(any, this::fill);
         }
         for (R row = next(); row != null; row = next()) {

@@ -135,6 +135,6 @@ final class ParquetSource<R> implements FileSource<R> {
 
     @Override
     public Records<R> open(Serializable split, TaskContext context) {
-        return new ParquetRecords<>(shape, ((Split) split).parts().iterator(), context);
+        return new ParquetRecords<>(shape, ((Split) split).parts(), context);
     }
 }

@@ -18,9 +18,11 @@ final class PieceInput implements InputFile {
         this.piece = piece;
     }
 
-    /** How many bytes were read so far. */
-    long bytesRead() {
-        return bytesRead;
+    /** How many bytes were read since this was last asked. */
+    long takeBytesRead() {
+        long since = bytesRead;
+        bytesRead = 0;
+        return since;
     }
 
     @Override

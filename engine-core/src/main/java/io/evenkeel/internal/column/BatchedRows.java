@@ -55,6 +55,13 @@ public final class BatchedRows {
         return give(sink) && push(sink, reader, Integer.MAX_VALUE);
     }
 
+    /** Leaves out from the first row on what a sink does not look at, for a reader to which beginning a column costs much. */
+    public void beginFor(Sink<? super Object> sink) {
+        if (given() == 0 && batch == null && sink instanceof ColumnSink columns) {
+            open.readFor(columns);
+        }
+    }
+
     /** How many rows were given. */
     public long given() {
         return before + next;

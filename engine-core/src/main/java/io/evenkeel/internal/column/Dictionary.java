@@ -167,6 +167,11 @@ public final class Dictionary {
         return giveUp();
     }
 
+    /** Says that so many values came again whose numbers were known without asking. */
+    void cameAgain(int count) {
+        asked += count;
+    }
+
     private int giveUp() {
         hasGivenUp = true;
         slots = new long[0];

@@ -31,6 +31,11 @@ abstract sealed class OpenBatch permits OpenColumns, OpenObjects {
         size += rows;
     }
 
+    /** Begins anew at the first place. */
+    final void clear() {
+        size = 0;
+    }
+
     /** The rows as they are read. */
     final RowBatch finish() {
         if (size < capacity) {

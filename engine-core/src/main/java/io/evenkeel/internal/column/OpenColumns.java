@@ -122,7 +122,11 @@ final class OpenColumns extends OpenBatch {
 
     @Override
     long sharedBytes() {
-        return dictionaries.stream().mapToLong(Dictionary::bytes).sum();
+        long bytes = 0;
+        for (Dictionary dictionary : dictionaries) {
+            bytes += dictionary.bytes();
+        }
+        return bytes;
     }
 
     @Override
@@ -130,19 +134,29 @@ final class OpenColumns extends OpenBatch {
         return new OpenColumns(loops, sizes, dictionaries, capacity);
     }
 
+    /** Leaves off the values that some columns have behind the last row. */
+    void truncate() {
+        for (Object column : columns) {
+            if (column instanceof ValueColumn values) {
+                values.truncate(size());
+            }
+        }
+    }
+
     /** Whether it has so many rows, and room for no more. */
     boolean isFull(int rows) {
         return size() == rows;
     }
 
-    /** The same columns for the rows that come next. */
+    /** The same columns for the rows that come next; those before are good until these are added. */
     OpenColumns again() {
         for (Object column : columns) {
             if (column instanceof ValueColumn values) {
                 values.reopen();
             }
         }
-        return new OpenColumns(loops, sizes, dictionaries, columns, size());
+        clear();
+        return this;
     }
 
     /** One for the rows that come next, which shares nothing with it. */

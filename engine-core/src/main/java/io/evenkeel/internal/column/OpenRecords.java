@@ -63,8 +63,29 @@ public final class OpenRecords {
             if (column instanceof ValueColumn values) {
                 values.add(value);
             } else {
-                Array.set(column, from + row, value);
+                set(column, from + row, value);
             }
+        }
+    }
+
+    /** Puts a value into a column of a primitive type, without the call into the JVM that {@link Array#set} is. */
+    public static void set(Object column, int at, @Nullable Object value) {
+        if (column instanceof int[] values && value instanceof Integer own) {
+            values[at] = own;
+        } else if (column instanceof long[] values && value instanceof Long own) {
+            values[at] = own;
+        } else if (column instanceof double[] values && value instanceof Double own) {
+            values[at] = own;
+        } else if (column instanceof boolean[] values && value instanceof Boolean own) {
+            values[at] = own;
+        } else if (column instanceof float[] values && value instanceof Float own) {
+            values[at] = own;
+        } else if (column instanceof short[] values && value instanceof Short own) {
+            values[at] = own;
+        } else if (column instanceof byte[] values && value instanceof Byte own) {
+            values[at] = own;
+        } else {
+            Array.set(column, at, value);
         }
     }
 
@@ -78,9 +99,10 @@ public final class OpenRecords {
         return capacity - open.size();
     }
 
-    /** Says that rows were put into all columns. */
+    /** Says that rows were put into all columns that are wanted; what some have behind these is left off. */
     public void added(int rows) {
         open.added(rows);
+        open.truncate();
     }
 
     /** Takes a record apart. */

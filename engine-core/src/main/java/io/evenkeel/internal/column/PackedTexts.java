@@ -1,47 +1,75 @@
 package io.evenkeel.internal.column;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Texts that are kept one behind the other, and made again when they are asked for: millions of objects that live long would have to
- * be looked at by each collection of the heap. Immutable.
+ * Texts that lie one behind the other, and are made when they are asked for: millions of objects that live long would have to be
+ * looked at by each collection of the heap. Filled by one thread; then any may read it.
  */
 final class PackedTexts {
 
     private static final int NARROW = 0xFF;
 
+    /** It grows no further: so long texts gain nothing by being copied here. */
+    private static final int MOST_GROWN = 1 << 22;
+
     /** Where each text ends; the complement of that where it is null. */
-    private final int[] ends;
+    private int[] ends;
 
-    /** One of the two is null: texts of one byte a character, or of two. */
-    private final byte @Nullable [] narrow;
+    private int size;
 
-    private final char @Nullable [] wide;
+    /** One byte a character, until one needs two: from then on all are in the other array. */
+    private byte[] narrow;
 
-    private PackedTexts(int[] ends, byte @Nullable [] narrow, char @Nullable [] wide) {
-        this.ends = ends;
-        this.narrow = narrow;
-        this.wide = wide;
+    private char @Nullable [] wide;
+
+    /** With room for so many texts and characters. */
+    PackedTexts(int texts, int characters) {
+        this.ends = new int[texts];
+        this.narrow = new byte[characters];
     }
 
     /** Packs the first texts of an array; null if they are too long together. */
     static @Nullable PackedTexts of(@Nullable String[] texts, int count) {
-        int[] ends = new int[count];
         long length = 0;
-        boolean isWide = false;
         for (int i = 0; i < count; i++) {
             String text = texts[i];
             length += text == null ? 0 : text.length();
-            ends[i] = text == null ? (int) ~length : (int) length;
-            isWide |= text != null && isWide(text);
         }
         if (length > Integer.MAX_VALUE / Character.BYTES) {
             return null;
         }
-        return isWide
-                ? new PackedTexts(ends, null, wide(texts, count, (int) length))
-                : new PackedTexts(ends, narrow(texts, count, (int) length), null);
+        PackedTexts packed = new PackedTexts(count, (int) length);
+        for (int i = 0; i < count; i++) {
+            packed.add(texts[i]);
+        }
+        return packed;
+    }
+
+    /** Adds a text; false if there is no room for it. */
+    @SuppressWarnings("deprecation") // it copies the low bytes of characters, which is all there is of these
+    boolean add(@Nullable String text) {
+        if (!makeRoom(1, text == null ? 0 : text.length())) {
+            return false;
+        }
+        int start = start(size);
+        if (text == null) {
+            ends[size++] = ~start;
+            return true;
+        }
+        if (wide == null && isWide(text)) {
+            wide = new String(narrow, StandardCharsets.ISO_8859_1).toCharArray();
+            narrow = new byte[0];
+        }
+        if (wide == null) {
+            text.getBytes(0, text.length(), narrow, start);
+        } else {
+            text.getChars(0, text.length(), wide, start);
+        }
+        ends[size++] = start + text.length();
+        return true;
     }
 
     private static boolean isWide(String text) {
@@ -53,50 +81,93 @@ final class PackedTexts {
         return false;
     }
 
-    @SuppressWarnings("deprecation") // it copies the low bytes of characters, which is all there is of these
-    private static byte[] narrow(@Nullable String[] texts, int count, int length) {
-        byte[] packed = new byte[length];
-        int end = 0;
-        for (int i = 0; i < count; i++) {
-            String text = texts[i];
-            if (text != null) {
-                text.getBytes(0, text.length(), packed, end);
-                end += text.length();
-            }
+    /** Adds slices as long as they are ASCII and can be copied as they are; gives the first row that was not added. */
+    int addAscii(Slices slices, int from, int to) {
+        wide = size == 0 ? null : wide;
+        if (wide != null || !makeRoom(to - from, from == 0 ? slices.length(0, to) + Long.BYTES : 0)) {
+            return from;
         }
-        return packed;
+        int[] starts = slices.starts();
+        int[] lengths = slices.lengths();
+        int end = start(size);
+        for (int row = from; row < to; row++) {
+            int length = lengths[row];
+            if (length < 0
+                    || length > narrow.length - end - Long.BYTES
+                    || !copy(slices.bytes(), starts[row], length, end)) {
+                return row;
+            }
+            end += length;
+            ends[size++] = end;
+        }
+        return to;
     }
 
-    private static char[] wide(@Nullable String[] texts, int count, int length) {
-        char[] packed = new char[length];
-        int end = 0;
-        for (int i = 0; i < count; i++) {
-            String text = texts[i];
-            if (text != null) {
-                text.getChars(0, text.length(), packed, end);
-                end += text.length();
+    /** Copies whole words; whether the bytes that count were ASCII. */
+    private boolean copy(byte[] bytes, int start, int length, int to) {
+        long all = 0;
+        for (int done = 0; ; done += Long.BYTES) {
+            long word = Words.get(bytes, start + done);
+            Words.set(narrow, to + done, word);
+            if (length - done < Long.BYTES) {
+                return ((all | (word & ~(-1L << (Byte.SIZE * (length - done))))) & Words.HIGH_BITS) == 0;
             }
+            all |= word;
         }
-        return packed;
+    }
+
+    private boolean makeRoom(int texts, long characters) {
+        if (texts > ends.length - size) {
+            ends = Arrays.copyOf(ends, 2 * (size + texts));
+        }
+        long needed = start(size) + characters;
+        if (needed > (wide == null ? narrow.length : wide.length)) {
+            if (needed > MOST_GROWN) {
+                return false;
+            }
+            resize((int) (2 * needed));
+        }
+        return true;
+    }
+
+    private void resize(int characters) {
+        if (wide == null) {
+            narrow = Arrays.copyOf(narrow, characters);
+        } else {
+            wide = Arrays.copyOf(wide, characters);
+        }
+    }
+
+    /** Leaves off the last texts, which can be read until others are added. */
+    void truncate(int texts) {
+        size = Math.min(size, texts);
+    }
+
+    /** Leaves the room for more characters. */
+    void trim() {
+        resize(start(size));
+    }
+
+    private int start(int at) {
+        int before = at == 0 ? 0 : ends[at - 1];
+        return before < 0 ? ~before : before;
     }
 
     @Nullable
+    @SuppressWarnings("deprecation") // bytes are the low halves of characters here, and compilers build this one in
     String get(int at) {
         int end = ends[at];
         if (end < 0) {
             return null;
         }
-        int before = at == 0 ? 0 : ends[at - 1];
-        int start = before < 0 ? ~before : before;
-        return narrow != null
-                ? new String(narrow, start, end - start, StandardCharsets.ISO_8859_1)
-                : String.valueOf(wide, start, end - start);
+        int start = start(at);
+        return wide == null ? new String(narrow, 0, start, end - start) : String.valueOf(wide, start, end - start);
     }
 
     /** What they take. */
     long bytes() {
         return (long) Integer.BYTES * ends.length
-                + (narrow == null ? 0 : narrow.length)
+                + narrow.length
                 + (wide == null ? 0 : (long) Character.BYTES * wide.length);
     }
 }

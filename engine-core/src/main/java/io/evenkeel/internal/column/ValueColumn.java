@@ -22,13 +22,13 @@ public final class ValueColumn {
     private int @Nullable [] codes;
     private @Nullable Object[] values;
 
-    /** The values, where they are texts without numbers that are kept. */
+    /** The values, where they are texts without numbers that are kept or came as bytes. */
     private @Nullable PackedTexts packed;
 
     /** Values that wait to be looked up side by side: each may take the processor long to find, but not all one by one. */
-    private @Nullable Object[] waiting;
+    private @Nullable Object[] waiting = {};
 
-    private int[] hashes;
+    private int[] hashes = {};
     private int waits;
 
     /** How many were looked up. */
@@ -40,8 +40,6 @@ public final class ValueColumn {
         this.codes = dictionary.isWorthwhile() ? new int[capacity] : null;
         this.type = type;
         this.values = Dictionary.array(type, codes == null ? capacity : 0);
-        this.waiting = new Object[codes == null ? 0 : MOST_WAITING];
-        this.hashes = new int[waiting.length];
     }
 
     /** A column that is finished: the values themselves, or their numbers. */
@@ -52,8 +50,6 @@ public final class ValueColumn {
         this.sizes = sizes;
         this.codes = codes;
         this.values = values;
-        this.waiting = new Object[0];
-        this.hashes = new int[0];
         this.size = codes == null ? values.length : codes.length;
     }
 
@@ -87,15 +83,66 @@ public final class ValueColumn {
     /** Puts a value behind the others, which reach up to this place. */
     public void put(int at, @Nullable Object value) {
         if (codes == null) {
-            values[at] = value;
+            if (packed == null || at != size || !packed.add((String) value)) {
+                unpack();
+                values[at] = value;
+                sizes.add(value);
+            }
             size = at + 1;
-            sizes.add(value);
             return;
+        }
+        if (waiting.length == 0) {
+            waiting = new Object[MOST_WAITING];
+            hashes = new int[MOST_WAITING];
         }
         waiting[waits++] = value;
         if (waits == MOST_WAITING) {
             lookUp();
         }
+    }
+
+    private void unpack() {
+        for (int at = 0; packed != null && at < size; at++) {
+            values[at] = packed.get(at);
+            sizes.add(values[at]);
+        }
+        packed = null;
+    }
+
+    /** Whether it has texts without numbers, which need not be made to be added. */
+    public boolean takesBytes() {
+        return codes == null && type == String.class;
+    }
+
+    /** Adds texts by their bytes as far as it can; gives the first row that was not added. */
+    int addAscii(Slices slices, int from, int to) {
+        if (packed == null && size == 0) {
+            packed = new PackedTexts(values.length, 0);
+        }
+        int reached = packed == null ? from : packed.addAscii(slices, from, to);
+        size += reached - from;
+        return reached;
+    }
+
+    /**
+     * Adds values behind the others, none of which waits, as far as a table has their numbers; gives the first row that was not
+     * added.
+     *
+     * @param places by row, where the table has its number, or one below 0
+     */
+    int addKnown(int[] places, int from, int to, int[] table) {
+        int[] numbers = codes;
+        if (numbers == null) {
+            return from;
+        }
+        int shift = size - from;
+        int row = from;
+        for (; row < to && table[places[row]] >= 0; row++) {
+            numbers[shift + row] = table[places[row]];
+        }
+        size += row - from;
+        dictionary.cameAgain(row - from);
+        return row;
     }
 
     /** Adds a value behind the others at once; gives its number, below 0 if it has none. */
@@ -110,21 +157,21 @@ public final class ValueColumn {
         return codes != null;
     }
 
-    /** Adds the value that has a number behind the others, none of which waits. */
-    public void addCode(int code) {
-        int[] numbers = codes;
-        if (numbers == null) {
-            throw new IllegalStateException("values have no numbers here");
-        }
-        numbers[size++] = code;
-    }
-
     /** Leaves off the last values, none of which waits. */
     public void truncate(int rows) {
         size = Math.min(size, rows);
+        if (packed != null) {
+            packed.truncate(rows);
+        }
     }
 
     private void lookUp() {
+        if (waits > 0) {
+            lookUpWaiting();
+        }
+    }
+
+    private void lookUpWaiting() {
         for (int i = 0; i < waits; i++) {
             hashes[i] = Dictionary.hashOf(waiting[i]);
         }
@@ -160,11 +207,9 @@ public final class ValueColumn {
         lookUp();
     }
 
-    /** Begins anew in the same place, when nobody reads what was there. */
+    /** Begins anew in the same place; what was there can be read until the next value is added. */
     void reopen() {
-        size = 0;
-        waiting = new Object[codes == null ? 0 : MOST_WAITING];
-        hashes = new int[waiting.length];
+        truncate(0);
     }
 
     /** Nothing is added any more. */
@@ -177,9 +222,15 @@ public final class ValueColumn {
     /**
      * Makes less of what is kept: texts without numbers lie one behind the other from now on.
      *
-     * @return how many bytes less it takes
+     * @return how many bytes less it takes than its places and the objects that were added
      */
     long pack() {
+        if (packed != null) {
+            packed.trim();
+            long less = values.length == 0 ? 0 : (long) size * ObjectSizes.ofField(String.class) - packed.bytes();
+            values = new String[0];
+            return less;
+        }
         PackedTexts texts = codes == null && values instanceof String[] present ? PackedTexts.of(present, size) : null;
         if (texts == null) {
             return 0;

@@ -1,6 +1,9 @@
 package io.evenkeel.internal.compression;
 
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 
 /**
  * Unpacks blocks of Snappy in plain Java, about as fast as the native library does, of which newer JVMs warn. Stateless.
@@ -15,6 +18,8 @@ import java.io.IOException;
  */
 public final class SnappyBlock {
 
+    private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
     private static final int LONGEST_IN_TAG = 60;
 
     /** What three bytes can stand for, and a little more. */
@@ -28,11 +33,16 @@ public final class SnappyBlock {
      * @throws IOException if it can't have so many
      */
     public static int length(byte[] packed) throws IOException {
+        return length(packed, 0, packed.length);
+    }
+
+    /** The same for one that is a part of an array. */
+    public static int length(byte[] packed, int start, int packedBytes) throws IOException {
         long length = 0;
-        for (int i = 0; i < packed.length && i < 5; i++) {
-            length |= (packed[i] & 0x7FL) << (7 * i);
-            if (packed[i] >= 0) {
-                if (length > MOST_PER_BYTE * packed.length) {
+        for (int i = 0; i < packedBytes && i < 5; i++) {
+            length |= (packed[start + i] & 0x7FL) << (7 * i);
+            if (packed[start + i] >= 0) {
+                if (length > MOST_PER_BYTE * packedBytes) {
                     break;
                 }
                 return Math.toIntExact(length);
@@ -50,12 +60,18 @@ public final class SnappyBlock {
         if (length(packed) != plain.length) {
             throw damaged();
         }
-        int from = 0;
+        unpack(packed, 0, packed.length, plain);
+    }
+
+    /** Unpacks a part of an array to the start of another one, of which it may overwrite more than the block has. */
+    public static void unpack(byte[] packed, int start, int packedBytes, byte[] plain) throws IOException {
+        int length = length(packed, start, packedBytes);
+        int from = start;
         while (packed[from] < 0) {
             from++;
         }
         try {
-            if (unpack(packed, from + 1, plain) != plain.length) {
+            if (elements(packed, from + 1, start + packedBytes, plain) != length) {
                 throw damaged();
             }
         } catch (IndexOutOfBoundsException e) {
@@ -63,10 +79,10 @@ public final class SnappyBlock {
         }
     }
 
-    private static int unpack(byte[] packed, int start, byte[] plain) throws IOException {
+    private static int elements(byte[] packed, int start, int end, byte[] plain) throws IOException {
         int from = start;
         int to = 0;
-        while (from < packed.length) {
+        while (from < end) {
             int tag = packed[from++] & 0xFF;
             int kind = tag & 3;
             int length = 1 + (tag >>> 2);
@@ -76,7 +92,7 @@ public final class SnappyBlock {
                     length = 1 + number(packed, from, bytes);
                     from += bytes;
                 }
-                System.arraycopy(packed, from, plain, to, length);
+                move(packed, from, plain, to, length);
                 from += length;
                 to += length;
                 continue;
@@ -85,10 +101,12 @@ public final class SnappyBlock {
             if (kind == 1) {
                 length = 4 + (tag >>> 2 & 7);
                 back = (tag >>> 5) << 8 | (packed[from++] & 0xFF);
+            } else if (kind == 2) {
+                back = (packed[from] & 0xFF) | (packed[from + 1] & 0xFF) << 8;
+                from += 2;
             } else {
-                int bytes = kind == 2 ? 2 : 4;
-                back = number(packed, from, bytes);
-                from += bytes;
+                back = number(packed, from, 4);
+                from += 4;
             }
             if (back <= 0 || back > to) {
                 throw damaged();
@@ -96,17 +114,29 @@ public final class SnappyBlock {
             copy(plain, to, back, length);
             to += length;
         }
-        return to;
+        return from == end ? to : -1;
     }
 
     /** A copy may reach into itself: then it repeats what lies between. */
     private static void copy(byte[] plain, int to, int back, int length) {
         if (back >= length) {
-            System.arraycopy(plain, to - back, plain, to, length);
+            move(plain, to - back, plain, to, length);
             return;
         }
         for (int i = to; i < to + length; i++) {
             plain[i] = plain[i - back];
+        }
+    }
+
+    /** Most elements are short: a word is moved, and what is too much of it is overwritten by the next one. */
+    private static void move(byte[] source, int from, byte[] plain, int to, int length) {
+        if (length > 0
+                && length <= Long.BYTES
+                && from <= source.length - Long.BYTES
+                && to <= plain.length - Long.BYTES) {
+            WORD.set(plain, to, (long) WORD.get(source, from));
+        } else {
+            System.arraycopy(source, from, plain, to, length);
         }
     }
 

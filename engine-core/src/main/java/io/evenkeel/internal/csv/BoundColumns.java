@@ -2,10 +2,13 @@ package io.evenkeel.internal.csv;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.column.OpenRecords;
-import io.evenkeel.internal.column.ValueColumn;
+import io.evenkeel.internal.column.Slices;
+import io.evenkeel.internal.column.ValueMaker;
+import io.evenkeel.internal.column.Words;
+import io.evenkeel.internal.column.WrittenColumn;
 import java.io.IOException;
-import java.lang.reflect.Array;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * way is read as {@link BoundRecord} does; the row of one that it refuses is left to that. Confined to one thread.
  */
 final class BoundColumns {
-
-    /** What a field is that was refused. */
-    private static final Object REFUSED = new Object();
 
     private final BoundRecord<?> fields;
     private final CsvParser parser;
@@ -25,6 +25,12 @@ final class BoundColumns {
     private final byte[] firstName;
 
     private final int headerLength;
+
+    private final Slices slices = new Slices(Slices.MOST_ROWS);
+    private final WrittenColumn[] columns;
+
+    /** So many rows are looked for next: few where the work on many would be lost at the next unusual one. */
+    private int reach = Slices.MOST_ROWS;
 
     BoundColumns(BoundRecord<?> fields, CsvParser parser, PlainRows rows, CsvHeader header) {
         this.fields = fields;
@@ -37,23 +43,27 @@ final class BoundColumns {
         }
         this.firstName = name.substring(0, ascii).getBytes(StandardCharsets.US_ASCII);
         this.headerLength = header.rowLength();
+        this.columns = new WrittenColumn[fields.components()];
+        Arrays.setAll(columns, this::column);
+    }
+
+    private WrittenColumn column(int component) {
+        WrittenColumn.Numbers numbers = parser.hasNumberForNothing()
+                ? WrittenColumn.Numbers.NONE
+                : fields.isUsual(component) ? WrittenColumn.Numbers.WITH_POINT : WrittenColumn.Numbers.WHOLE;
+        return new WrittenColumn(
+                slices, row -> closer(component, row), fields.type(component), fields.components(), numbers);
     }
 
     /** Reads on, as far as rows are plain and there is room; gives how many were read. The parser stands behind them. */
     int read(OpenRecords into) throws IOException {
-        parser.find(rows, into.room());
+        parser.find(rows, Math.min(reach, into.room()));
         int count = beforeHeader(rows.count());
         for (int component = 0; component < fields.components() && count > 0; component++) {
-            count = into.isWanted(component) || !fields.isText(component)
-                    ? read(component, into.column(component), into.size(), count)
-                    : check(component, count);
-        }
-        for (int component = 0; component < fields.components(); component++) {
-            if (into.isWanted(component) && into.column(component) instanceof ValueColumn values) {
-                values.truncate(into.size() + count);
-            }
+            count = read(component, into, count);
         }
         into.added(count);
+        reach = Math.max(2 * count + 1, reach / 2);
         parser.leave(rows, count);
         return count;
     }
@@ -81,10 +91,10 @@ final class BoundColumns {
     }
 
     /** Looks whether the fields are text, which nobody wants; gives of how many rows they are. */
-    private int check(int component, int count) {
-        int place = fields.place(component);
-        for (int row = 0; row < count && place >= 0 && place < rows.columns(); row++) {
-            if (!rows.isAscii(place, row) && closer(component, row) == REFUSED) {
+    private int checkTexts(int component, int place, int count) {
+        for (int row = 0; row < count; row++) {
+            if (!Words.isAscii(rows.bytes(), rows.start(place, row), rows.end(place, row))
+                    && closer(component, row) == ValueMaker.REFUSED) {
                 return row;
             }
         }
@@ -92,149 +102,48 @@ final class BoundColumns {
     }
 
     /** Reads one component of so many rows; gives of how many it could. */
-    private int read(int component, Object column, int at, int count) {
+    private int read(int component, OpenRecords into, int count) {
         int place = fields.place(component);
+        boolean isWanted = into.isWanted(component);
+        boolean isText = fields.type(component) == String.class;
         if (place < 0 || parser.isFixed(place)) {
-            return fill(component, column, at, count);
+            return fill(component, into, count);
+        } else if (isText && !isWanted) {
+            return rows.isAscii() ? count : checkTexts(component, place, count);
         }
-        if (column instanceof int[] numbers) {
-            return ints(component, place, numbers, at, count);
-        } else if (column instanceof long[] numbers) {
-            return longs(component, place, numbers, at, count);
-        } else if (column instanceof double[] numbers) {
-            return doubles(component, place, numbers, at, count);
-        } else if (column instanceof ValueColumn values) {
-            return values(component, place, values, count);
+        Object column = into.column(component);
+        rows.slice(place, count, slices);
+        if (columns[component].wantsBare(column)) {
+            if (isText) {
+                parser.markNothing(slices, count);
+            }
+            rows.unquote(count, slices);
         }
-        return others(component, column, at, count);
+        return isWanted
+                ? columns[component].read(column, into.size(), count)
+                : columns[component].check(column, into.size(), count);
     }
 
     /** The same value for all rows: it comes from the path of the file, or there is none. */
-    private int fill(int component, Object column, int at, int count) {
+    private int fill(int component, OpenRecords into, int count) {
         Object value = closer(component, 0);
-        if (value == REFUSED) {
+        if (value == ValueMaker.REFUSED) {
             return 0;
-        }
-        OpenRecords.repeat(value, column, at, count);
-        return count;
-    }
-
-    private int ints(int component, int place, int[] into, int at, int count) {
-        boolean mayBeNothing = parser.hasNumberForNothing();
-        byte[] bytes = rows.bytes();
-        for (int row = 0; row < count; row++) {
-            int start = rows.start(place, row);
-            int end = rows.end(place, row);
-            int quote = rows.isQuoted(start, end) ? 1 : 0;
-            long number = PlainNumbers.whole(bytes, start + quote, end - start - 2 * quote);
-            if (number != (int) number || mayBeNothing) {
-                if (!(closer(component, row) instanceof Number closer)) {
-                    return row;
-                }
-                number = closer.intValue();
-            }
-            into[at + row] = (int) number;
+        } else if (into.isWanted(component)) {
+            OpenRecords.repeat(value, into.column(component), into.size(), count);
         }
         return count;
     }
 
-    private int longs(int component, int place, long[] into, int at, int count) {
-        boolean mayBeNothing = parser.hasNumberForNothing();
-        byte[] bytes = rows.bytes();
-        for (int row = 0; row < count; row++) {
-            int start = rows.start(place, row);
-            int end = rows.end(place, row);
-            int quote = rows.isQuoted(start, end) ? 1 : 0;
-            long number = PlainNumbers.whole(bytes, start + quote, end - start - 2 * quote);
-            if (number == PlainNumbers.NO_WHOLE || mayBeNothing) {
-                if (!(closer(component, row) instanceof Number closer)) {
-                    return row;
-                }
-                number = closer.longValue();
-            }
-            into[at + row] = number;
-        }
-        return count;
-    }
-
-    private int doubles(int component, int place, double[] into, int at, int count) {
-        boolean mayBeNothing = parser.hasNumberForNothing();
-        boolean mayHavePoint = fields.isUsual(component);
-        byte[] bytes = rows.bytes();
-        for (int row = 0; row < count; row++) {
-            int start = rows.start(place, row);
-            int end = rows.end(place, row);
-            int quote = rows.isQuoted(start, end) ? 1 : 0;
-            double number = PlainNumbers.decimal(bytes, start + quote, end - start - 2 * quote, mayHavePoint);
-            if (Double.isNaN(number) || mayBeNothing) {
-                if (!(closer(component, row) instanceof Number closer)) {
-                    return row;
-                }
-                number = closer.doubleValue();
-            }
-            into[at + row] = number;
-        }
-        return count;
-    }
-
-    private int values(int component, int place, ValueColumn into, int count) {
-        ValueCache cache = fields.cache(component);
-        cache.useCodesOf(into.dictionary());
-        into.settle();
-        for (int row = 0; row < count; row++) {
-            int taken = row % ValueCache.MOST_TAKEN;
-            if (taken == 0) {
-                take(cache, place, row, Math.min(count - row, ValueCache.MOST_TAKEN));
-            }
-            boolean isKnown = cache.find(taken);
-            if (isKnown && cache.code() >= 0 && into.hasCodes()) {
-                into.addCode(cache.code());
-                continue;
-            }
-            Object value = isKnown ? cache.value() : closer(component, row);
-            if (value == REFUSED) {
-                return row;
-            }
-            int code = into.add(value);
-            if (value != null) {
-                cache.put(value, code);
-            }
-        }
-        return count;
-    }
-
-    private void take(ValueCache cache, int place, int from, int count) {
-        byte[] bytes = rows.bytes();
-        for (int i = 0; i < count; i++) {
-            int start = rows.start(place, from + i);
-            int end = rows.end(place, from + i);
-            int quote = rows.isQuoted(start, end) ? 1 : 0;
-            cache.take(i, bytes, start + quote, end - start - 2 * quote, quote == 1);
-        }
-        cache.fetch(count);
-    }
-
-    /** Values of primitive types that are seldom many: {@code boolean}, {@code char}, {@code float}, and small numbers. */
-    private int others(int component, Object column, int at, int count) {
-        for (int row = 0; row < count; row++) {
-            Object value = closer(component, row);
-            if (value == REFUSED) {
-                return row;
-            }
-            Array.set(column, at + row, value);
-        }
-        return count;
-    }
-
-    /** What {@link BoundRecord} reads a field as; {@link #REFUSED} if it does not, or has to say something about it. */
+    /** What {@link BoundRecord} reads a field as; {@link ValueMaker#REFUSED} if it does not, or has to say something about it. */
     private @Nullable Object closer(int component, int row) {
         parser.standAt(rows, row, fields.place(component));
         long repaired = parser.repaired();
         try {
             Object value = fields.value(component, parser);
-            return parser.repaired() == repaired ? value : REFUSED;
+            return parser.repaired() == repaired ? value : ValueMaker.REFUSED;
         } catch (BadFieldException | EngineException e) {
-            return REFUSED; // the row is read again, and that says why
+            return ValueMaker.REFUSED; // the row is read again, and that says why
         }
     }
 }

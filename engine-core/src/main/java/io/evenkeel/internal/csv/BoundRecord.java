@@ -1,5 +1,6 @@
 package io.evenkeel.internal.csv;
 
+import io.evenkeel.internal.column.PlainNumbers;
 import io.evenkeel.internal.column.RecordFactory;
 import io.evenkeel.internal.error.Thrown;
 import io.evenkeel.internal.text.FieldType;
@@ -85,19 +86,13 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
         return places[component];
     }
 
-    /** Whether a component takes any text. */
-    boolean isText(int component) {
-        return classes[component] == String.class;
+    Class<?> type(int component) {
+        return classes[component];
     }
 
     /** Whether a component's values may be written as Java writes them. */
     boolean isUsual(int component) {
         return areUsual[component];
-    }
-
-    /** The values of a component that is no number of a primitive type, by their bytes. */
-    ValueCache cache(int component) {
-        return caches[component];
     }
 
     private static Reading reading(Class<?> component) {

@@ -1,5 +1,7 @@
 package io.evenkeel.internal.csv;
 
+import io.evenkeel.internal.column.PlainNumbers;
+import io.evenkeel.internal.column.Slices;
 import io.evenkeel.internal.text.LineDecoder;
 import io.evenkeel.internal.text.MalformedLineException;
 import java.util.Arrays;
@@ -167,6 +169,20 @@ final class CsvFields {
         }
         byte[] plain = CsvEscapes.remove(bytes, start, length, isQuoted(field), marks);
         return decoder.decode(plain, 0, plain.length);
+    }
+
+    /** Makes those of some fields absent that may say "nothing" in ASCII. */
+    void markNothing(Slices texts, int rows) {
+        byte[] bytes = texts.bytes();
+        for (int row = 0; row < rows; row++) {
+            int start = texts.starts()[row];
+            int length = texts.lengths()[row];
+            if (length == 0
+                    || isNothing(bytes, start, length)
+                    || (nullWord != null && length == nullWord.length() && bytes[start] == nullWord.charAt(0))) {
+                texts.lengths()[row] = Slices.ABSENT;
+            }
+        }
     }
 
     /** Databases write {@code \N} for nothing. */

@@ -3,6 +3,8 @@ package io.evenkeel.internal.csv;
 import io.evenkeel.config.ByteSize;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.column.PlainNumbers;
+import io.evenkeel.internal.column.Slices;
 import io.evenkeel.internal.packing.ByteFeed;
 import io.evenkeel.internal.text.CharsetProblem;
 import io.evenkeel.internal.text.LineDecoder;
@@ -114,7 +116,7 @@ final class CsvParser implements AutoCloseable {
         this.maxRowBytes = options.maxRowBytes();
         this.lineByte = lineByte(dialect);
         this.bufferBytes = bufferBytes;
-        this.buffer = new byte[bufferBytes];
+        this.buffer = new byte[bufferBytes + FieldStops.BLOCK];
     }
 
     /** What ends lines in a file: carriage returns do where nothing else does. */
@@ -204,7 +206,7 @@ final class CsvParser implements AutoCloseable {
 
     /** What finds plain rows of so many columns; none where lines or fields end in unusual ways. */
     Optional<PlainRows> plainRows(int columns) {
-        return hasBlanks || escapesPlain || lineByte != '\n'
+        return columns == 0 || hasBlanks || escapesPlain || lineByte != '\n'
                 ? Optional.empty()
                 : Optional.of(new PlainRows(columns, separator, quote, escape));
     }
@@ -214,15 +216,14 @@ final class CsvParser implements AutoCloseable {
         next += rowLength;
         rowLength = 0;
         findInBuffer(rows, most);
-        boolean isAtLimit = next == limit && position() < end;
-        if (rows.count() == 0 && (rows.isCut() || isAtLimit)) {
+        if (rows.isCut() && position() < end) {
             fill(limit - next); // which moves the bytes, also where there are no more
             findInBuffer(rows, most);
         }
     }
 
     private void findInBuffer(PlainRows rows, int most) {
-        rows.find(buffer, next, limit, (int) Math.min(limit, end - offset), Math.min(most, PlainRows.MOST_ROWS));
+        rows.find(buffer, next, limit, (int) Math.min(limit, end - offset), most);
     }
 
     /** Stands at one field of one of the rows that were found; it knows no others then. */
@@ -238,7 +239,7 @@ final class CsvParser implements AutoCloseable {
                     field,
                     start + marks - next,
                     end - start - 2 * marks,
-                    marks == 1 ? CsvFields.QUOTED : CsvFields.PLAIN);
+                    marks == 0 ? CsvFields.PLAIN : rows.hasDoubled(start, end) ? CsvFields.DOUBLED : CsvFields.QUOTED);
         }
     }
 
@@ -486,6 +487,11 @@ final class CsvParser implements AutoCloseable {
         return fields.hasNumberForNothing();
     }
 
+    /** Makes those of some fields absent that may say "nothing". */
+    void markNothing(Slices texts, int count) {
+        fields.markNothing(texts, count);
+    }
+
     /** Whether a field's bytes are its text, and there are some; only then the three methods below may be asked. */
     boolean isPlain(int field) {
         return fields.isPlain(field);
@@ -545,7 +551,7 @@ final class CsvParser implements AutoCloseable {
         if (limit - next > maxRowBytes) {
             throw tooLong();
         }
-        if (next > 0 || limit == buffer.length) {
+        if (next > 0 || limit == capacity()) {
             int kept = limit - next;
             byte[] target = roomFor(kept);
             System.arraycopy(buffer, next, target, 0, kept);
@@ -555,7 +561,7 @@ final class CsvParser implements AutoCloseable {
             limit = kept;
         }
         while (limit <= at) {
-            int read = bytes.read(buffer, limit, buffer.length - limit);
+            int read = bytes.read(buffer, limit, capacity() - limit);
             if (read < 0) {
                 return false;
             }
@@ -564,14 +570,21 @@ final class CsvParser implements AutoCloseable {
         return true;
     }
 
+    /** How many bytes the buffer takes: the rest of it is there to be looked at with the last ones. */
+    private int capacity() {
+        return buffer.length - FieldStops.BLOCK;
+    }
+
     /** The buffer itself, or a larger one where a row fills more than half of it. */
     private byte[] roomFor(int kept) {
-        if (kept < buffer.length / 2) {
+        if (kept < capacity() / 2) {
             return buffer;
         }
         long wanted = Math.min(2L * Math.max(kept, bufferBytes), Math.max(bufferBytes, maxRowBytes + 2L));
         try {
-            return wanted > buffer.length ? new byte[(int) Math.max(wanted, kept + 1L)] : buffer;
+            return wanted > capacity()
+                    ? new byte[(int) Math.min(Integer.MAX_VALUE, Math.max(wanted, kept + 1L) + FieldStops.BLOCK)]
+                    : buffer;
         } catch (OutOfMemoryError e) {
             EngineException failure = tooLong();
             failure.initCause(e);

@@ -1,54 +1,41 @@
 package io.evenkeel.internal.csv;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import io.evenkeel.internal.column.Slices;
+import io.evenkeel.internal.text.ByteSearch;
 
 /**
- * Where the fields of many rows lie in a buffer. It goes through rows eight bytes at a time, and stops before the first one
- * that needs a closer look: one with more or fewer fields than there are columns, or with quotes, escape characters or line
- * ends inside of quotes. Used again for the next rows. Confined to one thread.
+ * Where the fields of many rows lie in a buffer. It stops before the first row that needs a closer look: one with more or fewer
+ * fields than there are columns, or at which {@link FieldStops} are stuck. Used again for the next rows. Confined to one thread.
  */
 final class PlainRows {
 
-    /** So many rows are found at a time; where their fields lie stays near the processor. */
-    static final int MOST_ROWS = 1 << 10;
+    /** About so many fields are found at a time; they stay near the processor. */
+    private static final int MOST_FIELDS = 1 << 12;
 
-    private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long ONES = 0x0101010101010101L;
-    private static final long LOW_BITS = 0x7F7F7F7F7F7F7F7FL;
-
-    /** Line ends and a few more, which no text has, are all bytes that begin like this. */
-    private static final long CONTROLS = 0x0808080808080808L;
-
-    private static final long CONTROL_BITS = 0xF8F8F8F8F8F8F8F8L;
+    private static final int FEWEST_ROWS = 1 << 6;
 
     private final int columns;
-    private final byte separator;
     private final int quote;
-    private final int escape;
+    private final int mostRows;
+    private final FieldStops stops;
 
-    /** Where rows begin, and where the last one ends. */
-    private final int[] starts = new int[MOST_ROWS + 1];
-
-    /** Where fields end, by column and row. */
-    private final int[][] ends;
+    /** The place before each field, row after row. */
+    private final int[] places;
 
     private byte[] bytes = {};
     private int count;
-    private boolean isCut;
 
     /**
      * Rows of so many columns.
      *
-     * @param quote a value that no byte has where there is none; the same goes for the escape character
+     * @param quote a value below those of bytes where there is none; the same goes for the escape character
      */
     PlainRows(int columns, byte separator, int quote, int escape) {
         this.columns = columns;
-        this.separator = separator;
         this.quote = quote;
-        this.escape = escape;
-        this.ends = new int[columns][MOST_ROWS];
+        this.mostRows = Math.min(Slices.MOST_ROWS, Math.max(FEWEST_ROWS, MOST_FIELDS / columns));
+        this.stops = new FieldStops(columns * mostRows, separator, quote, escape);
+        this.places = stops.places();
     }
 
     /**
@@ -57,94 +44,38 @@ final class PlainRows {
      * @param from where the first one begins
      * @param limit where the bytes end that were read
      * @param end rows that begin there or later are not wanted
-     * @param most how many are wanted, {@value #MOST_ROWS} at most
+     * @param most how many are wanted
      */
     void find(byte[] buffer, int from, int limit, int end, int most) {
         bytes = buffer;
-        starts[0] = from;
-        count = 0;
-        isCut = false;
-        if (from >= end || from >= limit || most == 0) {
-            return;
-        }
-        int at = buffer[from] == quote ? behindQuotes(from, limit) : from;
-        if (at >= 0) {
-            find(at, limit, end, most);
+        int wanted = from < end ? Math.min(most, mostRows) : 0;
+        stops.find(buffer, from, limit, wanted * columns);
+        count = Math.min(wanted, wholeRows());
+        while (count > 0 && start(count - 1) >= end) {
+            count--;
         }
     }
 
-    private void find(int from, int limit, int end, int most) {
-        byte[] read = bytes;
-        byte between = separator;
-        long separators = (between & 0xFF) * ONES;
-        int field = 0;
-        int row = 0;
-        int at = from;
-        while (at <= limit - Long.BYTES) {
-            long found = found((long) WORD.get(read, at), separators);
-            int word = at;
-            at += Long.BYTES;
-            while (found != 0) {
-                int stop = word + (Long.numberOfTrailingZeros(found) >>> 3);
-                found &= found - 1;
-                byte value = read[stop];
-                if (value == between) {
-                    if (field + 1 == columns) {
-                        return;
-                    }
-                    ends[field++][row] = stop;
-                } else if (value == '\n') {
-                    if (field + 1 != columns) {
-                        return;
-                    }
-                    ends[field][row] = stop > starts[row] && read[stop - 1] == '\r' ? stop - 1 : stop;
-                    field = 0;
-                    starts[++row] = stop + 1;
-                    count = row;
-                    if (row == most || stop + 1 >= end) {
-                        return;
-                    }
-                } else if (value == '\r' && (stop + 1 == limit || read[stop + 1] != '\n')) {
-                    isCut = stop + 1 == limit;
-                    return;
-                } else {
-                    continue;
-                }
-                if (stop + 1 < limit && read[stop + 1] == quote) {
-                    at = behindQuotes(stop + 1, limit);
-                    if (at < 0) {
-                        return;
-                    }
-                    break;
-                }
+    /** Where line feeds stand at the ends of all rows and there are no more, none stands in a row. */
+    private int wholeRows() {
+        int rows = stops.count() / columns;
+        if (stops.lines() == rows && areEnded(rows)) {
+            return rows;
+        }
+        for (int stop = 1; stop <= stops.count(); stop++) {
+            if ((bytes[places[stop]] == '\n') != (stop % columns == 0)) {
+                return (stop - 1) / columns;
             }
         }
-        isCut = true;
+        return rows;
     }
 
-    /** A bit for each byte that is a separator or, like line ends, among the control characters. */
-    private static long found(long word, long separators) {
-        long zeroForSeparator = word ^ separators;
-        long zeroForControl = (word & CONTROL_BITS) ^ CONTROLS;
-        long others = ((zeroForSeparator & LOW_BITS) + LOW_BITS | zeroForSeparator)
-                & ((zeroForControl & LOW_BITS) + LOW_BITS | zeroForControl);
-        return ~(others | LOW_BITS);
-    }
-
-    /** Where a field in quotes ends; below 0 if that needs a closer look, or more bytes. */
-    private int behindQuotes(int start, int limit) {
-        for (int at = start + 1; at < limit - 1; at++) {
-            byte value = bytes[at];
-            if (value == quote) {
-                byte following = bytes[at + 1];
-                return following == separator || following == '\n' || following == '\r' ? at + 1 : -1;
-            }
-            if (value == '\n' || value == '\r' || value == escape) {
-                return -1;
-            }
+    private boolean areEnded(int rows) {
+        int others = 0;
+        for (int row = 1; row <= rows; row++) {
+            others |= bytes[places[row * columns]] ^ '\n';
         }
-        isCut = true;
-        return -1;
+        return others == 0;
     }
 
     /** How many rows were found. */
@@ -152,9 +83,9 @@ final class PlainRows {
         return count;
     }
 
-    /** Whether there was no more, for lack of bytes. */
+    /** Whether no row was found, though nothing is wrong with what there is of the first. */
     boolean isCut() {
-        return isCut;
+        return !stops.isStuck() && stops.lines() == 0 && stops.count() < columns;
     }
 
     /** The bytes in which they lie. */
@@ -164,31 +95,53 @@ final class PlainRows {
 
     /** Where a row begins; that of a row behind the last one is where the last one ends. */
     int start(int row) {
-        return starts[row];
+        return start(0, row);
     }
 
     /** Where a field begins, with its quote. */
     int start(int column, int row) {
-        return column == 0 ? starts[row] : ends[column - 1][row] + 1;
+        return places[row * columns + column] + 1;
     }
 
     /** Where a field ends, with its quote. */
     int end(int column, int row) {
-        return ends[column][row];
+        int stop = places[row * columns + column + 1];
+        return stop > start(column, row) && bytes[stop - 1] == '\r' ? stop - 1 : stop;
     }
 
-    /** Whether all bytes of a field are ASCII. */
-    boolean isAscii(int column, int row) {
-        int end = ends[column][row];
-        int at = start(column, row);
-        long all = 0;
-        for (; at <= end - Long.BYTES; at += Long.BYTES) {
-            all |= (long) WORD.get(bytes, at);
+    /** The fields of a column in so many rows, with their quotes. */
+    void slice(int column, int rows, Slices into) {
+        into.lieIn(bytes);
+        int[] starts = into.starts();
+        int[] lengths = into.lengths();
+        for (int row = 0, at = column; row < rows; row++, at += columns) {
+            int start = places[at] + 1;
+            lengths[row] = places[at + 1] - start;
+            starts[row] = start;
         }
-        for (; at < end; at++) {
-            all |= bytes[at];
+        if (column == columns - 1 && stops.hasMarks()) {
+            for (int row = 0; row < rows; row++) {
+                lengths[row] = end(column, row) - starts[row];
+            }
         }
-        return (all & ~LOW_BITS) == 0;
+    }
+
+    /** Leaves out the quotes around such fields; those with quotes in them become absent. */
+    void unquote(int rows, Slices fields) {
+        int[] starts = fields.starts();
+        int[] lengths = fields.lengths();
+        for (int row = 0; row < rows && stops.hasMarks(); row++) {
+            int end = starts[row] + lengths[row];
+            if (isQuoted(starts[row], end)) {
+                lengths[row] = hasDoubled(starts[row], end) ? Slices.ABSENT : lengths[row] - 2;
+                starts[row]++;
+            }
+        }
+    }
+
+    /** True only if all rows are ASCII. */
+    boolean isAscii() {
+        return stops.isAscii();
     }
 
     int columns() {
@@ -197,5 +150,10 @@ final class PlainRows {
 
     boolean isQuoted(int start, int end) {
         return start < end && bytes[start] == quote;
+    }
+
+    /** Whether a field in quotes has others in it. */
+    boolean hasDoubled(int start, int end) {
+        return stops.hasDoubled() && ByteSearch.find((byte) quote, bytes, start + 1, end - 1) >= 0;
     }
 }

@@ -1,32 +1,23 @@
 package io.evenkeel.internal.csv;
 
-import io.evenkeel.internal.column.Dictionary;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import io.evenkeel.internal.column.Words;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values of a column by the bytes that they were read from, so that what comes again is not made again, nor looked up again
- * where values have numbers in a dictionary. It keeps all as long as there is room, then the last that came. It ends where nearly
+ * Values of a column by the bytes that they were read from, so that what comes again is not made again where rows are read one by
+ * one. It keeps all as long as there is room, then the last that came. It ends where nearly
  * all values are new.
  *
  * <p>Use: {@link #find}, and if there is nothing {@link #put} with the value of the same bytes. Confined to one thread.
  */
 final class ValueCache {
 
-    private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-
     /** Longer texts seldom come again. */
     private static final int MOST_BYTES = 3 * Long.BYTES;
 
-    /** Three words of bytes, and one with their number and whether they are quoted below the number in the dictionary. */
+    /** Three words of bytes, and one with their number and whether they are quoted. */
     private static final int KEY_WORDS = 4;
-
-    private static final int KIND_BITS = 8;
-    private static final long KIND = (1 << KIND_BITS) - 1;
-    private static final int NO_CODE = -1;
 
     private static final int FIRST_PLACES = 1 << 8;
 
@@ -35,12 +26,6 @@ final class ValueCache {
 
     /** Before that, values that come again may still be new. */
     private static final int FEWEST_LOOKS = 1 << 4;
-
-    /** So many fields can be taken at a time. */
-    static final int MOST_TAKEN = 1 << 7;
-
-    /** Fewer values are near the processor anyway. */
-    private static final int FEWEST_TO_FETCH = 1 << 12;
 
     /** What several caches may have together. Confined to their thread. */
     static final class Room {
@@ -64,20 +49,11 @@ final class ValueCache {
     private final Room room;
     private long[] keys;
     private @Nullable Object[] values;
-    private @Nullable Dictionary dictionary;
     private int size;
     private int looks;
     private int asked;
     private int missed;
     private boolean hasEnded;
-
-    /** The keys that were taken, and their hashes; 0 instead of the last word of one that can't be kept. */
-    private final long[] taken = new long[KEY_WORDS * MOST_TAKEN];
-
-    private final int[] hashes = new int[MOST_TAKEN];
-
-    @SuppressWarnings("UnusedVariable") // it is written so that reads for the processor are not left out
-    private long touched;
 
     /** The key that was asked for last, and its place; below 0 if it can't be kept. */
     private long first;
@@ -93,77 +69,27 @@ final class ValueCache {
         this.keys = new long[KEY_WORDS * values.length];
     }
 
-    /** From now on numbers are those of this dictionary. */
-    void useCodesOf(Dictionary wanted) {
-        if (dictionary != wanted) {
-            dictionary = wanted;
-            for (int i = KEY_WORDS - 1; i < keys.length; i += KEY_WORDS) {
-                keys[i] |= -1L << KIND_BITS;
-            }
-        }
-    }
-
     /**
      * Whether the value of these bytes is known.
      *
      * @param isQuoted tells equal bytes apart that stand in quotes
      */
     boolean find(byte[] bytes, int start, int length, boolean isQuoted) {
-        take(0, bytes, start, length, isQuoted);
-        return find(0);
-    }
-
-    /**
-     * Takes the bytes of a field, to be asked for by a number below {@value #MOST_TAKEN}: a lookup waits for memory, and several
-     * such wait side by side.
-     */
-    void take(int number, byte[] bytes, int start, int length, boolean isQuoted) {
-        int at = KEY_WORDS * number;
-        if (length > MOST_BYTES) {
-            taken[at + 3] = 0;
-            return;
-        }
-        long one = word(bytes, start, length);
-        long two = length > Long.BYTES ? word(bytes, start + Long.BYTES, length - Long.BYTES) : 0;
-        long three = length > 2 * Long.BYTES ? word(bytes, start + 2 * Long.BYTES, length - 2 * Long.BYTES) : 0;
-        long four = 4L * length + (isQuoted ? 2 : 0) + 1;
-        taken[at] = one;
-        taken[at + 1] = two;
-        taken[at + 2] = three;
-        taken[at + 3] = four;
-        hashes[number] = hash(one, two, three, four);
-    }
-
-    /** Looks at the places of so many fields that were taken, if they are far away: nothing depends on what it finds. */
-    void fetch(int count) {
-        if (values.length >= FEWEST_TO_FETCH) {
-            int mask = values.length - 1;
-            long all = 0;
-            for (int number = 0; number < count; number++) {
-                all += keys[KEY_WORDS * (hashes[number] & mask) + 3];
-            }
-            touched = all;
-        }
-    }
-
-    /** Whether the value of a field is known that was taken. */
-    boolean find(int number) {
         if (++asked == LOOK_EVERY) {
             look();
         }
-        int at = KEY_WORDS * number;
-        kind = taken[at + 3];
-        if (hasEnded || kind == 0) {
+        if (hasEnded || length > MOST_BYTES) {
             place = -1;
             return false;
         }
-        first = taken[at];
-        second = taken[at + 1];
-        third = taken[at + 2];
+        first = word(bytes, start, length);
+        second = length > Long.BYTES ? word(bytes, start + Long.BYTES, length - Long.BYTES) : 0;
+        third = length > 2 * Long.BYTES ? word(bytes, start + 2 * Long.BYTES, length - 2 * Long.BYTES) : 0;
+        kind = 4L * length + (isQuoted ? 2 : 0) + 1;
         int mask = values.length - 1;
-        int home = hashes[number] & mask;
+        int home = hash(first, second, third, kind) & mask;
         place = home;
-        while ((keys[KEY_WORDS * place + 3] & KIND) != 0) {
+        while (keys[KEY_WORDS * place + 3] != 0) {
             if (isAt(place)) {
                 return true;
             }
@@ -183,10 +109,7 @@ final class ValueCache {
 
     private boolean isAt(int asked) {
         int key = KEY_WORDS * asked;
-        return keys[key] == first
-                && keys[key + 1] == second
-                && keys[key + 2] == third
-                && (keys[key + 3] & KIND) == kind;
+        return keys[key] == first && keys[key + 1] == second && keys[key + 2] == third && keys[key + 3] == kind;
     }
 
     /** The value that was found. */
@@ -194,15 +117,10 @@ final class ValueCache {
         return Objects.requireNonNull(values[place]);
     }
 
-    /** The number of the value that was found; below 0 if that is not known. */
-    int code() {
-        return (int) (keys[KEY_WORDS * place + 3] >> KIND_BITS);
-    }
-
     /** The next bytes, at most eight, as a number. */
     private static long word(byte[] bytes, int start, int length) {
         if (start + Long.BYTES <= bytes.length) {
-            long word = (long) WORD.get(bytes, start);
+            long word = Words.get(bytes, start);
             return length >= Long.BYTES ? word : word & ((1L << (length * Byte.SIZE)) - 1);
         }
         long word = 0;
@@ -231,17 +149,12 @@ final class ValueCache {
 
     /** Keeps the value of the bytes that were asked for last. */
     void put(Object value) {
-        put(value, NO_CODE);
-    }
-
-    /** The same with its number. */
-    void put(Object value, int code) {
         if (place >= 0) {
             int key = KEY_WORDS * place;
             keys[key] = first;
             keys[key + 1] = second;
             keys[key + 2] = third;
-            keys[key + 3] = (long) code << KIND_BITS | kind;
+            keys[key + 3] = kind;
             size += values[place] == null ? 1 : 0;
             values[place] = value;
             if (isFull() && room.take(values.length)) {
@@ -268,7 +181,7 @@ final class ValueCache {
         for (int old = 0; old < oldValues.length; old++) {
             if (oldValues[old] != null) {
                 int from = KEY_WORDS * old;
-                int hash = hash(oldKeys[from], oldKeys[from + 1], oldKeys[from + 2], oldKeys[from + 3] & KIND);
+                int hash = hash(oldKeys[from], oldKeys[from + 1], oldKeys[from + 2], oldKeys[from + 3]);
                 int to = hash & values.length - 1;
                 while (values[to] != null) {
                     to = to + 1 & values.length - 1;

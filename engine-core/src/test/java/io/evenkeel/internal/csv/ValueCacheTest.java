@@ -27,10 +27,9 @@ class ValueCacheTest {
                 Object expected = values.computeIfAbsent(text + isQuoted, key -> new Object());
                 if (cache.find(bytes, 1, text.length(), isQuoted)) {
                     assertThat(cache.value()).as(text).isSameAs(expected);
-                    assertThat(cache.code()).isEqualTo(expected.hashCode());
                     found++;
                 } else {
-                    cache.put(expected, expected.hashCode());
+                    cache.put(expected);
                 }
             }
             if (different <= 8) {

@@ -1,17 +1,13 @@
-package io.evenkeel.internal.csv;
-
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+package io.evenkeel.internal.column;
 
 /**
  * Reads numbers from bytes where they are written as most are: digits, perhaps with a minus before them and a point among
  * them. What is written in any other way is left to those who know all ways. Stateless.
  */
-final class PlainNumbers {
+public final class PlainNumbers {
 
     /** Says that the bytes are no plain whole number; such a number itself is left to others too. */
-    static final long NO_WHOLE = Long.MIN_VALUE;
+    public static final long NO_WHOLE = Long.MIN_VALUE;
 
     /** So many digits are a long in any case. */
     private static final int MOST_DIGITS = 18;
@@ -21,7 +17,8 @@ final class PlainNumbers {
 
     /** Powers of ten that are doubles without loss. */
     private static final double[] TENS = {
-        1e0, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17, 1e18
+        1e0, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17, 1e18, 1e19,
+        1e20, 1e21, 1e22
     };
 
     private static final long[] WHOLE_TENS = {1, 10, 100, 1_000, 10_000, 100_000, 1_000_000, 10_000_000, 100_000_000};
@@ -29,7 +26,12 @@ final class PlainNumbers {
     /** With eight digits more it is a double without loss. */
     private static final long MOST_ABOVE = MOST_EXACT / 100_000_000;
 
-    private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    /** Behind a smaller number another digit has room. */
+    private static final long FULL = 100_000_000_000_000_000L;
+
+    /** Far more than the share by which a remainder is off. */
+    private static final double DOUBT = 0x1p-40;
+
     private static final long ZEROS = 0x3030303030303030L;
     private static final long HIGH_BITS = 0x8080808080808080L;
 
@@ -50,7 +52,7 @@ final class PlainNumbers {
         } else if (start > bytes.length - Long.BYTES) {
             return -1;
         }
-        long digits = ((long) WORD.get(bytes, start) ^ ZEROS) << (Long.SIZE - Byte.SIZE * count);
+        long digits = (Words.get(bytes, start) ^ ZEROS) << (Long.SIZE - Byte.SIZE * count);
         if ((((digits + ABOVE_NINE) | digits) & HIGH_BITS) != 0) {
             return -1;
         }
@@ -70,7 +72,7 @@ final class PlainNumbers {
     }
 
     /** The whole number, or {@link #NO_WHOLE}. */
-    static long whole(byte[] bytes, int start, int length) {
+    public static long whole(byte[] bytes, int start, int length) {
         boolean isNegative = length > 0 && bytes[start] == '-';
         int at = isNegative ? start + 1 : start;
         int end = start + length;
@@ -97,7 +99,7 @@ final class PlainNumbers {
      *
      * @param mayHavePoint whether a point stands before the decimals here
      */
-    static double decimal(byte[] bytes, int start, int length, boolean mayHavePoint) {
+    public static double decimal(byte[] bytes, int start, int length, boolean mayHavePoint) {
         boolean isNegative = length > 0 && bytes[start] == '-';
         int first = isNegative ? start + 1 : start;
         int end = start + length;
@@ -115,7 +117,7 @@ final class PlainNumbers {
         long number = 0;
         for (int at = first; at < end; at++) {
             int digit = bytes[at] - '0';
-            if (digit >= 0 && digit <= 9) {
+            if (digit >= 0 && digit <= 9 && number < FULL) {
                 number = 10 * number + digit;
             } else if (bytes[at] == '.' && point < 0 && mayHavePoint) {
                 point = at;
@@ -124,10 +126,23 @@ final class PlainNumbers {
             }
         }
         int digits = end - first - (point < 0 ? 0 : 1);
-        if (digits == 0 || digits > MOST_DIGITS || number > MOST_EXACT) {
+        int behind = point < 0 ? 0 : end - point - 1;
+        if (digits == 0 || behind >= TENS.length) {
             return Double.NaN;
         }
-        double quotient = point < 0 ? number : number / TENS[end - point - 1];
+        double quotient = number <= MOST_EXACT ? number / TENS[behind] : quotient(number, TENS[behind]);
         return isNegative ? -quotient : quotient;
+    }
+
+    /**
+     * Of a number that is no double without loss: the quotient of the nearest one, mended by the remainder, which a fused
+     * multiplication gives exactly. NaN where that is so near the middle of two doubles that its own rounding could decide.
+     */
+    private static double quotient(long number, double divisor) {
+        double near = (double) number;
+        double rough = near / divisor;
+        double rest = (Math.fma(-rough, divisor, near) + (double) (number - (long) near)) / divisor;
+        double mended = rough + rest * (1 + DOUBT);
+        return mended == rough + rest * (1 - DOUBT) ? mended : Double.NaN;
     }
 }

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.csv;
+package io.evenkeel.internal.column;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PlainNumbersTest {
 
-    private static final String LETTERS = "0123456789012345678900--..+eE ,xdf_";
+    private static final String LETTERS = "0123456789012345678900--..+eE ,xdf_/:®°ÿ";
 
     /** Other bytes stand around it, and after some lengths few. */
     private static byte[] bytes(String text) {
@@ -46,7 +46,26 @@ class PlainNumbersTest {
         });
     }
 
+    /** What is read many at a time is what is read alone. */
+    private static void checkShort(String text) {
+        Slices one = new Slices(1);
+        one.lieIn((text + ".4-5,".substring(text.length() % 5) + "7".repeat(Slices.SLACK))
+                .getBytes(StandardCharsets.ISO_8859_1));
+        one.lengths()[0] = text.length();
+        int[] ints = {0};
+        long[] longs = {0};
+        double[] doubles = {0};
+        boolean isRight = (ShortNumbers.ints(one, 0, 1, ints, 0) == 0 || ints[0] == whole(text))
+                && (ShortNumbers.longs(one, 0, 1, longs, 0) == 0 || longs[0] == whole(text))
+                && (ShortNumbers.doubles(one, 0, 1, doubles, 0) == 0
+                        || Double.compare(doubles[0], decimal(text, true)) == 0)
+                && (ShortNumbers.check(one, 0, 1, false) == 0 || whole(text) != PlainNumbers.NO_WHOLE)
+                && (ShortNumbers.check(one, 0, 1, true) == 0 || !Double.isNaN(decimal(text, true)));
+        assertThat(isRight).as(text).isTrue();
+    }
+
     private static void check(String text) {
+        checkShort(text);
         long whole = whole(text);
         double decimal = decimal(text, true);
         if (text.matches("-?[0-9]{1,18}")) {

@@ -1,0 +1,64 @@
+package io.evenkeel.parquet;
+
+import io.evenkeel.internal.column.Slices;
+import java.util.Arrays;
+import org.apache.parquet.io.ParquetDecodingException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Values of bytes whose lengths stand before all of them (DELTA_LENGTH_BYTE_ARRAY), and before these perhaps how many bytes each
+ * shares with the one before it (DELTA_BYTE_ARRAY). The last value of a page stays known: early writers let the next page refer to
+ * it (PARQUET-246). Confined to one thread.
+ */
+final class DeltaSlices {
+
+    private final PlainPages ofShared = new PlainPages();
+    private final PlainPages ofLengths = new PlainPages();
+    private @Nullable PageBytes shared;
+    private PageBytes lengths = PageBytes.empty();
+
+    private byte[] whole = new byte[Slices.SLACK];
+    private int lastStart;
+    private int lastLength;
+
+    /** Reads what stands before the bytes of a page with so many rows. */
+    void begin(PageBytes page, boolean sharesBytes, int rows) {
+        shared = sharesBytes ? ofShared.ofDifferences(page, Integer.BYTES, rows) : null;
+        lengths = ofLengths.ofDifferences(page, Integer.BYTES, rows);
+    }
+
+    void slice(PageBytes page, Slices into, int count) {
+        into.lieIn(page.array());
+        for (int i = 0; i < count; i++) {
+            int length = lengths.readInt(Integer.BYTES);
+            into.starts()[i] = page.take(length);
+            into.lengths()[i] = length;
+        }
+        if (shared != null) {
+            complete(shared, into, count);
+        }
+    }
+
+    private void complete(PageBytes beginnings, Slices slices, int count) {
+        int end = 0;
+        for (int i = 0; i < count; i++) {
+            int same = beginnings.readInt(Integer.BYTES);
+            int own = slices.lengths()[i];
+            if (same < 0 || same > lastLength) {
+                throw new ParquetDecodingException("a value begins with more bytes than the one before it has");
+            }
+            long needed = (long) end + same + own + Slices.SLACK;
+            if (needed > whole.length) {
+                whole = Arrays.copyOf(whole, Math.toIntExact(needed + needed / 2));
+            }
+            System.arraycopy(whole, lastStart, whole, end, same);
+            System.arraycopy(slices.bytes(), slices.starts()[i], whole, end + same, own);
+            lastStart = end;
+            lastLength = same + own;
+            slices.starts()[i] = lastStart;
+            slices.lengths()[i] = lastLength;
+            end += lastLength;
+        }
+        slices.lieIn(whole);
+    }
+}

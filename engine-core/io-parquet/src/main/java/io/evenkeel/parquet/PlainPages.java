@@ -1,0 +1,84 @@
+package io.evenkeel.parquet;
+
+import io.evenkeel.internal.column.Words;
+import org.apache.parquet.io.ParquetDecodingException;
+
+/**
+ * Makes plain values of numbers in other encodings, a page at a time, in a buffer that is used again. Confined to one thread.
+ *
+ * <pre>
+ * differences:  values in a block, parts of a block, count, first value, block ...
+ * block:        least difference, the width of each part, part ...: how much larger each difference is
+ * streams:      the first bytes of all values, their second bytes, ...
+ * </pre>
+ */
+final class PlainPages {
+
+    private byte[] plain = {};
+
+    /** Reads DELTA_BINARY_PACKED, of values that have so many bytes and are so many at most. */
+    PageBytes ofDifferences(PageBytes in, int width, int most) {
+        int ofBlock = (int) in.readUnsigned();
+        int parts = (int) in.readUnsigned();
+        long count = in.readUnsigned();
+        if (parts <= 0 || ofBlock <= 0 || ofBlock % (8L * parts) != 0 || count < 0 || count > most) {
+            throw damaged();
+        }
+        int ofPart = ofBlock / parts;
+        plain = PageBytes.room(plain, count * width);
+        Words.set(plain, 0, in.readSigned());
+        for (int done = 1; done < count; ) {
+            long least = in.readSigned();
+            PageBytes widths = in.part(parts);
+            while (widths.remaining() > 0 && done < count) {
+                int bits = widths.readByte();
+                if (bits > Long.SIZE) {
+                    throw damaged();
+                }
+                int taken = (int) Math.min(ofPart, count - done);
+                addUp(in.part((long) ofPart / Byte.SIZE * bits), bits, least, width, done, done + taken);
+                done += taken;
+            }
+        }
+        return new PageBytes(plain, 0, (int) count * width);
+    }
+
+    /** Sums wrap around, and each overwrites what the one before has beyond its width. */
+    private void addUp(PageBytes part, int bits, long least, int width, int from, int to) {
+        byte[] bytes = part.array();
+        long mask = bits == Long.SIZE ? -1 : ~(-1L << bits);
+        long bit = (long) Byte.SIZE * part.position();
+        long value = Words.get(plain, (from - 1) * width);
+        for (int i = from; i < to; i++) {
+            int at = (int) (bit >>> 3);
+            int shift = (int) bit & 7;
+            long word = Words.get(bytes, at) >>> shift | (long) bytes[at + Long.BYTES] << 1 << (63 - shift);
+            value += least + (word & mask);
+            Words.set(plain, i * width, value);
+            bit += bits;
+        }
+    }
+
+    /** Reads BYTE_STREAM_SPLIT, likewise. */
+    PageBytes ofStreams(PageBytes in, int width, int most) {
+        int count = in.remaining() / width;
+        if (count > most || count * width != in.remaining()) {
+            throw damaged();
+        }
+        plain = PageBytes.room(plain, in.remaining());
+        for (int stream = 0; stream < width; stream++) {
+            deal(in.array(), in.take(count), count, stream, width);
+        }
+        return new PageBytes(plain, 0, count * width);
+    }
+
+    private void deal(byte[] bytes, int start, int count, int stream, int width) {
+        for (int i = 0; i < count; i++) {
+            plain[i * width + stream] = bytes[start + i];
+        }
+    }
+
+    private static RuntimeException damaged() {
+        return new ParquetDecodingException("the numbers of a page are damaged");
+    }
+}
