@@ -21,15 +21,8 @@ final class DeletedFiles {
      * @param top directories below it go if they are empty
      */
     static void delete(FileSystem system, Path top, List<Path> files) throws IOException {
-        try (BulkDelete bulk = system.createBulkDelete(top)) {
-            int page = bulk.pageSize();
-            if (page > 1) {
-                // S3: many in a request, and a directory is there only as long as something is in it.
-                for (int from = 0; from < files.size(); from += page) {
-                    require(bulk.bulkDelete(files.subList(from, Math.min(files.size(), from + page))));
-                }
-                return;
-            }
+        if (deleteInPages(system, top, files)) {
+            return;
         }
         TreeSet<Path> directories =
                 new TreeSet<>(Comparator.comparing(Path::depth).reversed().thenComparing(Comparator.naturalOrder()));
@@ -45,6 +38,22 @@ final class DeletedFiles {
             if (system.exists(directory) && system.listStatus(directory).length == 0) {
                 boolean unused = system.delete(directory, false); // or somebody was faster
             }
+        }
+    }
+
+    /** False if the store can't do that. */
+    private static boolean deleteInPages(FileSystem system, Path top, List<Path> files) throws IOException {
+        try (BulkDelete bulk = system.createBulkDelete(top)) {
+            int page = bulk.pageSize();
+            if (page > 1) {
+                // S3: many in a request, and a directory is there only as long as something is in it.
+                for (int from = 0; from < files.size(); from += page) {
+                    require(bulk.bulkDelete(files.subList(from, Math.min(files.size(), from + page))));
+                }
+            }
+            return page > 1;
+        } catch (NoSuchMethodError e) {
+            return false; // a cluster's Hadoop before 3.4.1
         }
     }
 

@@ -5,6 +5,7 @@ import io.evenkeel.internal.store.NewFile;
 import io.evenkeel.internal.store.PendingFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
@@ -96,11 +97,33 @@ final class UploadedFile extends NewFile {
         int length = filled;
         int number = parts.size() + 1;
         underWay = Failures.translated(
-                place,
-                () -> uploader.putPart(
-                        upload, number, isLast, path, new ByteArrayInputStream(sent, 0, length), length));
+                place, () -> putPart(number, isLast, new ByteArrayInputStream(sent, 0, length), length));
         part = isLast ? new byte[0] : new byte[PART_BYTES];
         filled = 0;
+    }
+
+    private CompletableFuture<PartHandle> putPart(int number, boolean isLast, InputStream content, long length)
+            throws IOException {
+        try {
+            return uploader.putPart(upload, number, isLast, path, content, length);
+        } catch (NoSuchMethodError e) {
+            return putPartOfOldHadoop(number, content, length);
+        }
+    }
+
+    /** A cluster's Hadoop before 3.4.2 is not told which part is the last. */
+    private CompletableFuture<PartHandle> putPartOfOldHadoop(int number, InputStream content, long length)
+            throws IOException {
+        try {
+            Object sent = MultipartUploader.class
+                    .getMethod("putPart", UploadHandle.class, int.class, Path.class, InputStream.class, long.class)
+                    .invoke(uploader, upload, number, path, content, length);
+            return ((CompletableFuture<?>) sent).thenApply(PartHandle.class::cast);
+        } catch (ReflectiveOperationException e) {
+            throw e.getCause() instanceof IOException known
+                    ? known
+                    : new IOException("part " + number + " of " + place + " can't be uploaded", e);
+        }
     }
 
     private void awaitPart() throws IOException {
