@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +41,26 @@ final class SparkSubmission {
     private static final String MASTER = "--master";
     private static final Set<String> CONF = Set.of(CommandGrammar.CONF, "-c");
     private static final Set<String> SWITCHES = Set.of(
-            CommandGrammar.VERBOSE, "-v", "--supervise", "--redact-keys", CommandGrammar.HELP, "-h", "--version");
+            CommandGrammar.VERBOSE,
+            "-v",
+            "--supervise",
+            "--load-spark-defaults",
+            CommandGrammar.HELP,
+            "-h",
+            "--version");
+
+    /** Flags that {@code spark-submit} does not know, with the settings that they stand for. */
+    private static final Map<String, String> OWN_SWITCHES = Arrays.stream(SettingFlag.values())
+            .filter(SettingFlag::isSwitch)
+            .collect(Collectors.toUnmodifiableMap(
+                    SettingFlag::flag, flag -> flag.setting().key()));
+
+    /**
+     * Libraries that Spark has in versions too old for the engine. They are taken along, and count first for the program, while
+     * Spark's classes see Spark's. So no object of theirs may pass between the two.
+     */
+    private static final Pattern NEWER =
+            Pattern.compile("parquet-.*|jackson-core|lz4-java|xz|commons-(compress|io|lang3|codec)");
 
     /** The name of a jar's library and its version. */
     private static final Pattern JAR = Pattern.compile("(.+?)-\\d.*\\.jar");
@@ -64,14 +84,24 @@ final class SparkSubmission {
             if (flag.equals("--")) {
                 break;
             } else if (equals > 0 && flag.startsWith("--")) {
-                flags.add(Map.entry(flag.substring(0, equals), Optional.of(flag.substring(equals + 1))));
+                add(flag.substring(0, equals), flag.substring(equals + 1));
+            } else if (OWN_SWITCHES.containsKey(flag)) {
+                add(CommandGrammar.CONF, OWN_SWITCHES.get(flag) + "=true");
             } else if (SWITCHES.contains(flag) || at == arguments.size()) {
                 flags.add(Map.entry(flag, Optional.empty()));
             } else {
-                flags.add(Map.entry(flag, Optional.of(arguments.get(at++))));
+                add(flag, arguments.get(at++));
             }
         }
         operands.addAll(arguments.subList(at, arguments.size()));
+    }
+
+    private void add(String flag, String value) {
+        if (flag.equals(SettingFlag.EXECUTOR_JAVA_OPTIONS.flag())) {
+            add(CommandGrammar.CONF, "spark.executor.extraJavaOptions=" + value);
+        } else {
+            flags.add(Map.entry(flag, Optional.of(value)));
+        }
     }
 
     /** The command as one for Spark; empty if it is not to run there. */
@@ -160,6 +190,9 @@ final class SparkSubmission {
     List<String> command() {
         Path home = home();
         List<String> command = new ArrayList<>(start(home));
+        for (String side : List.of("driver", "executor")) { // before the user's flags, which win
+            command.addAll(List.of(CommandGrammar.CONF, SPARK_FAMILY + side + ".userClassPathFirst=true"));
+        }
         Set<String> jars = new LinkedHashSet<>();
         for (Map.Entry<String, Optional<String>> flag : flags) {
             if (flag.getKey().equals(JARS)) {
@@ -204,6 +237,7 @@ final class SparkSubmission {
             return List.of(script.toString());
         }
         List<String> classPath = new ArrayList<>();
+        value(SettingFlag.DRIVER_CLASS_PATH.flag()).ifPresent(classPath::add);
         for (String directory : List.of("HADOOP_CONF_DIR", "YARN_CONF_DIR")) {
             Optional.ofNullable(environment.variables().get(directory)).ifPresent(classPath::add);
         }
@@ -212,14 +246,17 @@ final class SparkSubmission {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(SparkJvm.opened());
         value("--driver-memory").ifPresent(memory -> command.add("-Xmx" + memory));
+        value(SettingFlag.DRIVER_JAVA_OPTIONS.flag())
+                .filter(options -> !options.isBlank())
+                .ifPresent(options -> command.addAll(List.of(options.strip().split("\\s+"))));
         command.addAll(
                 List.of("-cp", String.join(File.pathSeparator, classPath), "org.apache.spark.deploy.SparkSubmit"));
         return command;
     }
 
     /**
-     * The engine with its libraries, without those that Spark brings. Of Hadoop's, and of the stores that it reaches, Spark has what
-     * its cluster needs.
+     * The engine with its libraries, without those where Spark's will do. Of Hadoop's, and of the stores that it reaches, Spark has
+     * what its cluster needs.
      */
     private List<String> engineJars(Path sparkJars) {
         Set<String> brought = new LinkedHashSet<>(OTHER_LOGS);
@@ -228,6 +265,7 @@ final class SparkSubmission {
         } catch (IOException e) {
             throw new LaunchException(ExitCode.WRONG_USAGE, "can't list " + sparkJars + ": " + e.getMessage(), e);
         }
+        brought.removeIf(NEWER.asMatchPredicate());
         List<String> own = new ArrayList<>();
         for (String entry :
                 environment.properties().getProperty("java.class.path", "").split(File.pathSeparator)) {
