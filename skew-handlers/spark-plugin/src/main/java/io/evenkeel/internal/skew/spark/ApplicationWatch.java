@@ -205,7 +205,10 @@ final class ApplicationWatch {
         if (addHotKeys(stage.stageId())) {
             log.application()
                     .shuffleOf(stage.stageId())
-                    .ifPresent(shuffle -> logger().info(StageLine.of(stage.stageId(), stage.name(), shuffle)));
+                    .ifPresent(shuffle -> logger().info(StageLine.of(
+                            stage.stageId(),
+                            StageLine.place(log.application(), stage.stageId(), stage.name()),
+                            shuffle)));
         }
     }
 

@@ -3,7 +3,9 @@ package io.evenkeel.internal.skew.spark;
 import io.evenkeel.internal.skew.diagnosis.judge.Remedy;
 import io.evenkeel.internal.skew.diagnosis.judge.StageVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.Words;
+import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.log.ShuffleLog;
+import io.evenkeel.internal.skew.diagnosis.log.SqlExecution;
 import io.evenkeel.internal.skew.diagnosis.report.HotKeyLine;
 import io.evenkeel.internal.skew.diagnosis.report.KeyText;
 import java.util.stream.Collectors;
@@ -16,6 +18,19 @@ final class StageLine {
     private static final int PLACE_CHARACTERS = 120;
 
     private StageLine() {}
+
+    /** Where a stage comes from. Spark 4 names the stages of a query after a thread of its own, and the query after the program. */
+    static String place(ApplicationLog application, int stageId, String name) {
+        if (!name.contains("withThreadLocalCaptured")) {
+            return name;
+        }
+        return application.jobs().stream()
+                .filter(job -> job.stages().contains(stageId))
+                .findFirst()
+                .flatMap(job -> application.sqlExecution(job.sqlExecution()))
+                .map(SqlExecution::description)
+                .orElse(name);
+    }
 
     /** What a stage wrote that is just done. */
     static String of(int stageId, String name, ShuffleLog shuffle) {

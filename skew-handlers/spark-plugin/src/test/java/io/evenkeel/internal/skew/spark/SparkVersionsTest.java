@@ -64,6 +64,7 @@ class SparkVersionsTest {
         assertThat(run.exitCode()).as(run.log()).isZero();
         assertThat(run.log().contains("Evenkeel's skew report")).as(run.log()).isEqualTo(withPlugin);
         assertThat(run.log()).doesNotContain("looks for no hot keys").doesNotContain("are not looked at");
+        assertThat(run.log()).doesNotContainPattern("HotKeys: Stage .*withThreadLocalCaptured");
         return Files.readString(results);
     }
 }
