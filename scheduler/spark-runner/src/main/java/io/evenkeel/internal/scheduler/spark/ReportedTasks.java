@@ -5,7 +5,6 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.id.JobId;
 import io.evenkeel.id.ShuffleId;
-import io.evenkeel.id.StageId;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.event.EventBus;
 import io.evenkeel.internal.id.AccumulatorId;
@@ -28,10 +27,12 @@ import io.evenkeel.internal.task.AddedAmounts;
 import io.evenkeel.internal.task.JavaBytes;
 import io.evenkeel.stats.Accumulator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -65,6 +66,7 @@ final class ReportedTasks implements AutoCloseable {
     private final ReadPlanner planner;
     private final Map<JobId, RunningJob> jobs = new HashMap<>();
     private final Map<ShuffleId, ShuffleMapStage> writers = new HashMap<>();
+    private final Set<ShuffleId> whole = new HashSet<>();
 
     /** @param slots says how many tasks run at a time */
     ReportedTasks(
@@ -166,12 +168,19 @@ final class ReportedTasks implements AutoCloseable {
         return new ShuffleVolume(written.maps(), written.reducerBytes(), written.reducerRecords(), written.keys());
     }
 
-    /** All tasks of a stage that writes a shuffle have reported. */
-    void written(StageId stage) {
+    /** All tasks of a stage that writes a shuffle have reported. Idempotent. */
+    void written(ShuffleId shuffle) {
         ask(() -> {
-            counts.written(stage);
-            return stage;
+            ShuffleMapStage writer = writers.get(shuffle);
+            if (writer != null && whole.add(shuffle)) {
+                counts.written(writer.id());
+            }
+            return shuffle;
         });
+    }
+
+    boolean isWritten(ShuffleId shuffle) {
+        return ask(() -> whole.contains(shuffle));
     }
 
     /** Returns when everything that has come is counted. */
@@ -185,6 +194,7 @@ final class ReportedTasks implements AutoCloseable {
             counts.released(shuffle);
             planner.forget(shuffle);
             writers.remove(shuffle);
+            whole.remove(shuffle);
             readings.forget(shuffle);
         });
     }

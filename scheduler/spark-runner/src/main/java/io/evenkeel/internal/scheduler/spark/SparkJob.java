@@ -75,6 +75,7 @@ final class SparkJob implements Runnable {
         RunningJob.News end = new RunningJob.Succeeded();
         try {
             spark.context().setJobGroup(group, job.description(), true);
+            spark.context().setCallSite(job.description());
             spark.reported().begin(job);
             announce();
             for (Kept dataset : kept) {
@@ -162,6 +163,12 @@ final class SparkJob implements Runnable {
                     ErrorCode.JOB_FAILED,
                     "another job that was to write " + shuffle + " failed; this one needs it too. Run it again");
         }
+        if (!spark.reported().isWritten(shuffle)) {
+            // Another job is at it, or has failed at it: Spark runs the tasks that are missing, once for both.
+            checkCancelled();
+            spark.rdds().write(List.of(shuffle));
+            spark.reported().written(shuffle);
+        }
     }
 
     private static ShuffleId output(PlannedStage stage) {
@@ -181,7 +188,7 @@ final class SparkJob implements Runnable {
         spark.rdds().write(ready.stream().map(SparkJob::output).toList());
         spark.reported().await();
         for (PlannedStage stage : ready) {
-            spark.reported().written(stage.spec().id());
+            spark.reported().written(output(stage));
             ended(stage);
         }
     }
