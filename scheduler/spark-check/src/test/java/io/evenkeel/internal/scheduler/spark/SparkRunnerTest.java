@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.apache.spark.TaskContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -100,6 +101,41 @@ class SparkRunnerTest {
                 .isEqualTo(LongStream.range(0, 50_000)
                         .map(row -> 3 * (row + (row % 2 == 0 ? -1 : row)))
                         .sum());
+    }
+
+    @Test
+    void aJobThatFailedKnowsItsHotReducerWhenItRunsAgain() throws Exception {
+        String mended = directory.resolve("mended").toString();
+        KeyedDataset<Long, Long> left = session.range(0, 300_000).keyBy(row -> {
+            if (row % 100_000 == 0 && !Files.exists(Path.of(mended))) {
+                throw new IllegalStateException("not yet");
+            }
+            return row % 10 == 0 ? row : 0L;
+        });
+        var joined = left.join(session.range(0, 300_000).keyBy(row -> row)).values();
+        assertThatThrownBy(joined::count).hasMessageContaining("not yet");
+        Files.createFile(Path.of(mended));
+
+        assertThat(joined.count()).isEqualTo(300_000);
+        assertThat(joined.explain()).containsPattern("split.* reducer \\d");
+    }
+
+    @Test
+    void jobsRunInSparksPools() {
+        Dataset<String> pool = session.range(0, 1)
+                .map(row -> String.valueOf(TaskContext.get().getLocalProperty("spark.scheduler.pool")));
+
+        assertThat(session.inPool("nightly", pool::collect)).containsExactly("nightly");
+        assertThat(pool.collect()).containsExactly("null");
+    }
+
+    @Test
+    void readsCheckpoints() {
+        Dataset<Long> rows = session.range(0, 100);
+
+        assertThat(rows.checkpoint(directory.resolve("kept").toString()).collect())
+                .isEqualTo(rows.collect());
+        assertThat(rows.localCheckpoint().collect()).isEqualTo(rows.collect());
     }
 
     @Test

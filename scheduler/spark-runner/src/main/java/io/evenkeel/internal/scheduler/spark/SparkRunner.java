@@ -52,6 +52,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkContext;
 import org.apache.spark.SparkEnv;
@@ -68,6 +69,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe: jobs of several threads run side by side.
  */
 public final class SparkRunner implements PlanRunner {
+
+    private static final String POOL = "spark.scheduler.pool";
 
     private final long session = ThreadLocalRandom.current().nextLong();
     private final JavaSparkContext context;
@@ -131,6 +134,9 @@ public final class SparkRunner implements PlanRunner {
         SparkConf spark = new SparkConf()
                 .setIfMissing("spark.master", master.toString())
                 .setIfMissing("spark.app.name", configuration.get(ApplicationSettings.NAME));
+        if (isFirst) {
+            ExecutorOptions.addTo(spark);
+        }
         JavaSparkContext context = JavaSparkContext.fromSparkContext(SparkContext.getOrCreate(spark));
         return new SparkRunner(context, isFirst, configuration, events, applicationLoader);
     }
@@ -229,6 +235,18 @@ public final class SparkRunner implements PlanRunner {
                             + " gave (for large values by broadcast), or join the datasets.");
         }
         events.refuseListeners(callSite.toString());
+    }
+
+    /** The pools are Spark's. A job's thread inherits the name from the one that starts it. */
+    @Override
+    public <T> T inPool(String name, Supplier<T> jobs) {
+        String before = context.getLocalProperty(POOL);
+        context.setLocalProperty(POOL, name);
+        try {
+            return jobs.get();
+        } finally {
+            context.setLocalProperty(POOL, before);
+        }
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -101,7 +102,7 @@ final class WrittenFrames implements Iterator<Tuple2<Integer, byte[]>>, Closeabl
             end++;
         } while (end < chunks.size() && bytes + chunks.get(end).length() <= FRAME_BYTES);
         List<ChunkEntry> some = chunks.subList(nextChunk, end);
-        ByteWriter out = new ByteWriter((int) bytes + 256);
+        ByteWriter head = new ByteWriter(256);
         new ShuffleFrame(
                         status.shuffle(),
                         status.map(),
@@ -111,14 +112,17 @@ final class WrittenFrames implements Iterator<Tuple2<Integer, byte[]>>, Closeabl
                         index.index().compression(),
                         index.index().layouts(),
                         some)
-                .writeHead(out);
+                .writeHead(head);
+        byte[] begin = head.toByteArray();
+        int at = begin.length;
+        byte[] frame = Arrays.copyOf(begin, Math.toIntExact(at + bytes));
         ReadableFile file = Objects.requireNonNull(data);
         for (ChunkEntry chunk : some) {
-            int at = out.skip(chunk.length());
-            file.readFully(chunk.offset(), out.array(), at, chunk.length());
+            file.readFully(chunk.offset(), frame, at, chunk.length());
+            at += chunk.length();
         }
         nextChunk = end;
-        return out.toByteArray();
+        return frame;
     }
 
     private void closeData() throws IOException {

@@ -1,0 +1,32 @@
+package io.evenkeel.internal.scheduler.spark;
+
+import java.util.Arrays;
+import java.util.regex.Pattern;
+import org.apache.spark.SparkConf;
+
+/**
+ * What {@code bin/evenkeel} tells its own JVM, for the executors of an application that the engine starts; the script has the
+ * reasons. They stand before the options of the cluster and of the user, which therefore win. Stateless.
+ */
+final class ExecutorOptions {
+
+    /** Spark puts these before {@code spark.executor.extraJavaOptions}. */
+    private static final String DEFAULTS = "spark.executor.defaultJavaOptions";
+
+    private static final String COMPILER = "-XX:CompileThresholdScaling=3 -XX:FreqInlineSize=150";
+
+    /** Spark tells executors to pass over options that they don't know, as that for pages is outside Linux. */
+    private static final String HEAP = "-XX:+UseParallelGC -XX:+UseTransparentHugePages";
+
+    /** A JVM that is given two does not start. */
+    private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC\\b");
+
+    private ExecutorOptions() {}
+
+    static void addTo(SparkConf spark) {
+        boolean hasCollector = Arrays.stream(spark.getAllWithPrefix("spark.executor")) // also spark.executorEnv
+                .anyMatch(setting -> COLLECTOR.matcher(setting._2()).find());
+        String own = hasCollector ? COMPILER : COMPILER + " " + HEAP;
+        spark.set(DEFAULTS, (own + " " + spark.get(DEFAULTS, "")).strip());
+    }
+}
