@@ -54,7 +54,12 @@ final class MapOutputChunks implements Closeable {
         for (int reducer = share.first(); reducer < share.end() && before < range.to(); reducer++) {
             if (!status.sizes().isEmpty(reducer)) {
                 IndexRow row = row(reader, reducer);
-                addPieces(pieces, reader.dataFile(row, reducer), row, before, range);
+                addPieces(
+                        pieces,
+                        reader.dataFile(row, reducer),
+                        row.inReadingOrder(reader.index().layouts()),
+                        before,
+                        range);
                 before += row.records();
             }
         }
@@ -82,9 +87,10 @@ final class MapOutputChunks implements Closeable {
         return row;
     }
 
-    private static void addPieces(List<ChunkRead> pieces, Path file, IndexRow row, long rowsBefore, RowRange range) {
+    private static void addPieces(
+            List<ChunkRead> pieces, Path file, List<ChunkEntry> chunks, long rowsBefore, RowRange range) {
         long before = rowsBefore;
-        for (ChunkEntry entry : row.inReadingOrder()) {
+        for (ChunkEntry entry : chunks) {
             long from = Math.max(0, range.from() - before);
             long to = Math.min(entry.records(), range.to() - before);
             if (from < to) {

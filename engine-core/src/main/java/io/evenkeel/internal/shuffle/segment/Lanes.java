@@ -32,11 +32,6 @@ final class Lanes implements Iterable<Lane> {
         return added;
     }
 
-    /** A lane, behind those that were begun before it. */
-    List<Lane> upTo(Lane last) {
-        return lanes.subList(0, lanes.indexOf(last) + 1);
-    }
-
     /** How many bytes are buffered. */
     long bytes() {
         long bytes = 0;

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * behind whatever was written there before. Later ones are compressed and stay in memory as long as there is some; else they go
  * to the {@link SegmentSink}, reducer by reducer, so that each reducer's lie together.
  *
- * <p>Rows of many reducers go to their buffers by way of a {@link RowStage}. Rows of one reducer keep the order they came in,
- * unless a layout comes again behind another one.
+ * <p>Rows of many reducers go to their buffers by way of a {@link RowStage}. Rows of one reducer and layout keep the order they came in,
+ * also among blocks.
  *
  * <p>Memory: what encoding and committing need is acquired at the start, with a little for buffers, so that a row can
  * always be taken. Buffers and chunks acquire as they come. Acquiring can call {@link #spill} on this very object; nothing
@@ -238,9 +238,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
     private void put(Lane taken, int reducer, byte[] bytes, int offset, int length) throws IOException {
         ReducerBuffer buffer = taken.of(reducer);
         if (!buffer.takes(length, chunkBytes)) {
-            for (Lane earlier : lanes.upTo(taken)) {
-                seal(earlier, reducer);
-            }
+            seal(taken, reducer);
         }
         boolean hasRoom = length <= buffer.capacity() - buffer.filled();
         boolean fits = length <= chunkBytes && (hasRoom || grow(buffer, length));

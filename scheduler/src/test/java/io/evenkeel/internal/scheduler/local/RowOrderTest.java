@@ -98,4 +98,27 @@ final class RowOrderTest {
             default -> new Pair<>(number, "in a pair");
         };
     }
+
+    record Numbered(int key, long number) {}
+
+    /** Too few at the end of each kept partition come one by one, between the blocks of the others. */
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "hash"})
+    void isTheSameWhetherRowsLayInColumnsOrNot(String manager) {
+        try (TestCluster cluster = TestCluster.of(1, 1, directory, "evenkeel.shuffle.manager", manager)) {
+            Dataset<Numbered> rows = cluster.session()
+                    .range(0, 8_200)
+                    .coalesce(1)
+                    .map(number -> new Numbered((int) (number % 5), number));
+            List<List<Pair<Integer, Numbered>>> results = new ArrayList<>();
+            for (Dataset<Numbered> each : List.of(rows, rows.cache())) {
+                results.add(each.union(each)
+                        .coalesce(1)
+                        .keyBy(Numbered::key)
+                        .partitionByHash()
+                        .collect());
+            }
+            assertThat(results.get(1).equals(results.get(0))).isTrue();
+        }
+    }
 }

@@ -59,7 +59,7 @@ final class WrittenFrames implements Iterator<Tuple2<Integer, byte[]>>, Closeabl
             return;
         }
         IndexRow row = index.row(reducer);
-        chunks = row.inReadingOrder();
+        chunks = row.inReadingOrder(index.index().layouts());
         nextChunk = 0;
         order = 0;
         Path file = index.dataFile(row, reducer);
