@@ -24,6 +24,9 @@ final class SkewRules implements AdaptiveRules {
 
     private static final int TRIES = 100;
 
+    /** So many are allowed however few slots there are at the moment: more may come. */
+    private static final int FEWEST_PARTS = 4;
+
     /** By how much the level is raised when too much would be read again. */
     private static final double STEP = 1.1;
 
@@ -36,6 +39,13 @@ final class SkewRules implements AdaptiveRules {
     @Override
     public boolean combinesAhead() {
         return settings.twoStage();
+    }
+
+    /** A part of all reducers would be the whole shuffle for each task, and more parts than run at a time only fetch more. */
+    @Override
+    public AdaptiveRules fetchingWholeReducers() {
+        return (site, volumes, slots) ->
+                new SkewRules(settings.ofSingleReducers(Math.max(FEWEST_PARTS, slots))).plan(site, volumes, slots);
     }
 
     @Override

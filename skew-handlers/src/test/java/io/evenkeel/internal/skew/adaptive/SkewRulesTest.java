@@ -279,4 +279,16 @@ final class SkewRulesTest {
         ShuffleVolume volume = new ShuffleVolume(3, records, records, KeySketch.none());
         return random.nextBoolean() ? volume : withKey(volume, records[HOT]);
     }
+
+    @Test
+    void tasksThatFetchWholeReducersShareTheHotOneAlone() {
+        SkewRules rules = new SkewRules(AdaptiveSettings.from(Configuration.empty()));
+        List<ShuffleVolume> volumes = List.of(volume(100_000, 4_000_000), volume(10, 10));
+
+        ReadPlan plan = rules.fetchingWholeReducers().plan(site(INNER, 2), volumes, 6);
+
+        assertThat(applied(rules.plan(site(INNER, 2), volumes, 6))).containsExactly("broadcast");
+        assertThat(applied(plan)).contains("split").doesNotContain("broadcast");
+        assertThat(partsOfHot(plan)).containsExactly(6, 1);
+    }
 }

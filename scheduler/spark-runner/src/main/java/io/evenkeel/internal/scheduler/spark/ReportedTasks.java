@@ -85,7 +85,8 @@ final class ReportedTasks implements AutoCloseable {
         this.readings = readings;
         this.accumulations = new Accumulations(stages);
         this.counts = new ShuffleCounts(events, sketches);
-        this.planner = new ReadPlanner(RepeatableCuts.of(rules), this::volume, slots, readings::decided);
+        this.planner = new ReadPlanner(
+                RepeatableCuts.of(rules.fetchingWholeReducers()), this::volume, slots, readings::decided);
     }
 
     private <T> T ask(Callable<T> question) {
