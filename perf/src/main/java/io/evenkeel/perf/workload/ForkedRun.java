@@ -29,6 +29,9 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
             "-XX:FreqInlineSize=150",
             "-XX:Tier3MinInvocationThreshold=2",
             "-XX:Tier4MinInvocationThreshold=5",
+            "-XX:Tier4InvocationThreshold=15000",
+            "-XX:Tier4CompileThreshold=50000",
+            "-XX:Tier4BackEdgeThreshold=150000",
             "-XX:+UseCondCardMark",
             "-XX:MetaspaceSize=128m",
             "-Dio.netty.jfr.enabled=false");

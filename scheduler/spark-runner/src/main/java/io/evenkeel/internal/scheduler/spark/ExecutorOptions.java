@@ -13,7 +13,9 @@ final class ExecutorOptions {
     /** Spark puts these before {@code spark.executor.extraJavaOptions}. */
     private static final String DEFAULTS = "spark.executor.defaultJavaOptions";
 
-    private static final String COMPILER = "-XX:CompileThresholdScaling=3 -XX:FreqInlineSize=150";
+    private static final String COMPILER = "-XX:CompileThresholdScaling=3 -XX:FreqInlineSize=150"
+            + " -XX:Tier3MinInvocationThreshold=2 -XX:Tier4MinInvocationThreshold=5"
+            + " -XX:Tier4InvocationThreshold=15000 -XX:Tier4CompileThreshold=50000 -XX:Tier4BackEdgeThreshold=150000";
 
     /** Spark tells executors to pass over options that they don't know, as that for pages is outside Linux. */
     private static final String HEAP = "-XX:+UseParallelGC -XX:+UseTransparentHugePages";
