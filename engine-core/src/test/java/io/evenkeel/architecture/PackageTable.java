@@ -39,7 +39,7 @@ final class PackageTable {
         "storage: memory config stats " + BASE,
         "flat: sort codec " + BASE,
         "column: flat codec memory config " + BASE,
-        "storage.block: column storage memory codec config stats " + BASE,
+        "storage.block: column flat storage memory codec config stats " + BASE,
         "broadcast: compression memory codec config " + BASE,
         // structures that grow with data
         "sort: compression storage memory codec config stats " + BASE,

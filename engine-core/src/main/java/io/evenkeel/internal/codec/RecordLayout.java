@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RecordLayout(String keyCodec, String valueCodec) implements Serializable {
     /** Stands before the codec of values where the records lie column by column. */
-    private static final String COLUMNS = "columns:";
+    public static final String COLUMNS = "columns:";
 
     /** The layout of blocks that have such records column by column. */
     public RecordLayout inColumns() {

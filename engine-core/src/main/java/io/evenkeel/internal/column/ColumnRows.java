@@ -165,7 +165,7 @@ public final class ColumnRows {
     }
 
     /** The place of a row in its batch. */
-    int place(int at) {
+    public int place(int at) {
         return from + at;
     }
 

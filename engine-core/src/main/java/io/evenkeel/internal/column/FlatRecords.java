@@ -11,23 +11,34 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Flat pairs on their way to a sink: in typed columns where it takes these, else one by one. Confined to the task's thread. */
-public final class FlatPairs implements Records<Object> {
+/** Flat records on their way to a sink: in typed columns where it takes these, else one by one. Confined to the task's thread. */
+public final class FlatRecords implements Records<Object> {
     private final FlatInput input;
     private @Nullable TypedColumns typed;
     private RowBatch batch = new ObjectBatch(new Object[0], 0);
     private int next;
     private long given;
 
+    /** Whether encoded values are left out that a sink does not look at; the rows at hand where some were. */
+    private final boolean leavesOut;
+
+    private @Nullable FlatRows partial;
+
     /** Closing these closes the input. */
-    public FlatPairs(FlatInput input) {
+    public FlatRecords(FlatInput input) {
+        this(input, false);
+    }
+
+    /** @param leavesOut whether what a sink does not look at is not decoded: nobody has left it out before */
+    public FlatRecords(FlatInput input, boolean leavesOut) {
         this.input = input;
+        this.leavesOut = leavesOut;
     }
 
     @Override
-    @SuppressWarnings("NullAway") // a pair is not null
+    @SuppressWarnings("NullAway") // a record is not null
     public boolean tryAdvance(Sink<? super Object> sink) throws Exception {
-        if (!hasRow()) {
+        if (!hasRow(null)) {
             return false;
         }
         sink.accept(batch.row(next++));
@@ -36,7 +47,7 @@ public final class FlatPairs implements Records<Object> {
 
     @Override
     public boolean forEachRemaining(Sink<? super Object> sink) throws Exception {
-        while (hasRow()) {
+        while (hasRow(leavesOut && sink instanceof ColumnSink reader ? reader : null)) {
             if (sink instanceof ColumnSink columns && batch instanceof ColumnBatch rows) {
                 next = rows.offer(next, columns);
             }
@@ -50,15 +61,19 @@ public final class FlatPairs implements Records<Object> {
     }
 
     /** The next pair, for who knows that there is one. */
-    public Pair<?, ?> next() throws IOException {
-        if (!hasRow()) {
+    public Pair<?, ?> nextPair() throws IOException {
+        if (!hasRow(null)) {
             throw new NoSuchElementException("there are no more pairs");
         }
         return (Pair<?, ?>) Objects.requireNonNull(batch.row(next++));
     }
 
-    private boolean hasRow() throws IOException {
+    private boolean hasRow(@Nullable ColumnSink reader) throws IOException {
         if (next < batch.size()) {
+            if (partial != null && typed != null) {
+                batch = typed.of(partial, null); // the rest goes to somebody else
+                partial = null;
+            }
             return true;
         }
         FlatRows rows = input.next();
@@ -73,7 +88,8 @@ public final class FlatPairs implements Records<Object> {
             batch = new ObjectBatch(pairs, pairs.length);
         } else {
             typed = typed == null ? new TypedColumns(rows.shredding()) : typed;
-            batch = typed.of(rows);
+            batch = typed.of(rows, reader);
+            partial = reader == null ? null : rows;
         }
         return true;
     }

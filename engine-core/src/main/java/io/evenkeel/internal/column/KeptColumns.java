@@ -26,7 +26,10 @@ final class KeptColumns {
         BitSet used = rows.records().form().columns();
         long bytes = -sizes.bytes();
         for (int i = used.nextSetBit(0); i >= 0; i = used.nextSetBit(i + 1)) {
-            columns[i] = PickedRows.of(rows.columns()[i], places, places.length);
+            Object column = rows.columns()[i];
+            columns[i] = column instanceof ValueColumn values && !values.hasCodes()
+                    ? objects(values, places)
+                    : PickedRows.of(column, places, places.length);
             bytes += columns[i] instanceof ValueColumn values
                     ? reckon(values, places.length)
                     : ObjectSizes.ofField(columns[i].getClass().getComponentType()) * places.length;
@@ -34,13 +37,21 @@ final class KeptColumns {
         return new ColumnBatch(rows.records(), columns, places.length, bytes + sizes.bytes(), null);
     }
 
-    /** Measures the objects; gives what the column takes beside them. */
+    /** A column that measures its objects, and does not keep alive what the other one refers to. */
+    private ValueColumn objects(ValueColumn values, int[] places) {
+        Class<?> type = values.array().getClass().getComponentType();
+        ValueColumn own = new ValueColumn(type, new Dictionary(Dictionary.array(type, 1)), sizes, places.length);
+        for (int row = 0; row < places.length; row++) {
+            own.put(row, values.get(places[row]));
+        }
+        return own;
+    }
+
+    /** Measures what is new in its dictionary; gives what the column takes beside objects. */
     private long reckon(ValueColumn values, int rows) {
         long reference = ObjectSizes.ofField(Object.class);
         if (!values.hasCodes()) {
-            for (int row = 0; row < rows; row++) {
-                sizes.add(values.get(row));
-            }
+
             return reference * rows - values.pack();
         }
         Dictionary dictionary = values.dictionary();

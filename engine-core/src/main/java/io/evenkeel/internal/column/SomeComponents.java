@@ -1,6 +1,8 @@
 package io.evenkeel.internal.column;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.RecordShape;
+import java.lang.reflect.Array;
 import java.util.BitSet;
 import org.objectweb.asm.Type;
 
@@ -26,6 +28,22 @@ public record SomeComponents(String record, BitSet read) implements Serializable
     @Override
     public Object apply(Object row) {
         return row;
+    }
+
+    /** A record as it comes out of columns, with the other components empty; any other row as it is. Slow: for a few. */
+    public Object emptied(Object row) {
+        if (!isOf(row.getClass())) {
+            return row;
+        }
+        RecordLoops loops = RecordLoops.of(row.getClass()).orElseThrow();
+        Object[] columns = new Object[loops.shape().components().size()];
+        read.stream().forEach(i -> {
+            RecordShape.Component component = loops.shape().components().get(i);
+            Object one = Array.newInstance(component.type(), 1);
+            Array.set(one, 0, component.valueOf(row));
+            columns[i] = one instanceof Object[] values ? ValueColumn.of(component.type(), null, values) : one;
+        });
+        return loops.maker(read).make(columns, 0);
     }
 
     /** Whether it is told of records of a class. */

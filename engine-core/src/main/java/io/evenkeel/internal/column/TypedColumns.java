@@ -15,6 +15,7 @@ import io.evenkeel.internal.flat.WordKind;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,12 @@ final class TypedColumns {
     private final Source[] sources;
     private final ByteReader in = new ByteReader();
     private @Nullable RecordLoops loops;
+
+    /** Who read last, and the columns and components that it looks at; null for all. */
+    private @Nullable ColumnSink lastReader;
+
+    private @Nullable BitSet looked;
+    private @Nullable BitSet components;
 
     /** What is known of a column. */
     private static final class Source {
@@ -62,17 +69,40 @@ final class TypedColumns {
         Arrays.setAll(sources, column -> new Source());
     }
 
-    /** The rows, which are pairs, in columns that are never written again. */
-    ColumnBatch of(FlatRows rows) {
+    /**
+     * The rows, which are records, in columns that are never written again.
+     *
+     * @param reader what it does not look at is blank; null for nothing
+     */
+    ColumnBatch of(FlatRows rows, @Nullable ColumnSink reader) {
+        RecordLoops before = loops;
         RecordLoops known = loops(rows);
+        if (known != before || reader != lastReader) {
+            lastReader = reader;
+            looked = reader == null ? null : reader.componentsRead(known.reads());
+            components = looked == null ? null : components((Made) known.form(), looked);
+        }
         Object[] columns = new Object[sources.length];
         for (int i = 0; i < columns.length; i++) {
             Shredding part = sources[i].part;
             if (part != null) {
-                columns[i] = column(sources[i], part, rows.column(i), rows.size());
+                columns[i] = column(
+                        sources[i],
+                        part,
+                        looked == null || looked.get(i) ? rows.column(i) : new FlatColumn(),
+                        rows.size());
             }
         }
-        return new ColumnBatch(known, columns, rows.size(), 0, null);
+        return new ColumnBatch(known, columns, rows.size(), 0, components);
+    }
+
+    /** Those all of whose columns are there. */
+    private static BitSet components(Made record, BitSet columns) {
+        BitSet whole = new BitSet();
+        for (int i = 0; i < record.parts().size(); i++) {
+            whole.set(i, record.parts().get(i).columns().stream().allMatch(columns::get));
+        }
+        return whole;
     }
 
     private RecordLoops loops(FlatRows rows) {
@@ -126,7 +156,7 @@ final class TypedColumns {
         return source.blank;
     }
 
-    /** A pool becomes a dictionary once there were as many rows as it has values. */
+    /** A pool becomes a dictionary once there were twice as many rows as it has values. */
     private ValueColumn values(Source source, Shredding part, FlatColumn column, int rows) {
         ValuePool pool = column.pool();
         if (pool != source.pool) {
@@ -138,7 +168,7 @@ final class TypedColumns {
         int[] numbers = ints(column.words(rows), rows);
         if (source.decoded == null
                 && part.isImmutable()
-                && pool.size() <= source.rows
+                && 2L * pool.size() <= source.rows
                 && pool.bytes() <= MOST_DECODED_BYTES) {
             int[] all = new int[pool.size()];
             KeyTable.ascend(0, all.length, all);

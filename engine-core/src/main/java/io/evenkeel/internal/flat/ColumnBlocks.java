@@ -33,7 +33,7 @@ public final class ColumnBlocks {
     private long most;
 
     /** Writes the rows at the places between two. */
-    void write(FlatRows rows, int[] places, int from, int to, ByteWriter out) {
+    public void write(FlatRows rows, int[] places, int from, int to, ByteWriter out) {
         for (int column = 0; column < rows.columns(); column++) {
             picked.pick(rows.column(column), places, from, to);
             int count = picked.isConstant() ? 1 : to - from;

@@ -5,7 +5,7 @@ import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.Shredding;
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.column.FlatPairs;
+import io.evenkeel.internal.column.FlatRecords;
 import io.evenkeel.internal.combine.Combiner;
 import io.evenkeel.internal.combine.GroupTable;
 import io.evenkeel.internal.combine.MergedGroups;
@@ -55,7 +55,7 @@ final class Aggregation {
                     groups.merge(combined);
                 }
             }
-            return new FlatPairs(groups);
+            return new FlatRecords(groups);
         } catch (Throwable e) {
             Closing.after(e, groups);
             throw e;

@@ -9,6 +9,7 @@ import io.evenkeel.internal.column.ColumnSink;
 import io.evenkeel.internal.column.ComponentReads;
 import io.evenkeel.internal.column.PartsRead;
 import io.evenkeel.internal.column.RowPart;
+import io.evenkeel.internal.column.SomeComponents;
 import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.shuffle.ShuffleRecords;
@@ -33,6 +34,9 @@ final class ColumnOutput implements RowOutput, ColumnSink {
     private @Nullable ColumnRows last;
     private @Nullable Pairs pairs;
     private boolean hasGathered;
+
+    /** How many rows came one by one behind others in columns. */
+    private long behindColumns;
 
     @SuppressWarnings("ArrayRecordComponent") // filled again and again
     private record Way(ChosenPlaces conditions, RowPart key, RowPart value, int[] places) {}
@@ -59,6 +63,12 @@ final class ColumnOutput implements RowOutput, ColumnSink {
     public boolean accept(Object row) throws Exception {
         if (hasGathered) {
             finish();
+        }
+        if (way != null && valueOf instanceof SomeComponents some && ++behindColumns <= FlatRows.MOST_ROWS) {
+            // one whole record would make the reducer hold all columns for all rows
+            Object key = keyOf.apply(row);
+            single.write(key, some.emptied(row), StructuralHash.hash(key));
+            return true;
         }
         return single.accept(row);
     }

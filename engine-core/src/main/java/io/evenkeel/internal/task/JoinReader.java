@@ -1,7 +1,7 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.codec.Shredding;
-import io.evenkeel.internal.column.FlatPairs;
+import io.evenkeel.internal.column.FlatRecords;
 import io.evenkeel.internal.flat.FlatInput;
 import io.evenkeel.internal.flat.RowsByKey;
 import io.evenkeel.internal.plan.ReduceOperator;
@@ -27,7 +27,7 @@ record JoinReader(ReduceOperator.Join operator, ReduceInputs inputs, List<Shredd
 
     @Override
     public Records<Object> inMemory(RowsByKey held, int heldSide, List<FlatInput> sides) {
-        return new FlatPairs(new ProbedRows(held, heldSide, sides.get(1 - heldSide), operator.type(), pairs));
+        return new FlatRecords(new ProbedRows(held, heldSide, sides.get(1 - heldSide), operator.type(), pairs));
     }
 
     @Override

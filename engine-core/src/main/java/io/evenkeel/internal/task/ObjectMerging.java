@@ -1,7 +1,7 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.column.FlatPairs;
+import io.evenkeel.internal.column.FlatRecords;
 import io.evenkeel.internal.combine.Combiner;
 import io.evenkeel.internal.flat.FlatInput;
 import io.evenkeel.internal.flat.RowsByKey;
@@ -17,7 +17,7 @@ import java.util.List;
 record ObjectMerging(ReduceInputs inputs, Combiner<Object, Object> combiner) implements HashPartitions.Work {
     @Override
     public Records<Object> inMemory(RowsByKey held, int heldSide, List<FlatInput> sides) {
-        FlatPairs pairs = new FlatPairs(held.pairs(group -> true));
+        FlatRecords pairs = new FlatRecords(held.pairs(group -> true));
         return held.isUnique() ? pairs : new Merged(held, pairs, combiner);
     }
 
@@ -27,7 +27,7 @@ record ObjectMerging(ReduceInputs inputs, Combiner<Object, Object> combiner) imp
                 inputs.spills(),
                 inputs.codecs(),
                 combiner,
-                aggregator -> new FlatPairs(sides.get(0)).forEachRemaining(row -> {
+                aggregator -> new FlatRecords(sides.get(0)).forEachRemaining(row -> {
                     Pair<?, ?> pair = (Pair<?, ?>) row;
                     aggregator.merge(pair.key(), StructuralHash.hash(pair.key()), pair.value());
                     return true;
@@ -36,11 +36,11 @@ record ObjectMerging(ReduceInputs inputs, Combiner<Object, Object> combiner) imp
 
     private static final class Merged implements Records<Object> {
         private final RowsByKey held;
-        private final FlatPairs pairs;
+        private final FlatRecords pairs;
         private final Combiner<Object, Object> combiner;
         private int group;
 
-        Merged(RowsByKey held, FlatPairs pairs, Combiner<Object, Object> combiner) {
+        Merged(RowsByKey held, FlatRecords pairs, Combiner<Object, Object> combiner) {
             this.held = held;
             this.pairs = pairs;
             this.combiner = combiner;
@@ -66,10 +66,10 @@ record ObjectMerging(ReduceInputs inputs, Combiner<Object, Object> combiner) imp
         }
 
         private Object next() throws Exception {
-            Pair<?, ?> first = pairs.next();
+            Pair<?, ?> first = pairs.nextPair();
             Object combined = first.value();
             for (int row = held.start(group++) + 1; row < held.start(group); row++) {
-                combined = combiner.merge(combined, pairs.next().value());
+                combined = combiner.merge(combined, pairs.nextPair().value());
             }
             return new Pair<>(first.key(), combined);
         }

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.codec.Shredding;
-import io.evenkeel.internal.column.FlatPairs;
+import io.evenkeel.internal.column.FlatRecords;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.ReduceVisitor;
 import io.evenkeel.internal.record.Records;
@@ -23,7 +23,7 @@ record ReduceOpener(ReduceInputs inputs) implements ReduceVisitor<Records<Object
     public Records<Object> pairs(ReduceOperator.Pairs operator) throws Exception {
         Optional<Shredding> keys = inputs.hasBlocks(0) ? inputs.flatKeys() : Optional.empty();
         return keys.isPresent()
-                ? new FlatPairs(inputs.openFlat(0, inputs.flatPairs(keys.get(), 0)))
+                ? new FlatRecords(inputs.openFlat(0, inputs.flatPairs(keys.get(), 0)))
                 : new RowsOfShuffle(inputs.open(0), true);
     }
 

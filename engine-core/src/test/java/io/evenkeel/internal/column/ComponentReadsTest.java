@@ -183,4 +183,18 @@ class ComponentReadsTest {
             assertThat(reads.components(function)).isNull();
         }
     }
+
+    record Four(
+            int number,
+            @Nullable String word,
+            long large,
+            @Nullable String other) {}
+
+    @Test
+    void aSingleRecordIsEmptiedAsThoseInColumnsAre() {
+        SomeComponents some = new SomeComponents(Four.class.getName().replace('.', '/'), bits(1, 2));
+
+        assertThat(some.emptied(new Four(1, "a", 2, "b"))).isEqualTo(new Four(0, "a", 2, null));
+        assertThat(some.emptied("no record")).isEqualTo("no record");
+    }
 }

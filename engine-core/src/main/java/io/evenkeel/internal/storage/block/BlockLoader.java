@@ -1,6 +1,7 @@
 package io.evenkeel.internal.storage.block;
 
 import io.evenkeel.error.Closing;
+import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.memory.MemoryMode;
 import io.evenkeel.internal.record.Records;
 import java.io.IOException;
@@ -23,6 +24,11 @@ final class BlockLoader {
     /** The rows of the chunks, which are closed with them; at once if they are in memory then. */
     Records<Object> load(RowChunks chunks, DiskForm disk) throws Exception {
         try {
+            if (block.level().isDeserialized()
+                    && disk.parts().stream().anyMatch(part -> part.codec().startsWith(RecordLayout.COLUMNS))) {
+                return new ChunkRows(
+                        chunks, store.codecs()); // only what is looked at is decoded, where loading would take all
+            }
             return block.level().isDeserialized() ? objects(chunks) : encoded(chunks, disk);
         } catch (Throwable e) {
             Closing.after(e, chunks);

@@ -3,7 +3,6 @@ package io.evenkeel.internal.storage.block;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.memory.MemoryMode;
-import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.storage.StorageLevel;
 import java.io.IOException;
@@ -40,7 +39,9 @@ final class BlockWriter {
         } else if (level.usesMemory()) {
             return keepChunks(rows);
         }
-        return store.canWrite(id) ? onDisk(rows, List.of(), new ChunkEncoder(codecs, store.chunkBytes())) : rows;
+        return store.canWrite(id)
+                ? onDisk(rows, List.of(), new EncodingSink(codecs, store.chunkBytes(), progress))
+                : rows;
     }
 
     private Records<Object> keepObjects(Records<Object> rows) throws Exception {
@@ -52,7 +53,7 @@ final class BlockWriter {
             }
             Records<Object> all = new ConcatenatedRows(unroll.view(), rows);
             return level.usesDisk() && store.canWrite(id)
-                    ? onDisk(all, List.of(), new ChunkEncoder(codecs, store.chunkBytes()))
+                    ? onDisk(all, List.of(), new EncodingSink(codecs, store.chunkBytes(), progress))
                     : all;
         } catch (Throwable e) {
             unroll.close();
@@ -63,7 +64,7 @@ final class BlockWriter {
     private Records<Object> keepChunks(Records<Object> rows) throws Exception {
         ChunkUnroll unroll = store.chunkUnroll(id, MemoryMode.of(level.usesOffHeap()));
         try {
-            ChunkEncoder encoder = new ChunkEncoder(codecs, store.chunkBytes());
+            EncodingSink encoder = new EncodingSink(codecs, store.chunkBytes(), progress);
             RowChunk tooMuch = collect(rows, encoder, unroll);
             if (tooMuch == null) {
                 rows.close();
@@ -84,28 +85,10 @@ final class BlockWriter {
     }
 
     /** Encodes rows into memory; gives the chunk that did not fit, or null if all did. */
-    private @Nullable RowChunk collect(Records<Object> rows, ChunkEncoder encoder, ChunkUnroll unroll)
+    private @Nullable RowChunk collect(Records<Object> rows, EncodingSink encoder, ChunkUnroll unroll)
             throws Exception {
         List<RowChunk> tooMuch = new ArrayList<>(1);
-        rows.forEachRemaining(passing -> {
-            progress.rows(1);
-            Object row = Detachable.detach(passing);
-            if (encoder.takes(row)) {
-                encoder.add(row);
-                return true;
-            }
-            RowChunk chunk = encoder.finish();
-            encoder.add(row);
-            if (unroll.add(chunk)) {
-                return true;
-            }
-            tooMuch.add(chunk);
-            return false;
-        });
-        if (tooMuch.isEmpty() && !encoder.isEmpty()) {
-            RowChunk last = encoder.finish();
-            return unroll.add(last) ? null : last;
-        }
+        encoder.encode(rows, chunk -> unroll.add(chunk) || !tooMuch.add(chunk));
         return tooMuch.isEmpty() ? null : tooMuch.get(0);
     }
 
@@ -115,22 +98,20 @@ final class BlockWriter {
 
     /** The rows that were encoded already, then the others. */
     private Records<Object> unkept(
-            List<RowChunks> begun, ChunkEncoder encoder, ChunkUnroll unroll, Records<Object> rest) throws IOException {
+            List<RowChunks> begun, EncodingSink encoder, ChunkUnroll unroll, Records<Object> rest) throws IOException {
         List<RowChunk> chunks = new ArrayList<>();
         for (RowChunks some : begun) {
             for (RowChunk chunk = some.next(); chunk != null; chunk = some.next()) {
                 chunks.add(chunk);
             }
         }
-        if (!encoder.isEmpty()) {
-            chunks.add(encoder.finish());
-        }
+        chunks.addAll(encoder.rest());
         Records<Object> encoded = new ChunkRows(new ListedChunks(chunks, unroll), codecs);
         return new ConcatenatedRows(encoded, rest);
     }
 
     /** Writes the block to disk: chunks that are there, what the encoder holds, the rows; and reads it from there. */
-    private Records<Object> onDisk(Records<Object> rows, List<RowChunks> begun, ChunkEncoder encoder) throws Exception {
+    private Records<Object> onDisk(Records<Object> rows, List<RowChunks> begun, EncodingSink encoder) throws Exception {
         DiskForm disk;
         try (DiskFormWriter file = store.newFile(id, maker)) {
             for (RowChunks some : begun) {
@@ -138,18 +119,10 @@ final class BlockWriter {
                     file.write(chunk);
                 }
             }
-            rows.forEachRemaining(passing -> {
-                progress.rows(1);
-                Object row = Detachable.detach(passing);
-                if (!encoder.takes(row)) {
-                    file.write(encoder.finish());
-                }
-                encoder.add(row);
+            encoder.encode(rows, chunk -> {
+                file.write(chunk);
                 return true;
             });
-            if (!encoder.isEmpty()) {
-                file.write(encoder.finish());
-            }
             disk = file.finish();
         } catch (IOException e) {
             throw store.writeFailed(id, e);

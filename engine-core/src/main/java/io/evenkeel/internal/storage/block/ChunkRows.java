@@ -3,6 +3,11 @@ package io.evenkeel.internal.storage.block;
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.RecordLayout;
+import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.column.FlatRecords;
+import io.evenkeel.internal.flat.ColumnBlocks;
+import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import java.io.IOException;
@@ -14,58 +19,84 @@ public final class ChunkRows implements Records<Object> {
     private final RowChunks chunks;
     private final CodecRegistry codecs;
     private final ByteReader in = new ByteReader();
-    private @Nullable Codec<Object> codec;
+    private final ColumnBlocks blocks = new ColumnBlocks();
+    private Codec<Object> codec;
+
+    /** Gives the rows of the chunk at hand if that is a block of columns. */
+    private @Nullable Records<Object> ofBlock;
+
     private String descriptor = "";
     private int rowsLeft;
 
     public ChunkRows(RowChunks chunks, CodecRegistry codecs) {
         this.chunks = chunks;
         this.codecs = codecs;
+        this.codec = codecs.none();
     }
 
     @Override
     public boolean tryAdvance(Sink<? super Object> sink) throws Exception {
-        Codec<Object> reading = current();
-        if (reading == null) {
-            return false;
-        }
-        rowsLeft--;
-        sink.accept(reading.read(in));
-        return true;
+        do {
+            if (ofBlock == null && rowsLeft > 0) {
+                rowsLeft--;
+                sink.accept(codec.read(in));
+                return true;
+            } else if (ofBlock != null && ofBlock.tryAdvance(sink)) {
+                return true;
+            }
+        } while (nextChunk());
+        return false;
     }
 
     @Override
     public boolean forEachRemaining(Sink<? super Object> sink) throws Exception {
-        for (Codec<Object> reading = current(); reading != null; reading = current()) {
+        do {
+            if (ofBlock != null && !ofBlock.forEachRemaining(sink)) {
+                return false;
+            }
             while (rowsLeft > 0) {
                 rowsLeft--;
-                if (!sink.accept(reading.read(in))) {
+                if (!sink.accept(codec.read(in))) {
                     return false;
                 }
             }
-        }
+        } while (nextChunk());
         return true;
     }
 
-    /** The codec of the next row; null at the end. */
-    private @Nullable Codec<Object> current() throws IOException {
-        while (rowsLeft == 0) {
-            RowChunk chunk = chunks.next();
-            if (chunk == null) {
-                return null;
-            }
-            if (codec == null || !chunk.codec().equals(descriptor)) {
-                codec = codecs.fromDescriptor(chunk.codec());
-                descriptor = chunk.codec();
-            }
-            in.reset(chunk.bytes(), 0, chunk.length());
-            rowsLeft = chunk.rows();
+    private boolean nextChunk() throws IOException {
+        RowChunk chunk = chunks.next();
+        if (chunk == null) {
+            return false;
         }
-        return codec;
+        if (!chunk.codec().equals(descriptor)) {
+            boolean isBlock = chunk.codec().startsWith(RecordLayout.COLUMNS);
+            codec = codecs.fromDescriptor(chunk.codec().substring(isBlock ? RecordLayout.COLUMNS.length() : 0));
+            descriptor = chunk.codec();
+            ofBlock = isBlock ? blocksOf(new FlatRows(Shredding.of(codec))) : null;
+        }
+        in.reset(chunk.bytes(), 0, chunk.length());
+        rowsLeft = chunk.rows();
+        return true;
+    }
+
+    /** Rows that end with each chunk, and go on with the next. */
+    private Records<Object> blocksOf(FlatRows rows) {
+        return new FlatRecords(
+                () -> {
+                    if (rowsLeft == 0) {
+                        return null;
+                    }
+                    blocks.read(in, rowsLeft, 0, rowsLeft, rows);
+                    rowsLeft = 0;
+                    return rows;
+                },
+                true);
     }
 
     @Override
     public void close() throws IOException {
+        ofBlock = null;
         rowsLeft = 0;
         chunks.close();
     }

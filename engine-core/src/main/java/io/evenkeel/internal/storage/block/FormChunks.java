@@ -1,22 +1,20 @@
 package io.evenkeel.internal.storage.block;
 
 import io.evenkeel.internal.codec.CodecRegistry;
-import io.evenkeel.internal.column.RowBatch;
+import io.evenkeel.internal.record.Records;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Gives a block in memory as encoded chunks, whatever form it has. Confined to one thread; whoever made it pins the form. */
 final class FormChunks implements RowChunks {
 
     private final MemoryForm form;
-    private final @Nullable ChunkEncoder encoder;
+    private final EncodingSink encoder;
+    private final Records<Object> rows;
     private final Runnable onClose;
     private byte[] buffer = new byte[0];
     private int next;
-
-    /** Within the batch that is at hand. */
-    private int nextRow;
 
     private boolean closed;
 
@@ -25,7 +23,8 @@ final class FormChunks implements RowChunks {
      */
     FormChunks(MemoryForm form, CodecRegistry codecs, int chunkBytes, Runnable onClose) {
         this.form = form;
-        this.encoder = form instanceof MemoryForm.Rows ? new ChunkEncoder(codecs, chunkBytes) : null;
+        this.encoder = new EncodingSink(codecs, chunkBytes, new Progress(() -> {}));
+        this.rows = new BatchRows(form instanceof MemoryForm.Rows kept ? kept.batches() : List.of(), () -> {});
         this.onClose = onClose;
     }
 
@@ -41,7 +40,7 @@ final class FormChunks implements RowChunks {
                     ? null
                     : copied(slabs, slabs.parts().get(next++));
         }
-        return encoded(((MemoryForm.Rows) form).batches());
+        return encoded();
     }
 
     private RowChunk copied(MemoryForm.Slabs slabs, MemoryForm.Slabs.Part part) {
@@ -52,19 +51,16 @@ final class FormChunks implements RowChunks {
         return new RowChunk(part.codec(), part.rows(), buffer, part.length());
     }
 
-    private @Nullable RowChunk encoded(List<RowBatch> batches) {
-        ChunkEncoder encoding = Objects.requireNonNull(encoder);
-        for (; next < batches.size(); next++, nextRow = 0) {
-            RowBatch batch = batches.get(next);
-            for (; nextRow < batch.size(); nextRow++) {
-                Object row = batch.row(nextRow);
-                if (!encoding.takes(row)) {
-                    return encoding.finish();
-                }
-                encoding.add(row);
-            }
+    private @Nullable RowChunk encoded() {
+        List<RowChunk> one = new ArrayList<>(1);
+        try {
+            encoder.encode(rows, chunk -> !one.add(chunk));
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException("no function is called for rows that are kept", e);
         }
-        return encoding.isEmpty() ? null : encoding.finish();
+        return one.isEmpty() ? null : one.get(0);
     }
 
     @Override

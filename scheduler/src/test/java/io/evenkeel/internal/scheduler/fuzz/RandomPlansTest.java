@@ -165,7 +165,7 @@ class RandomPlansTest {
     }
 
     /** A kept block that a task reads may leave too little for the least that a writer needs: a plan is refused then. */
-    private static boolean isForLackOfMemory(Throwable failure) {
+    static boolean isForLackOfMemory(Throwable failure) {
         return (failure instanceof EngineException e && e.code() == ErrorCode.OUT_OF_MEMORY)
                 || (failure.getCause() != null && isForLackOfMemory(failure.getCause()));
     }

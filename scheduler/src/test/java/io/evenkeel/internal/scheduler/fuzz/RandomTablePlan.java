@@ -181,7 +181,17 @@ public final class RandomTablePlan {
     }
 
     private <T> Dataset<T> kept(Dataset<T> rows) {
-        Dataset<T> persisted = rows.persist(StorageLevel.MEMORY_AND_DISK);
+        return kept(
+                rows,
+                any(List.of(
+                        StorageLevel.MEMORY_ONLY,
+                        StorageLevel.MEMORY_ONLY_SER,
+                        StorageLevel.MEMORY_AND_DISK_SER,
+                        StorageLevel.DISK_ONLY)));
+    }
+
+    private <T> Dataset<T> kept(Dataset<T> rows, StorageLevel level) {
+        Dataset<T> persisted = rows.persist(level);
         kept.add(persisted);
         return persisted;
     }
@@ -191,8 +201,10 @@ public final class RandomTablePlan {
         int different = any(List.of(3, 200, 5_000, 100_000));
         int hot = any(List.of(0, 0, 60));
         int nulls = any(List.of(3, 4_000, Integer.MAX_VALUE));
-        Dataset<Row> rows = kept(session.range(first, first + any(List.of(600, 3_000, 8_000, 30_000)))
-                .map(seed -> row(seed, different, hot, nulls)));
+        Dataset<Row> rows = kept(
+                session.range(first, first + any(List.of(600, 3_000, 8_000, 30_000)))
+                        .map(seed -> row(seed, different, hot, nulls)),
+                StorageLevel.MEMORY_AND_DISK);
         for (int steps = random.nextInt(4); steps > 0; steps--) {
             int bound = 2 + random.nextInt(4);
             rows = switch (random.nextInt(5)) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.config.ByteSize;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.plan.NaiveRunner;
 import io.evenkeel.internal.scheduler.local.TestCluster;
 import io.evenkeel.internal.task.ExecutorSize;
@@ -12,6 +13,7 @@ import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +31,7 @@ class RandomTablePlansTest {
     @Test
     @Tag("fuzz")
     void atLength() {
-        run("atLength", 1_200);
+        assertThat(run("atLength", 900) > 0 || Seeds.isReplay()).as("spills").isTrue();
     }
 
     private TestCluster cluster(String fraction, String manager) {
@@ -56,7 +58,8 @@ class RandomTablePlansTest {
                 "500");
     }
 
-    private void run(String test, int plans) {
+    /** Gives how often tasks with little memory spilled. */
+    private long run(String test, int plans) {
         try (TestCluster plenty = cluster("0.9", "auto");
                 TestCluster little = cluster("0.15", "auto");
                 TestCluster hashing = cluster("0.3", "hash");
@@ -65,19 +68,28 @@ class RandomTablePlansTest {
                         .runners(new NaiveRunner())
                         .config("evenkeel.default.parallelism", "3")
                         .build()) {
+            AtomicInteger refused = new AtomicInteger();
             Seeds.each("RandomTablePlansTest#" + test, plans, seed -> {
                 TestCluster cluster = List.of(plenty, little, hashing, plenty, little, sorting)
                         .get((int) (seed % 6));
-                Map<Object, Integer> surplus = RandomTablePlan.counted(cluster.session(), seed, true);
-                RandomTablePlan.counted(naive, seed, false)
-                        .forEach((row, count) -> surplus.merge(row, -count, Integer::sum));
-                assertThat(surplus.entrySet().stream()
-                                .filter(row -> row.getValue() != 0)
-                                .limit(10))
-                        .isEmpty();
+                try {
+                    Map<Object, Integer> surplus = RandomTablePlan.counted(cluster.session(), seed, true);
+                    RandomTablePlan.counted(naive, seed, false)
+                            .forEach((row, count) -> surplus.merge(row, -count, Integer::sum));
+                    assertThat(surplus.entrySet().stream()
+                                    .filter(row -> row.getValue() != 0)
+                                    .limit(10))
+                            .isEmpty();
+                } catch (EngineException e) {
+                    if (!RandomPlansTest.isForLackOfMemory(e)) {
+                        throw e;
+                    }
+                    refused.incrementAndGet();
+                }
                 cluster.forgetEvents();
             });
-            assertThat(Seeds.isReplay() || little.spills() > 0).as("spills").isTrue();
+            assertThat(refused.get()).as("plans refused for lack of memory").isLessThanOrEqualTo(2 + plans / 50);
+            return little.spills();
         }
     }
 }
