@@ -79,6 +79,27 @@ final class ShortNumbers {
         return to;
     }
 
+    /** Up to eight bytes behind the sign, the last of which is a digit. Those before a point move up into its place. */
+    static int doublesOfWords(Slices slices, int to, double[] into, int at) {
+        byte[] bytes = slices.bytes();
+        int[] starts = slices.starts();
+        int[] lengths = slices.lengths();
+        for (int row = 0; row < to; row++) {
+            int minus = minus(bytes[starts[row]]);
+            int count = lengths[row] - minus;
+            long digits = (Words.get(bytes, starts[row] + minus) ^ ZEROS) << (-Byte.SIZE * count);
+            long point = others(digits);
+            int points = Long.bitCount(point);
+            long noPoint = (digits ^ (('.' ^ '0') * Words.ONES)) & ((point >>> 7) * 0xFF);
+            if (noPoint != 0 || points > 1 || point < 0 || count < 1 || count > Long.BYTES) {
+                return row;
+            }
+            digits ^= (digits ^ (digits << Byte.SIZE)) & (2 * point - points);
+            into[at + row] = (int) value(digits) / DIVISORS[((Long.numberOfLeadingZeros(point) >>> 2) & 14) + minus];
+        }
+        return to;
+    }
+
     /** One to seven digits, and up to eight behind a point: together they are a double without loss. */
     static int doubles(Slices slices, int from, int to, double[] into, int at) {
         byte[] bytes = slices.bytes();

@@ -14,6 +14,9 @@ public final class SliceValues {
     /** So many of others, by all columns together. */
     private static final int MOST_OTHERS = 1 << 18;
 
+    /** But so many by each: the days of ten years. */
+    private static final int FEWEST_OTHERS = 1 << 12;
+
     /** Long values count as one more for so many bytes. */
     private static final int BYTES_PER_VALUE = 32;
 
@@ -42,7 +45,7 @@ public final class SliceValues {
     public SliceValues(Slices slices, ValueMaker maker, Class<?> type, int columns) {
         this.slices = slices;
         this.maker = maker;
-        this.mostOthers = MOST_OTHERS / columns;
+        this.mostOthers = Math.max(FEWEST_OTHERS, MOST_OTHERS / columns);
         this.remembers = !type.isArray();
     }
 

@@ -47,7 +47,8 @@ public final class WrittenColumn {
         if (column instanceof ValueColumn objects) {
             return objects.takesBytes() ? values.addTexts(objects, count) : values.addTo(objects, count);
         }
-        return numbers == Numbers.NONE ? values.setIn(column, at, count) : readNumbers(column, at, 0, count);
+        int from = mayHavePoint ? ShortNumbers.doublesOfWords(slices, count, (double[]) column, at) : 0;
+        return numbers == Numbers.NONE ? values.setIn(column, at, count) : readNumbers(column, at, from, count);
     }
 
     /** The same for values that nobody wants; some may be put into the column. */

@@ -88,15 +88,25 @@ final class CsvTransitions {
         int at = number;
         int end = offset + length;
         int i = offset;
-        while (i < end) {
-            at = extended[at * CLASSES.length + classOfByte[bytes[i] & 0xFF]];
-            i++;
-            if (hasQuotesOnly) {
+        while (hasQuotesOnly && end - i >= FieldStops.BLOCK) {
+            long quotes = FieldStops.bitsOf(quote, bytes, i);
+            for (long left = 1 | quotes | (quotes >>> 1) | Long.MIN_VALUE; left != 0; left &= left - 1) {
+                at = step(at, bytes[i + Long.numberOfTrailingZeros(left)]);
+            }
+            i += FieldStops.BLOCK;
+            if (quotes == 0) {
                 int next = ByteSearch.find(quote, bytes, i, end);
                 i = Math.max(i, (next < 0 ? end : next) - 1);
             }
         }
+        for (; i < end; i++) {
+            at = step(at, bytes[i]);
+        }
         return at;
+    }
+
+    private int step(int number, byte value) {
+        return extended[number * CLASSES.length + classOfByte[value & 0xFF]];
     }
 
     /** The function with this number, packed. */

@@ -132,7 +132,8 @@ final class FieldStops {
         return stops;
     }
 
-    private static long bitsOf(int mark, byte[] bytes, int at) {
+    /** A bit for each byte of a block that is a mark; none where that is below 0. */
+    static long bitsOf(int mark, byte[] bytes, int at) {
         if (mark < 0) {
             return 0;
         }

@@ -59,6 +59,8 @@ class PlainNumbersTest {
                 && (ShortNumbers.longs(one, 0, 1, longs, 0) == 0 || longs[0] == whole(text))
                 && (ShortNumbers.doubles(one, 0, 1, doubles, 0) == 0
                         || Double.compare(doubles[0], decimal(text, true)) == 0)
+                && (ShortNumbers.doublesOfWords(one, 1, doubles, 0) == 0
+                        || Double.compare(doubles[0], decimal(text, true)) == 0)
                 && (ShortNumbers.check(one, 0, 1, false) == 0 || whole(text) != PlainNumbers.NO_WHOLE)
                 && (ShortNumbers.check(one, 0, 1, true) == 0 || !Double.isNaN(decimal(text, true)));
         assertThat(isRight).as(text).isTrue();

@@ -18,6 +18,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -91,6 +92,23 @@ class BoundColumnsTest {
                 assertThat(taken.rows().stream().map(seen).toList())
                         .isEqualTo(rows.stream().map(seen).toList());
             }
+        });
+    }
+
+    @Test
+    void blocksOfBytesLeadToTheStatesThatSingleOnesDo() {
+        CsvTransitions transitions = new CsvTransitions(new CsvMarks(',', '"', CsvMarks.NONE, false, false));
+        Seeds.each("BoundColumnsTest#blocksOfBytesLeadToTheStatesThatSingleOnesDo", 1000, seed -> {
+            SplittableRandom random = new SplittableRandom(seed);
+            byte[] bytes = new byte[random.nextInt(300)];
+            int rarity = 2 << random.nextInt(7);
+            int number = CsvTransitions.START;
+            for (int i = 0; i < bytes.length; i++) {
+                bytes[i] = (byte) (random.nextInt(rarity) == 0 ? '"' : ",,\r\nx".charAt(random.nextInt(5)));
+                number = transitions.extend(number, bytes, i, 1);
+            }
+            assertThat(transitions.extend(CsvTransitions.START, bytes, 0, bytes.length))
+                    .isEqualTo(number);
         });
     }
 
