@@ -1,14 +1,22 @@
 package io.evenkeel.internal.text;
 
 import io.evenkeel.text.Malformed;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * UTF-8. The JDK decodes; only a line in which it put U+FFFD is looked at again, since that character may as well have
+ * UTF-8. The JDK decodes all but short lines of Latin-1; only a line in which it put U+FFFD is looked at again, since that character may as well have
  * been in the text. Confined to the task's thread.
  */
 final class Utf8Decoder implements LineDecoder {
 
+    private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long HIGH_BITS = 0x8080808080808080L;
+    private static final int SHORT_BYTES = 32;
+
+    private final byte[] narrow = new byte[SHORT_BYTES + Long.BYTES];
     private final Malformed policy;
     private long repairedLines;
 
@@ -17,7 +25,38 @@ final class Utf8Decoder implements LineDecoder {
     }
 
     @Override
+    @SuppressWarnings("deprecation") // it takes bytes as characters, and is quicker at short lines than a decoder
     public String decode(byte[] bytes, int offset, int length) throws MalformedLineException {
+        int characters = length <= SHORT_BYTES && offset + length <= bytes.length - Long.BYTES
+                ? narrow(bytes, offset, offset + length)
+                : -1;
+        return characters < 0 ? decodeAny(bytes, offset, length) : new String(narrow, 0, 0, characters);
+    }
+
+    /** Makes a byte of each character, by whole words up to the next one that has two; -1 if there is any beyond Latin-1. */
+    private int narrow(byte[] bytes, int start, int end) {
+        int to = 0;
+        int at = start;
+        while (true) {
+            long word = (long) WORD.get(bytes, at);
+            WORD.set(narrow, to, word);
+            int ascii = Long.numberOfTrailingZeros(word & HIGH_BITS) >>> 3;
+            if (ascii >= end - at) {
+                return to + end - at;
+            }
+            at += ascii;
+            to += ascii;
+            if (ascii < Long.BYTES) {
+                if ((bytes[at] & 0xFE) != 0xC2 || (bytes[at + 1] & 0xC0) != 0x80 || at + 1 == end) {
+                    return -1;
+                }
+                narrow[to++] = (byte) ((bytes[at] << 6) | (bytes[at + 1] & 0x3F));
+                at += 2;
+            }
+        }
+    }
+
+    private String decodeAny(byte[] bytes, int offset, int length) throws MalformedLineException {
         String line = new String(bytes, offset, length, StandardCharsets.UTF_8);
         if (line.indexOf('\uFFFD') < 0) {
             return line;
@@ -50,7 +89,7 @@ final class Utf8Decoder implements LineDecoder {
     }
 
     /** The first byte that starts no valid sequence, or the end. */
-    private static int skipValid(byte[] bytes, int from, int end) {
+    static int skipValid(byte[] bytes, int from, int end) {
         int at = from;
         while (at < end) {
             int length = sequenceLength(bytes, at, end);
