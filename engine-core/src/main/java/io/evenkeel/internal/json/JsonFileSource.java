@@ -92,6 +92,13 @@ public final class JsonFileSource<R> implements FileSource<R> {
     }
 
     @Override
+    public Optional<Class<?>> recordClass() {
+        return where == null && type.isRecord() && RecordReader.of(type).isFlat()
+                ? Optional.of(type)
+                : Optional.empty();
+    }
+
+    @Override
     public int partitions() {
         return splits.count();
     }
@@ -116,6 +123,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
         return new JsonRecords<>(
                 (TextSplit) split,
                 options,
+                type,
                 new JsonObjects<>(RowReader.of(type), where == null ? null : new WantedLines(where)),
                 badRows,
                 bufferBytes,

@@ -3,6 +3,7 @@ package io.evenkeel.internal.json;
 import io.evenkeel.internal.file.PathColumn;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -55,6 +56,13 @@ public final class JsonObjects<R> {
      */
     public static <R> JsonObjects<R> of(Class<?> type) {
         return new JsonObjects<>(RowReader.of(type), null);
+    }
+
+    /** What reads the rows, if all are wanted and they are records of single values. */
+    Optional<RecordReader> flat() {
+        return wanted == null && reader instanceof RecordReader record && record.isFlat()
+                ? Optional.of(record)
+                : Optional.empty();
     }
 
     /** Called before the first row of each file. */

@@ -1,6 +1,8 @@
 package io.evenkeel.internal.json;
 
 import io.evenkeel.file.BadRow;
+import io.evenkeel.internal.column.BatchedRows;
+import io.evenkeel.internal.column.OpenRecords;
 import io.evenkeel.internal.file.BadRows;
 import io.evenkeel.internal.file.PathColumn;
 import io.evenkeel.internal.record.Records;
@@ -22,9 +24,18 @@ final class JsonRecords<R> implements Records<R> {
     private final BadRows badRows;
     private final TaskContext context;
 
+    /** Rows that are read in columns; null where they go one by one. */
+    private final @Nullable BatchedRows batches;
+
+    /** What reads them while a file is open, and which that is. */
+    private @Nullable LineColumns plain;
+
+    private String file = "";
+
     JsonRecords(
             TextSplit split,
             TextOptions options,
+            Class<?> type,
             JsonObjects<R> objects,
             BadRows badRows,
             int bufferBytes,
@@ -33,26 +44,57 @@ final class JsonRecords<R> implements Records<R> {
         this.objects = objects;
         this.badRows = badRows;
         this.context = context;
+        this.batches = objects.flat()
+                .flatMap(flat -> OpenRecords.of(type))
+                .map(BatchedRows::new)
+                .orElse(null);
     }
 
     @Override
     public boolean tryAdvance(Sink<? super R> sink) throws Exception {
-        while (lines.advance()) {
-            R row = row(lines.line());
-            if (row != null) {
-                sink.accept(row);
-                return true;
-            }
-        }
-        return false;
+        boolean[] given = {false};
+        forEachRemaining(row -> {
+            given[0] = true;
+            sink.accept(row);
+            return false;
+        });
+        return given[0];
     }
 
     @Override
     public boolean forEachRemaining(Sink<? super R> sink) throws Exception {
+        @SuppressWarnings("unchecked") // the rows are records of the class that was asked for
+        Sink<Object> any = (Sink<Object>) sink;
+        if (batches != null && !batches.push(any, this::fill)) {
+            return false;
+        }
+        plain = null;
         while (lines.advance()) {
             R row = row(lines.line());
             if (row != null && !sink.accept(row)) {
                 return false;
+            }
+        }
+        return true;
+    }
+
+    /** Reads as many rows as there is room for; false at the end. A line that is read alone opens files and fills the buffer. */
+    private boolean fill(OpenRecords rows) throws IOException {
+        while (rows.room() > 0) {
+            if (plain != null && plain.read(lines, rows) > 0) {
+                continue;
+            }
+            if (!lines.advance()) {
+                plain = null;
+                return false;
+            }
+            R row = row(lines.line());
+            if (row != null) {
+                rows.add(row);
+            }
+            if (plain == null || !file.equals(lines.file())) {
+                file = lines.file();
+                plain = row == null ? null : new LineColumns(objects.flat().orElseThrow());
             }
         }
         return true;
@@ -83,6 +125,7 @@ final class JsonRecords<R> implements Records<R> {
 
     @Override
     public void close() throws IOException {
+        plain = null;
         lines.close();
     }
 }

@@ -129,6 +129,32 @@ final class RecordReader implements ValueReader, RowReader {
         return make(values, field);
     }
 
+    /** Whether all components are single values; only then the methods for columns below may be asked. */
+    boolean isFlat() {
+        return Arrays.stream(readers).allMatch(reader -> reader instanceof OfScalar);
+    }
+
+    int components() {
+        return readers.length;
+    }
+
+    Class<?> type(int component) {
+        return ((OfScalar) readers[component]).plain();
+    }
+
+    /** The component that a field is read as where no other field stands for it; -1 if there is none. */
+    int componentOf(String name) {
+        int place = columns.exactly(name).orElse(loosely(name));
+        return place >= 0 && path[place] == null ? place : NONE;
+    }
+
+    /** What a component is whose field has a text, or none. */
+    @Nullable
+    Object value(int component, @Nullable String text) throws BadValueException {
+        PathColumn column = path[component];
+        return readers[component].ofText(column == null ? text : column.value(), names[component]);
+    }
+
     private int loosely(String name) {
         Integer known = loose.get(name);
         if (known == null) {

@@ -157,6 +157,22 @@ final class LineReader implements AutoCloseable {
         }
     }
 
+    /** The lines behind the one at hand, as far as the buffer has so many bytes behind them. */
+    LinesAhead ahead(int slack, boolean isUtf8) {
+        int stop = (int) Math.min(Math.min(limit, buffer.length - slack), (long) next + maxLineBytes);
+        stop = ending == LineEnding.ANY ? next : stop; // there may be no line feeds
+        while (stop > next && buffer[stop - 1] != '\n') {
+            stop--;
+        }
+        return new LinesAhead(buffer, next, (int) Math.min(stop, end - offset), isUtf8);
+    }
+
+    /** Steps over so many of these, which end at a place in the buffer. */
+    void stepOver(int count, int stop) {
+        next = stop;
+        lines += count;
+    }
+
     private void found(int stop) {
         lineStart = next;
         lineLength = stop - next;

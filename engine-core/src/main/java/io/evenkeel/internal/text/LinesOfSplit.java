@@ -62,11 +62,27 @@ public final class LinesOfSplit implements Closeable {
     public String line() {
         LineReader reader = current();
         String line = reader.line(decoder);
-        if (++lines == REPORT_EVERY) {
+        count(reader, 1);
+        return line;
+    }
+
+    private void count(LineReader reader, int more) {
+        lines += more;
+        if (lines >= REPORT_EVERY) {
             report(reader);
             context.checkCancelled();
         }
-        return line;
+    }
+
+    /** Lines of the same piece that follow the one at hand, as far as the buffer has so many bytes behind them. */
+    public LinesAhead ahead(int slack) {
+        return current().ahead(slack, decoder instanceof Utf8Decoder);
+    }
+
+    /** Steps over so many of these, which end at a place in the buffer; they count as read. */
+    public void stepOver(int count, int stop) {
+        current().stepOver(count, stop);
+        count(current(), count);
     }
 
     /** The file in which the line is, as messages call it. */

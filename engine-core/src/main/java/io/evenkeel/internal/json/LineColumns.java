@@ -1,0 +1,111 @@
+package io.evenkeel.internal.json;
+
+import io.evenkeel.internal.column.OpenRecords;
+import io.evenkeel.internal.column.Slices;
+import io.evenkeel.internal.column.ValueMaker;
+import io.evenkeel.internal.column.WrittenColumn;
+import io.evenkeel.internal.text.ByteSearch;
+import io.evenkeel.internal.text.LinesOfSplit;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Puts the plain lines of one file into the columns of records of single values, one column after the other. A line with a value
+ * that is refused is left to {@link RecordReader}, which says why. Confined to one thread.
+ */
+final class LineColumns {
+
+    /** So many lines stay near the processor. */
+    private static final int MOST_LINES = 1 << 8;
+
+    private final RecordReader record;
+    private final PlainLines found;
+    private final Slices slices = new Slices(MOST_LINES);
+    private final WrittenColumn[] columns;
+
+    /** So many lines are looked for next: few where the work on many would be lost at the next unusual one. */
+    private int reach = MOST_LINES;
+
+    LineColumns(RecordReader record) {
+        this.record = record;
+        this.found = new PlainLines(record, MOST_LINES);
+        this.columns = new WrittenColumn[record.components()];
+        Arrays.setAll(
+                columns,
+                component -> new WrittenColumn(
+                        slices,
+                        row -> value(component, row),
+                        record.type(component),
+                        columns.length,
+                        WrittenColumn.Numbers.WITH_POINT));
+    }
+
+    /** Reads on, as far as lines are plain and there is room; gives how many were read and stepped over. */
+    int read(LinesOfSplit lines, OpenRecords into) {
+        int count = found.find(lines.ahead(Slices.SLACK), Math.min(reach, into.room()));
+        for (int component = 0; component < columns.length && count > 0; component++) {
+            count = read(component, into, count);
+        }
+        into.added(count);
+        lines.stepOver(count, found.start(count));
+        reach = Math.min(MOST_LINES, Math.max(2 * count + 1, reach / 2));
+        return count;
+    }
+
+    private int read(int component, OpenRecords into, int count) {
+        Slices written = found.values(component);
+        boolean isText = record.type(component) == String.class;
+        if (isText && !into.isWanted(component)) {
+            return checkTexts(written, count);
+        }
+        slices.lieIn(written.bytes());
+        System.arraycopy(written.starts(), 0, slices.starts(), 0, count);
+        System.arraycopy(written.lengths(), 0, slices.lengths(), 0, count);
+        Object column = into.column(component);
+        if (isText && columns[component].wantsBare(column)) {
+            unquote(count);
+        }
+        return into.isWanted(component)
+                ? columns[component].read(column, into.size(), count)
+                : columns[component].check(column, into.size(), count);
+    }
+
+    private static int checkTexts(Slices written, int count) {
+        for (int row = 0; row < count; row++) {
+            byte first = written.bytes()[written.starts()[row]];
+            if (first != '"' && first != 'n' && written.lengths()[row] != Slices.ABSENT) {
+                return row;
+            }
+        }
+        return count;
+    }
+
+    private void unquote(int count) {
+        byte[] bytes = slices.bytes();
+        for (int row = 0; row < count; row++) {
+            int start = slices.starts()[row]++;
+            int length = slices.lengths()[row];
+            boolean isBare =
+                    length > 0 && bytes[start] == '"' && ByteSearch.find((byte) '\\', bytes, start, start + length) < 0;
+            slices.lengths()[row] = isBare ? length - 2 : Slices.ABSENT;
+        }
+    }
+
+    private @Nullable Object value(int component, int row) {
+        Slices written = found.values(component);
+        byte[] bytes = written.bytes();
+        int start = written.starts()[row];
+        int length = written.lengths()[row];
+        int quote = bytes[start] == '"' ? 1 : 0;
+        try {
+            if (length == Slices.ABSENT || bytes[start] == 'n') {
+                return record.value(component, null);
+            }
+            return quote == 0 && record.type(component) == String.class
+                    ? ValueMaker.REFUSED
+                    : record.value(component, PlainValues.text(bytes, start + quote, length - 2 * quote));
+        } catch (BadValueException e) {
+            return ValueMaker.REFUSED; // the line is read again, and that says why
+        }
+    }
+}
