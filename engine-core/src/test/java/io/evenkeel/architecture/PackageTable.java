@@ -57,7 +57,7 @@ final class PackageTable {
         "file: packing compression store operator storage codec config stats " + BASE,
         "text: packing file store operator codec config stats " + BASE,
         "jdbc: text operator codec config stats " + BASE,
-        "json: packing text file store operator codec config stats " + BASE,
+        "json: column packing text file store operator codec config stats " + BASE,
         "csv: column packing text file store operator codec config stats " + BASE,
         "checkpoint: file packing store operator storage.block storage codec stats " + BASE,
         // what happened

@@ -28,7 +28,7 @@ public final class Rehearsal {
 
     record Sale(int id, String shop, LocalDate day, double amount) {}
 
-    /** @param arguments the main class of the program, and its arguments */
+    /** Takes the main class of the program, and that one's arguments. */
     public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
         Path directory = Files.createTempDirectory("evenkeel-rehearsal");
         try (EngineSession session = EngineSession.builder()

@@ -147,8 +147,11 @@ public final class RandomTablePlan {
     public static Map<Object, Integer> counted(EngineSession session, long seed, boolean broadcasts) {
         RandomTablePlan plan = new RandomTablePlan(session, seed, broadcasts);
         Map<Object, Integer> counts = new HashMap<>();
-        plan.behind(plan.byKey()).collect().forEach(row -> counts.merge(row, 1, Integer::sum));
-        plan.kept.forEach(Dataset::unpersist);
+        try {
+            plan.behind(plan.byKey()).collect().forEach(row -> counts.merge(row, 1, Integer::sum));
+        } finally {
+            plan.kept.forEach(Dataset::unpersist);
+        }
         return counts;
     }
 
