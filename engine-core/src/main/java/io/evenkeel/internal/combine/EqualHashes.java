@@ -205,12 +205,16 @@ final class EqualHashes<K, C> implements AutoCloseable {
         return 2 * SpillableRecords.fewestBytes(context.settings()) + 4 * longest;
     }
 
-    /** Whether entries could be put aside now. */
-    boolean canPutAside() throws IOException {
+    /**
+     * Acquires what a result takes that is merged of so many encoded bytes, up to a limit, if entries can still be put aside then.
+     */
+    boolean reserveForMerging(long encoded, long mostBytes) throws IOException {
         long left = asideBytes();
-        boolean isGranted = held.grow(left);
+        long wanted = Math.min(ObjectAggregationMap.OBJECT_FACTOR * encoded, mostBytes);
+        boolean isGranted = held.grow(Math.max(0, wanted - held.bytes()) + left);
         if (isGranted) {
             held.shrink(left);
+            reservedBytes = held.bytes();
         }
         return isGranted;
     }

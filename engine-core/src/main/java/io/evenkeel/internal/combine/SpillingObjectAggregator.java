@@ -153,7 +153,9 @@ public final class SpillingObjectAggregator<K, V, C> implements MemoryConsumer, 
     private boolean hasRoomToRead(EqualHashes<K, C> keys) throws IOException {
         while (keys.reserve(runs.longestRecord()) && runs.reserveReaders()) {
             int reserved = runs.count();
-            boolean hasRoom = reserved == 1 || keys.canPutAside();
+            // A key may have a part in each spill, and readers can't give way to a result that grows.
+            boolean hasRoom = reserved == 1
+                    || keys.reserveForMerging(runs.spills() * runs.longestRecord(), runs.reservedForReaders());
             if (runs.count() == reserved) {
                 return hasRoom;
             }

@@ -77,6 +77,11 @@ public final class SpillRuns implements AutoCloseable {
         return files.stream().mapToInt(SpillFile::longestRecord).max().orElse(0);
     }
 
+    /** What is held for reading runs that are not open yet. */
+    public long reservedForReaders() {
+        return readers.bytes();
+    }
+
     /** Where records are written. */
     @FunctionalInterface
     public interface RunSource {
