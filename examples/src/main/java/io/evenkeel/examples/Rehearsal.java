@@ -66,7 +66,7 @@ public final class Rehearsal {
                 .join(amounts.reduceByKey(Double::sum))
                 .values()
                 .summarize(Aggregators.sumDouble(Pair::right));
-        if (Rehearsal.class.getResource("/io/evenkeel/parquet/ParquetFiles.class") != null) {
+        if (Rehearsal.class.getResource("/org/apache/parquet/hadoop/ParquetFileWriter.class") != null) {
             String files = directory.resolve("parquet").toString();
             ParquetFiles.write(sales, files).saveRecords(Sale.class);
             ParquetFiles.read(session, files).records(Sale.class).top(1, Sale::amount);
