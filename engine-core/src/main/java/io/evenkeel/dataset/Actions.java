@@ -118,15 +118,17 @@ final class Actions {
         return all;
     }
 
+    /** What a partition's rows are added up to, alone in a list. */
+    @SuppressWarnings("unchecked") // rows are combined to what the functions give
     static <T, A> PartitionAction<T, List<A>> aggregate(
             SerializableSupplier<A> zero, SerializableBiFunction<A, ? super T, A> add) {
         return (rows, context) -> {
-            List<A> aggregated = new ArrayList<>(Collections.singletonList(zero.get()));
-            rows.forEachRemaining(row -> {
-                aggregated.set(0, add.apply(aggregated.get(0), lasting(row)));
-                return true;
-            });
-            return aggregated;
+            SerializableBiFunction<A, A, A> neverMerged = (first, second) -> first;
+            SingleGroup group = new SingleGroup(
+                    SameValue.function(), Combiners.untyped(ObjectCombiner.from(zero, add, neverMerged)));
+            rows.forEachRemaining(group);
+            return new ArrayList<>(
+                    group.combined().isEmpty() ? Collections.singletonList(zero.get()) : (List<A>) group.combined());
         };
     }
 

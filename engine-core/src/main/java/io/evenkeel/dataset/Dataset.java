@@ -364,20 +364,20 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
      * equal keys keep their order. A null key comes first. The first job on it samples the keys to cut the ranges.
      */
     public <K extends Comparable<? super K>> Dataset<T> sortBy(SerializableFunction<? super T, ? extends K> key) {
-        return new Dataset<>(session, sorted(checked("sortBy", key), key));
+        return new Dataset<>(session, sorted(checked("sortBy", key), key, false));
     }
 
     /** {@link #sortBy} in the opposite order: a null key comes last. */
     public <K extends Comparable<? super K>> Dataset<T> sortByDescending(
             SerializableFunction<? super T, ? extends K> key) {
-        return new Dataset<>(session, sorted(checked("sortByDescending", key), new Projections.ToDescending<T>(key)));
+        return new Dataset<>(session, sorted(checked("sortByDescending", key), key, true));
     }
 
-    final PlanNode sorted(CallSite site, SerializableFunction<?, ?> key) {
-        Partitioning ranges = new Partitioning.Range(session.shufflePartitions(node));
+    private PlanNode sorted(CallSite site, SerializableFunction<?, ?> key, boolean isDescending) {
+        Partitioning ranges = new Partitioning.Range(session.shufflePartitions(node), isDescending);
         return reduce(
                 site,
-                new ReduceOperator.Sort(),
+                ReduceOperator.Sort.inOrder(isDescending),
                 exchange(site, Projections.untyped(key), SameValue.function(), ranges));
     }
 

@@ -114,7 +114,7 @@ final class DrawnRows {
         List<Object> bounds = LongStream.range(1, partitions)
                 .<Object>mapToObj(number -> Long.MIN_VALUE + number * width)
                 .toList();
-        Partitioning ranges = new Partitioning.Range(partitions, false, new AtomicReference<>(bounds));
+        Partitioning ranges = new Partitioning.Range(partitions, false, false, new AtomicReference<>(bounds));
         return byContent(session, site, rows, ranges, new ReduceOperator.Sort());
     }
 

@@ -323,7 +323,7 @@ public final class EngineSession implements AutoCloseable {
     /** A node that keeps rows; they are kept no longer when nobody can reach the node any more. */
     CacheNode cache(CallSite site, PlanNode input, StorageLevel level) {
         requireMemory(level, site);
-        CacheNode node = new CacheNode(newNode(), site, input, level);
+        CacheNode node = new CacheNode(newNode(), site, partialShuffles.planned(input, null), level);
         if (level == StorageLevel.NONE) {
             runner.unpersist(node.id());
         } else {
@@ -427,8 +427,12 @@ public final class EngineSession implements AutoCloseable {
     <T, R> void run(PlanNode plan, PartitionAction<T, R> action, CallSite site, ResultHandler<R> results) {
         requireOpen();
         runner.requireProgram(site);
-        PlanNode partial = partialShuffles.planned(plan, action);
-        PlanNode planned = smallSides == null ? partial : smallSides.planned(partial, action);
+        PlanNode partial = partialShuffles.planned(plan, action.readers());
+        runAsPlanned(smallSides == null ? partial : smallSides.planned(partial, action), action, site, results);
+    }
+
+    /** Runs an action on all partitions of a plan that stays as it is. */
+    <T, R> void runAsPlanned(PlanNode planned, PartitionAction<T, R> action, CallSite site, ResultHandler<R> results) {
         List<PartitionIndex> all = IntStream.range(0, planned.partitions())
                 .mapToObj(PartitionIndex::new)
                 .toList();

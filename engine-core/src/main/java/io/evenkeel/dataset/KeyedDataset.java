@@ -222,7 +222,7 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     public <C> KeyedDataset<K, C> aggregateByKey(
             SerializableSupplier<C> zero, SerializableBiFunction<C, V, C> add, SerializableBiFunction<C, C, C> merge) {
         CallSite site = checked("aggregateByKey", (Serializable) List.of(zero, add, merge));
-        return combined(site, new ObjectCombiner<V, C>(value -> add.apply(zero.get(), value), add, merge));
+        return combined(site, ObjectCombiner.from(zero, add, merge));
     }
 
     /** {@link #aggregateByKey} with a function for the first value instead of a value of none. */
@@ -518,7 +518,7 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
      */
     public KeyedDataset<K, V> partitionByRange() {
         CallSite site = CallSites.of("partitionByRange");
-        return placed(site, new Partitioning.Range(session.shufflePartitions(base)));
+        return placed(site, new Partitioning.Range(session.shufflePartitions(base), false));
     }
 
     /**
@@ -557,14 +557,14 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
      */
     public KeyedDataset<K, V> repartitionAndSortWithinPartitions() {
         CallSite site = CallSites.of("repartitionAndSortWithinPartitions");
-        return sortedPairs(site, Projections.untyped(key), new Partitioning.Hash(session.shufflePartitions(base)));
+        return sortedPairs(site, new Partitioning.Hash(session.shufflePartitions(base)));
     }
 
     /** {@link #partitionBy}, and the pairs of each partition in the natural order of their keys. */
     public KeyedDataset<K, V> repartitionAndSortWithinPartitions(Partitioner<? super K> partitioner) {
         CallSite site = checked("repartitionAndSortWithinPartitions", partitioner);
         requirePartitions(site, partitioner.partitions());
-        return sortedPairs(site, Projections.untyped(key), new Partitioning.Custom(Projections.untyped(partitioner)));
+        return sortedPairs(site, new Partitioning.Custom(Projections.untyped(partitioner)));
     }
 
     /**
@@ -573,22 +573,24 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
      */
     public KeyedDataset<K, V> sortByKey() {
         CallSite site = CallSites.of("sortByKey");
-        return sortedPairs(site, Projections.untyped(key), new Partitioning.Range(session.shufflePartitions(base)));
+        return sortedPairs(site, new Partitioning.Range(session.shufflePartitions(base), false));
     }
 
     /** {@link #sortByKey} in the opposite order: a null key comes last. */
     public KeyedDataset<K, V> sortByKeyDescending() {
         CallSite site = CallSites.of("sortByKeyDescending");
-        return sortedPairs(
-                site,
-                Projections.untyped(new Projections.ToDescending<Object>(key)),
-                new Partitioning.Range(session.shufflePartitions(base)));
+        return sortedPairs(site, new Partitioning.Range(session.shufflePartitions(base), true));
     }
 
-    private KeyedDataset<K, V> sortedPairs(
-            CallSite site, SerializableFunction<Object, Object> order, Partitioning partitioning) {
-        Side side = new Side(base, order, Projections.untyped(new Projections.ToPair<>(key, value)), Optional.empty());
-        return ofPairs(session, Reductions.plan(session, site, new ReduceOperator.Sort(), List.of(side), partitioning));
+    private KeyedDataset<K, V> sortedPairs(CallSite site, Partitioning partitioning) {
+        ReduceOperator sort =
+                ReduceOperator.Sort.inOrder(partitioning instanceof Partitioning.Range range && range.isDescending());
+        Side side = new Side(
+                base,
+                Projections.untyped(key),
+                Projections.untyped(new Projections.ToPair<>(key, value)),
+                Optional.empty());
+        return ofPairs(session, Reductions.plan(session, site, sort, List.of(side), partitioning));
     }
 
     /** The pairs whose key is between two, both included, in the natural order of keys. */

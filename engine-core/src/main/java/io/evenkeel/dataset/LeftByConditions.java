@@ -2,13 +2,18 @@ package io.evenkeel.dataset;
 
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.internal.column.ColumnRows;
+import io.evenkeel.internal.column.ColumnSink;
+import io.evenkeel.internal.column.ComponentReads;
 import io.evenkeel.internal.operator.PartitionAction;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.task.FileConditions;
+import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Estimates which share of a file's records the conditions behind it leave, by the first records of some partitions. Stateless. */
 final class LeftByConditions {
@@ -51,13 +56,45 @@ final class LeftByConditions {
     /** Gives how many rows were looked at, and how many of them are left. */
     private static PartitionAction<Object, List<Long>> counting(List<SerializablePredicate<Object>> conditions) {
         return (rows, context) -> {
-            long[] counts = new long[2];
-            rows.forEachRemaining(row -> {
-                counts[0]++;
-                counts[1] += FileConditions.mayMeet(row, conditions) ? 1 : 0;
-                return counts[0] < ROWS;
-            });
-            return List.of(counts[0], counts[1]);
+            Counting counting = new Counting(conditions);
+            rows.forEachRemaining(counting);
+            return List.of(counting.seen, counting.left);
         };
+    }
+
+    /** Looks at the first rows, of which only what the conditions look at is read. Confined to the task's thread. */
+    private static final class Counting implements ColumnSink {
+        private final List<SerializablePredicate<Object>> conditions;
+        private long seen;
+        private long left;
+
+        Counting(List<SerializablePredicate<Object>> conditions) {
+            this.conditions = conditions;
+        }
+
+        @Override
+        public boolean accept(Object row) {
+            left += FileConditions.mayMeet(row, conditions) ? 1 : 0;
+            return ++seen < ROWS;
+        }
+
+        @Override
+        public int acceptAll(ColumnRows rows) {
+            for (int at = 0; at < rows.size(); at++) {
+                if (!accept(rows.row(at))) {
+                    return ~(at + 1);
+                }
+            }
+            return rows.size();
+        }
+
+        @Override
+        public @Nullable BitSet componentsRead(ComponentReads reads) {
+            BitSet all = new BitSet();
+            for (Object condition : conditions) {
+                all = ComponentReads.union(all, reads.components(condition));
+            }
+            return all;
+        }
     }
 }

@@ -2,7 +2,6 @@ package io.evenkeel.dataset;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.operator.PartitionAction;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
@@ -41,13 +40,17 @@ final class PartialShuffles {
         this.session = session;
     }
 
-    /** The plan that gives an action the same rows, as far as it looks at them. */
-    PlanNode planned(PlanNode plan, PartitionAction<?, ?> action) {
-        Map<PlanNode, SerializableFunction<Object, Object>> read = PartsThroughShuffles.of(plan, action.readers());
-        return read.isEmpty() ? plan : planned(plan, read);
+    /**
+     * The plan that gives the same rows, as far as they are looked at.
+     *
+     * @param readers the functions that look at them; null for who may look at all there is, or keeps them
+     */
+    PlanNode planned(PlanNode plan, @Nullable List<SerializableFunction<Object, Object>> readers) {
+        Map<PlanNode, SerializableFunction<Object, Object>> read = PartsThroughShuffles.of(plan, readers);
+        return read.isEmpty() ? plan : remade(plan, read);
     }
 
-    private synchronized PlanNode planned(PlanNode plan, Map<PlanNode, SerializableFunction<Object, Object>> read) {
+    private synchronized PlanNode remade(PlanNode plan, Map<PlanNode, SerializableFunction<Object, Object>> read) {
         List<PlanNode> nodes = PlanOrder.of(plan);
         Set<PlanNode> movable = RemadeNodes.movable(nodes);
         Map<PlanNode, PlanNode> planned = new HashMap<>();

@@ -116,6 +116,12 @@ final class PlanRewriting implements SkewRewriting {
         session.run(rows.node, action, inner(what), results);
     }
 
+    @Override
+    public <T, R> void runAsPlanned(
+            Dataset<T> rows, PartitionAction<T, R> action, String what, ResultHandler<R> results) {
+        session.runAsPlanned(rows.node, action, inner(what), results);
+    }
+
     private CallSite inner(String what) {
         return new CallSite(what + " for " + site.operation(), site.place());
     }

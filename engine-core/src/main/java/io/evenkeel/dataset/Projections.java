@@ -13,7 +13,6 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The functions by which rows become keys and values. They are named records, so that they can be told apart. */
 final class Projections {
@@ -172,22 +171,6 @@ final class Projections {
         @Override
         public boolean test(Pair<K, V> pair) {
             return StructuralEquality.equals(key, pair.key());
-        }
-    }
-
-    /** A key in the opposite order. */
-    record Descending(@Nullable Object key) implements Comparable<Descending> {
-        @Override
-        public int compareTo(Descending other) {
-            return NaturalOrder.nullsFirst().compare(other.key(), key);
-        }
-    }
-
-    /** Turns keys round. */
-    record ToDescending<T>(SerializableFunction<? super T, ?> key) implements SerializableFunction<T, Descending> {
-        @Override
-        public Descending apply(T row) throws Exception {
-            return new Descending(key.apply(row));
         }
     }
 

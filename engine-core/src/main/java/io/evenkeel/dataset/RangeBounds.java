@@ -42,12 +42,13 @@ final class RangeBounds {
             if (node instanceof ExchangeNode exchange
                     && exchange.partitioning() instanceof Partitioning.Range range
                     && range.bounds().get() == null) {
-                range.bounds().compareAndSet(null, choose(session, exchange, range.partitions()));
+                range.bounds().compareAndSet(null, choose(session, exchange, range));
             }
         }
     }
 
-    private static List<Object> choose(EngineSession session, ExchangeNode exchange, int ranges) {
+    private static List<Object> choose(EngineSession session, ExchangeNode exchange, Partitioning.Range range) {
+        int ranges = range.partitions();
         if (ranges == 1) {
             return List.of();
         }
@@ -65,7 +66,7 @@ final class RangeBounds {
             part.keys().forEach(key -> sample.add(new WeightedKey(key, weight)));
         });
         try {
-            return cut(sample, ranges);
+            return cut(sample, ranges, NaturalOrder.of(range.isDescending()));
         } catch (RuntimeException e) {
             throw new EngineException(
                     ErrorCode.JOB_FAILED,
@@ -90,8 +91,7 @@ final class RangeBounds {
      * Bounds that cut the weight into as many equal ranges. A key that outweighs a range gets one of its own, between the
      * bound that stands before it and its own: it then stands twice.
      */
-    static List<Object> cut(List<WeightedKey> sample, int ranges) {
-        Comparator<Object> order = NaturalOrder.nullsFirst();
+    private static List<Object> cut(List<WeightedKey> sample, int ranges, Comparator<Object> order) {
         sample.sort(Comparator.comparing(WeightedKey::key, order));
         double total = sample.stream().mapToDouble(WeightedKey::weight).sum();
         double left = total;

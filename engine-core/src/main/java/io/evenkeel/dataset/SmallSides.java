@@ -29,7 +29,7 @@ import java.util.WeakHashMap;
 /**
  * Joins a large input with a small one without a shuffle, where the plan of an action lets nobody see how the rows of the join
  * lie in partitions. What is large and small is told by the files that the sides come from. The small side is fetched by a job of
- * its own, once for each join. Thread-safe.
+ * its own, once for each join; other joins are left to {@link FilteredJoins}. Thread-safe.
  */
 final class SmallSides {
 
@@ -41,6 +41,10 @@ final class SmallSides {
 
     /** The same where somebody sees the partitions of the node. */
     private final Map<PlanNode, PlanNode> knownWithPartitions = Collections.synchronizedMap(new WeakHashMap<>());
+
+    /** Joins that were given a filter, and come again in the plan of a side that is fetched. */
+    private final Set<PlanNode> withFilter =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     /** Which share of the records of their files nodes leave. */
     private final Map<PlanNode, Double> shares = Collections.synchronizedMap(new WeakHashMap<>());
@@ -60,17 +64,18 @@ final class SmallSides {
         Set<PlanNode> free = free(nodes, action.sight() == PartitionSight.NONE);
         Map<PlanNode, OptionalLong> sizes = new HashMap<>();
         Map<PlanNode, PlanNode> planned = new HashMap<>();
+        FilteredJoins filtered = new FilteredJoins(session, strategies, sizes);
         for (PlanNode node : nodes) {
             sizes.put(node, size(node, sizes));
-            planned.put(node, movable.contains(node) ? planned(node, free.contains(node), planned, sizes) : node);
+            filtered.see(node);
+            planned.put(
+                    node, movable.contains(node) ? planned(node, free.contains(node), planned, sizes, filtered) : node);
         }
         return planned.getOrDefault(plan, plan);
     }
 
     private static boolean isJoin(PlanNode node) {
-        return node instanceof ReduceNode reduce
-                && reduce.operator() instanceof ReduceOperator.Join join
-                && join.type().givesPairs();
+        return node instanceof ReduceNode reduce && reduce.operator() instanceof ReduceOperator.Join;
     }
 
     /** The nodes of which nobody sees how their rows lie in partitions. */
@@ -98,7 +103,11 @@ final class SmallSides {
     }
 
     private PlanNode planned(
-            PlanNode node, boolean isFree, Map<PlanNode, PlanNode> planned, Map<PlanNode, OptionalLong> sizes) {
+            PlanNode node,
+            boolean isFree,
+            Map<PlanNode, PlanNode> planned,
+            Map<PlanNode, OptionalLong> sizes,
+            FilteredJoins filtered) {
         boolean isSeen = !isFree && (isJoin(node) || node instanceof PipeNode || node instanceof UnionNode);
         Map<PlanNode, PlanNode> earlier = isSeen ? knownWithPartitions : known;
         PlanNode before = earlier.get(node);
@@ -108,8 +117,13 @@ final class SmallSides {
         List<PlanNode> inputs = node.inputs().stream()
                 .map(input -> planned.getOrDefault(input, input))
                 .toList();
-        Optional<PlanNode> joined =
-                isFree && isJoin(node) ? joined((ReduceNode) node, inputs, sizes) : Optional.empty();
+        Optional<PlanNode> joined = isFree && isJoin(node) && !withFilter.contains(node)
+                ? joined((ReduceNode) node, inputs, sizes)
+                : Optional.empty();
+        if (joined.isEmpty() && isJoin(node) && !withFilter.contains(node)) {
+            joined = filtered.planned((ReduceNode) node, inputs);
+            joined.ifPresent(withFilter::add);
+        }
         if (joined.isEmpty() && inputs.equals(node.inputs())) {
             return node;
         }
@@ -122,16 +136,17 @@ final class SmallSides {
     private Optional<PlanNode> joined(ReduceNode join, List<PlanNode> exchanges, Map<PlanNode, OptionalLong> sizes) {
         OptionalLong left = sizes.getOrDefault(join.exchanges().get(0), OptionalLong.empty());
         OptionalLong right = sizes.getOrDefault(join.exchanges().get(1), OptionalLong.empty());
-        if (left.isEmpty() || right.isEmpty()) {
+        JoinType type = ((ReduceOperator.Join) join.operator()).type();
+        if (left.isEmpty() || right.isEmpty() || !type.givesPairs()) {
             return Optional.empty();
         }
-        JoinType type = ((ReduceOperator.Join) join.operator()).type();
         SkewRewriting rewriting = new PlanRewriting(session, join.callSite());
         return strategies
                 .broadcast(rewriting, type, left.getAsLong(), right.getAsLong())
                 .or(() -> broadcastWhatIsLeft(rewriting, type, join, left.getAsLong(), right.getAsLong()))
-                .map(skew ->
-                        strategies.join(rewriting, type, side(exchanges.get(0)), side(exchanges.get(1)), skew).node);
+                .map(skew -> strategies.join(
+                                rewriting, type, side(session, exchanges.get(0)), side(session, exchanges.get(1)), skew)
+                        .node);
     }
 
     /** A large side may be small behind its conditions: that is looked at if it would make the difference. */
@@ -157,7 +172,8 @@ final class SmallSides {
         return (long) (bytes * share);
     }
 
-    private KeyedDataset<Object, Object> side(PlanNode exchange) {
+    /** The pairs that an exchange brings. */
+    static KeyedDataset<Object, Object> side(EngineSession session, PlanNode exchange) {
         ExchangeNode side = (ExchangeNode) exchange;
         return KeyedDataset.projected(session, side.input(), side.callSite(), side.key(), side.value());
     }

@@ -56,7 +56,7 @@ final class PackageTable {
         "packing: compression store " + BASE,
         "file: packing compression store operator storage codec config stats " + BASE,
         "text: packing file store operator codec config stats " + BASE,
-        "jdbc: text operator codec config stats " + BASE,
+        "jdbc: column text operator codec config stats " + BASE,
         "json: column packing text file store operator codec config stats " + BASE,
         "csv: column packing text file store operator codec config stats " + BASE,
         "checkpoint: file packing store operator storage.block storage codec stats " + BASE,
@@ -71,7 +71,7 @@ final class PackageTable {
                 + BASE,
         // the front door
         "dataset: aggregate broadcast checkpoint task plan jdbc csv json text packing file store operator sketch"
-                + " combine shuffle codec memory storage config event.log event stats "
+                + " combine column shuffle codec memory storage config event.log event stats "
                 + BASE,
         // formats with libraries of their own
         "parquet: column packing compression dataset text file store operator codec config stats " + BASE,

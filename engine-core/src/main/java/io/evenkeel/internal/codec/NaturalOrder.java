@@ -7,6 +7,11 @@ public final class NaturalOrder {
 
     private NaturalOrder() {}
 
+    /** {@link #nullsFirst}, or the opposite of it. */
+    public static Comparator<Object> of(boolean isDescending) {
+        return isDescending ? nullsFirst().reversed() : nullsFirst();
+    }
+
     /**
      * Compares by {@link Comparable}; null is the smallest. Values that can't be compared with each other fail with a
      * {@link ClassCastException}.

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.codec;
 
+import io.evenkeel.record.Pair;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodHandles.Lookup;
@@ -23,6 +24,9 @@ import org.objectweb.asm.Type;
 public final class RecordCode {
 
     private static final String HANDLE = Type.getInternalName(MethodHandle.class);
+    /** Pairs are in most rows, and need no handles, which are slow until the JVM has compiled them well. */
+    private static final String PAIR = Type.getInternalName(Pair.class);
+
     private static final Handle CLASS_DATA_AT = new Handle(
             Opcodes.H_INVOKESTATIC,
             Type.getInternalName(MethodHandles.class),
@@ -69,6 +73,13 @@ public final class RecordCode {
 
     /** Loads a component of a record that is loaded first. */
     public void loadComponent(MethodVisitor code, RecordShape shape, int component, Runnable record) {
+        if (shape.type() == Pair.class) {
+            record.run();
+            code.visitTypeInsn(Opcodes.CHECKCAST, PAIR);
+            code.visitMethodInsn(
+                    Opcodes.INVOKEVIRTUAL, PAIR, component == 0 ? "key" : "value", "()Ljava/lang/Object;", false);
+            return;
+        }
         RecordShape.Component read = shape.components().get(component);
         load(code, read.getter(), MethodHandle.class);
         record.run();
@@ -83,6 +94,17 @@ public final class RecordCode {
      */
     public void makeRecord(MethodVisitor code, RecordShape shape, Consumer<Integer> arguments) {
         MethodType type = shape.constructor().type();
+        if (shape.type() == Pair.class) {
+            arguments.accept(0);
+            arguments.accept(1);
+            code.visitMethodInsn(
+                    Opcodes.INVOKESTATIC,
+                    PAIR,
+                    "of",
+                    type.changeReturnType(Pair.class).toMethodDescriptorString(),
+                    false);
+            return;
+        }
         for (int i = 0; i < type.parameterCount(); i++) {
             type = type.changeParameterType(i, argument(shape, i));
         }

@@ -1,10 +1,13 @@
 package io.evenkeel.internal.column;
 
 import io.evenkeel.internal.codec.MethodCode;
+import io.evenkeel.record.Groups;
 import io.evenkeel.record.Pair;
 import java.lang.reflect.RecordComponent;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
@@ -24,6 +27,10 @@ final class Accessors {
     private static final Map<String, String> OF_PAIRS =
             Map.of("key", PartsRead.KEY, "left", PartsRead.KEY, "value", PartsRead.VALUE, "right", PartsRead.VALUE);
 
+    private static final List<String> GROUPS = Stream.of(Groups.OfTwo.class, Groups.OfThree.class, Groups.OfFour.class)
+            .map(Type::getInternalName)
+            .toList();
+
     private Accessors() {}
 
     /** The places of the components by accessor, as {@link #name} writes it. */
@@ -33,6 +40,9 @@ final class Accessors {
 
     /** An accessor with its class. Those of pairs have two names for each part, of which one is used here. */
     static String name(String owner, String name, String type) {
+        if (GROUPS.contains(owner) && PartsRead.SIDES.contains(name)) {
+            return name;
+        }
         String ofPair = isPair(owner) ? OF_PAIRS.get(name) : null;
         return ofPair == null ? owner + '.' + name + type : ofPair;
     }

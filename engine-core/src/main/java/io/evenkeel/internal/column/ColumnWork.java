@@ -78,6 +78,7 @@ public final class ColumnWork {
             into.takeAll(from, count);
         }
         plan.copied().copy(columns, into);
+        into.leave(plan.late(), columns);
         for (WorkPlan.Further further : plan.further()) {
             further.loops().run(columns, into, further.input(), further.kind());
         }

@@ -193,6 +193,10 @@ public final class ComponentReads {
     private static Reads of(Object function, RowForm row, int depth) {
         if (depth > MOST_DEPTH) {
             return Reads.ALL;
+        } else if (function instanceof SomeParts some) {
+            BitSet found = new BitSet();
+            add(row, some.read(), found);
+            return Reads.of(found, true);
         } else if (function instanceof SomeComponents some) {
             return row instanceof Made made && some.isOf(made.shape().type())
                     ? Reads.of(columns(made, some.read()), true)

@@ -45,6 +45,12 @@ public final class Dictionary {
     /** From so many values on it looks whether they come again: fewer may all be new, and come again later. */
     private static final int FEW = 1 << 17;
 
+    /** Texts of so many characters are no codes: it gives up on fewer of these where next to none has come again. */
+    private static final long LONG_TEXT = 14;
+
+    private static final int FEW_LONG = 1 << 13;
+    private static final double NEARLY_ALL = 0.99;
+
     /** Values that are this much crowded have hash codes that don't tell them apart. */
     private static final int MOST_PROBES = 64;
 
@@ -70,6 +76,7 @@ public final class Dictionary {
 
     private Class<?> lastClass = String.class;
     private long asked;
+    private long characters;
     private boolean hasGivenUp;
 
     /** @param type the class of the column */
@@ -179,19 +186,27 @@ public final class Dictionary {
     }
 
     private int add(Object value, int hash, int slot) {
-        if (size > FEW && 2L * size > asked) {
+        characters += value instanceof String text ? text.length() : 0;
+        if (size > FEW
+                ? 2L * size > asked
+                : size > FEW_LONG && characters > LONG_TEXT * size && size > NEARLY_ALL * asked) {
             return giveUp();
         }
-        if (size == values.length) {
-            values = Arrays.copyOf(values, 2 * size);
-        }
         sizes.add(value);
-        values[size] = value;
-        slots[slot] = entry(hash, size++);
+        slots[slot] = entry(hash, size);
+        append(value);
         if (2 * size > slots.length) {
             growSlots();
         }
         return size - 1;
+    }
+
+    /** Gives a value the next number, for who tells values apart by itself, and never asks for their numbers. */
+    void append(@Nullable Object value) {
+        if (size == values.length) {
+            values = Arrays.copyOf(values, 2 * size);
+        }
+        values[size++] = value;
     }
 
     private static long entry(int hash, int code) {

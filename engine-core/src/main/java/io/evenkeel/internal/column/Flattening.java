@@ -1,11 +1,13 @@
 package io.evenkeel.internal.column;
 
 import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.EncodedTexts;
 import io.evenkeel.internal.codec.Shredding;
 import io.evenkeel.internal.column.RowForm.Column;
 import io.evenkeel.internal.column.RowForm.Made;
 import io.evenkeel.internal.column.RowForm.Perhaps;
 import io.evenkeel.internal.column.RowForm.Unread;
+import io.evenkeel.internal.flat.FlatColumn;
 import io.evenkeel.internal.flat.FlatRows;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +70,8 @@ final class Flattening {
             if (isNumber() && (isPrimitive || into.shredding().type() == column.type())) {
                 PickedRows.words(values, places, count, into.column(0).open(count));
                 return true;
-            } else if (values instanceof ValueColumn objects && takeCoded(objects, places, count)) {
+            } else if (values instanceof ValueColumn objects
+                    && (takeCoded(objects, places, count) || takePacked(objects.packed(), places, count))) {
                 return true;
             }
         }
@@ -117,6 +120,25 @@ final class Flattening {
             dictionary = new FlatDictionary(values.dictionary(), into.shredding());
         }
         return dictionary.pick(codes, places, count, into);
+    }
+
+    private boolean takePacked(@Nullable PackedTexts texts, int[] places, int count) {
+        if (texts == null || !EncodedTexts.isOf(into.shredding().withoutNull())) {
+            return false;
+        }
+        FlatColumn column = into.column(into.columns() - 1);
+        long[] numbers = column.open(count);
+        if (!texts.encode(places, count, column.renewPool(), numbers)) {
+            return false;
+        } else if (!isNullable()) {
+            return column.pool().size() == count + 1; // none is null
+        }
+        long[] isThere = into.column(0).open(count);
+        for (int row = 0; row < count; row++) {
+            isThere[row] = Math.min(1, numbers[row]);
+        }
+        into.settle();
+        return true;
     }
 
     private boolean encode(Object[] columns, int[] places, int count) {

@@ -80,15 +80,15 @@ final class FunctionCode {
         return reads.given().of(value);
     }
 
-    /** What a static method looks at and gives that gets such arguments; nothing if that can't be told. */
-    private Optional<FunctionReads> call(Instruction call, List<Given> taken) {
-        if (call.opcode() != Opcodes.INVOKESTATIC
+    /** What a method looks at and gives that gets such arguments; nothing if that can't be told. */
+    private Optional<FunctionReads> call(Instruction call, Given owner, List<Given> taken) {
+        if (!(owner instanceof Other || owner instanceof Given.Exactly)
                 || depth >= FunctionReads.MOST_DEPTH
                 || taken.stream().noneMatch(Part.class::isInstance)
                 || taken.stream().anyMatch(given -> given instanceof Both || given instanceof Given.Either)) {
             return Optional.empty();
         }
-        return CalledCode.of(call, loader).map(called -> {
+        return CalledCode.of(call, loader, owner).map(called -> {
             Map<Integer, Given> variables = new HashMap<>();
             for (int argument = 0; argument < taken.size(); argument++) {
                 variables.put(called.variable(argument), taken.get(argument));
@@ -230,13 +230,17 @@ final class FunctionCode {
                 FunctionReads got = Part.ALL.accessor(next.owner(), next.name(), next.type());
                 read = read.and(owner.read(got.read()));
                 give(next, got.given().of(owner));
+            } else if (owner instanceof Held order && next.name().equals("compare") && taken.size() == 2) {
+                PartsRead compared = FunctionReads.ofOrder(order.held(), depth + 1);
+                taken.forEach(value -> read = read.and(value.read(compared)));
+                give(next, new Other());
             } else if (takesOne(next)) {
                 give(next, apply(owner, next.name(), taken.pop()));
             } else {
-                Optional<FunctionReads> ofStatic = FunctionCode.this.call(next, List.copyOf(taken));
-                if (ofStatic.isPresent()) {
-                    read = read.and(ofStatic.get().read());
-                    give(next, ofStatic.get().given());
+                Optional<FunctionReads> ofMethod = FunctionCode.this.call(next, owner, List.copyOf(taken));
+                if (ofMethod.isPresent()) {
+                    read = read.and(ofMethod.get().read());
+                    give(next, ofMethod.get().given());
                     return;
                 }
                 Optional<FunctionReads> ofIterable =
@@ -304,9 +308,9 @@ final class FunctionCode {
                     parts.put(next.variable(), part);
                     return i;
                 } else if (next.opcode() != Opcodes.CHECKCAST) {
-                    Optional<FunctionReads> ofStatic = onlyArgument(next, part);
-                    if (ofStatic.isPresent()) {
-                        read = read.and(ofStatic.get().read(PartsRead.ALL));
+                    Optional<FunctionReads> ofMethod = onlyArgument(load, i, part);
+                    if (ofMethod.isPresent()) {
+                        read = read.and(ofMethod.get().read(PartsRead.ALL));
                         return i;
                     }
                     if (takesOne(next) && isAlone(load, i)) {
@@ -321,11 +325,16 @@ final class FunctionCode {
             return code.size();
         }
 
-        /** What a static method looks at that gets the part and nothing else. */
-        private Optional<FunctionReads> onlyArgument(Instruction call, Part part) {
-            return call.opcode() == Opcodes.INVOKESTATIC && Type.getArgumentTypes(call.type()).length == 1
-                    ? FunctionCode.this.call(call, List.of(part))
-                    : Optional.empty();
+        /** What a method looks at that gets the part and nothing else. */
+        private Optional<FunctionReads> onlyArgument(int load, int at, Part part) {
+            Instruction call = code.get(at);
+            boolean isVirtual = call.opcode() == Opcodes.INVOKEVIRTUAL;
+            if ((!isVirtual && call.opcode() != Opcodes.INVOKESTATIC) || Type.getArgumentCount(call.type()) != 1) {
+                return Optional.empty();
+            }
+            Instruction before = isVirtual && isAlone(load, at) ? code.get(load - 1) : null;
+            Given owner = before != null && stores(before.variable()) == 0 ? arguments.get(before.variable()) : null;
+            return FunctionCode.this.call(call, owner instanceof Given.Exactly ? owner : new Other(), List.of(part));
         }
 
         /** Whether what lies below the value on the stack is what the instruction before loaded. */
@@ -336,12 +345,13 @@ final class FunctionCode {
         }
 
         private boolean isOnlyStore(Instruction store) {
-            return !arguments.containsKey(store.variable())
-                    && code.stream()
-                                    .filter(next ->
-                                            next.variable() == store.variable() && next.opcode() != Opcodes.ALOAD)
-                                    .count()
-                            == 1;
+            return !arguments.containsKey(store.variable()) && stores(store.variable()) == 1;
+        }
+
+        private long stores(int variable) {
+            return code.stream()
+                    .filter(next -> next.variable() == variable && next.opcode() != Opcodes.ALOAD)
+                    .count();
         }
     }
 }

@@ -22,10 +22,10 @@ import java.util.Optional;
  * @param code names the code
  * @param held what it holds: values, and the keys of functions
  */
-record FunctionKey(ClassLoader loader, Object code, List<Object> held) {
+public record FunctionKey(ClassLoader loader, Object code, List<Object> held) {
 
     /** The key of a function, if it has one. */
-    static Optional<FunctionKey> of(Object function) {
+    public static Optional<FunctionKey> of(Object function) {
         Class<?> type = function.getClass();
         if (type.isHidden()) {
             return lambda(function).flatMap(lambda -> key(type, lambda));

@@ -8,6 +8,7 @@ import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -48,6 +49,8 @@ public record FunctionReads(PartsRead read, Given given) {
     static FunctionReads of(Object function, int depth) {
         if (depth > MOST_DEPTH) {
             return ALL;
+        } else if (function instanceof SomeParts some) {
+            return new FunctionReads(some.read(), new Other());
         }
         return FunctionKey.lambda(function)
                 .map(lambda -> of(lambda, function.getClass().getClassLoader(), depth))
@@ -60,16 +63,42 @@ public record FunctionReads(PartsRead read, Given given) {
         if (lambda.getImplMethodKind() == MethodHandleInfo.REF_invokeVirtual && held == 0 && arguments.isEmpty()) {
             return Part.ALL.accessor(
                     lambda.getImplClass(), lambda.getImplMethodName(), lambda.getImplMethodSignature());
-        } else if (lambda.getImplMethodKind() != MethodHandleInfo.REF_invokeStatic || arguments.size() != held + 1) {
+        }
+        return of(lambda, loader, depth, List.of(Part.ALL));
+    }
+
+    /** What a comparator looks at of the values that it compares. */
+    public static PartsRead ofOrder(Object order) {
+        return ofOrder(order, 0);
+    }
+
+    static PartsRead ofOrder(Object order, int depth) {
+        return FunctionKey.lambda(order)
+                .filter(lambda -> depth <= MOST_DEPTH)
+                .map(lambda -> of(lambda, order.getClass().getClassLoader(), depth, List.of(Part.ALL, Part.ALL)))
+                .orElse(ALL)
+                .read(PartsRead.ALL);
+    }
+
+    /** Those of a lambda, or a static method, that takes such values. */
+    static FunctionReads of(SerializedLambda lambda, @Nullable ClassLoader loader, int depth, List<Given> values) {
+        List<Type> arguments = new ArrayList<>(List.of(Type.getArgumentTypes(lambda.getImplMethodSignature())));
+        int held = lambda.getCapturedArgCount();
+        if (lambda.getImplMethodKind() != MethodHandleInfo.REF_invokeStatic) {
+            if (!lambda.getImplMethodName().startsWith("lambda$")) {
+                return ALL; // a class below may have another method of that name
+            }
+            arguments.add(0, Type.getObjectType(lambda.getImplClass()));
+        }
+        if (arguments.size() != held + values.size()) {
             return ALL;
         }
         Map<Integer, Given> variables = new HashMap<>();
         int variable = 0;
-        for (int i = 0; i < held; i++) {
-            variables.put(variable, new Held(lambda.getCapturedArg(i)));
+        for (int i = 0; i < arguments.size(); i++) {
+            variables.put(variable, i < held ? new Held(lambda.getCapturedArg(i)) : values.get(i - held));
             variable += arguments.get(i).getSize();
         }
-        variables.put(variable, Part.ALL);
         return ComponentReads.code(lambda, loader)
                 .map(code -> new FunctionCode(code.instructions(), variables, loader, depth).reads())
                 .orElse(ALL);

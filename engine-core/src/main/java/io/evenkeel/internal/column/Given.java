@@ -13,7 +13,7 @@ sealed interface Given {
     /** The same where the value is what another function gives. */
     Given of(Given value);
 
-    /** The value itself, or what is found in it by the accessors of pairs. */
+    /** The value itself, or what is found in it by the accessors of pairs and of groups. */
     record Part(List<String> accessors) implements Given {
 
         static final Part ALL = new Part(List.of());
@@ -26,7 +26,9 @@ sealed interface Given {
         /** What a method gives that takes nothing but this. */
         FunctionReads accessor(String owner, String name, String type) {
             String accessor = Accessors.name(owner, name, type);
-            return accessor.equals(PartsRead.KEY) || accessor.equals(PartsRead.VALUE)
+            return accessor.equals(PartsRead.KEY)
+                            || accessor.equals(PartsRead.VALUE)
+                            || PartsRead.SIDES.contains(accessor)
                     ? new FunctionReads(PartsRead.NOTHING, part(accessor))
                     : new FunctionReads(read(PartsRead.of(accessor, PartsRead.ALL)), new Other());
         }
@@ -107,6 +109,19 @@ sealed interface Given {
     /** Something that the function holds. */
     record Held(Object held) implements Given {
 
+        @Override
+        public PartsRead read(PartsRead ofThis) {
+            return PartsRead.NOTHING;
+        }
+
+        @Override
+        public Given of(Given value) {
+            return this;
+        }
+    }
+
+    /** An object that is of this class, and not of one below it. */
+    record Exactly(Class<?> type) implements Given {
         @Override
         public PartsRead read(PartsRead ofThis) {
             return PartsRead.NOTHING;

@@ -39,6 +39,10 @@ final class KeptColumns {
 
     /** A column that measures its objects, and does not keep alive what the other one refers to. */
     private ValueColumn objects(ValueColumn values, int[] places) {
+        ValueColumn packed = values.packed() == null ? null : values.at(places, places.length);
+        if (packed != null && packed.packed() != null) {
+            return packed;
+        }
         Class<?> type = values.array().getClass().getComponentType();
         ValueColumn own = new ValueColumn(type, new Dictionary(Dictionary.array(type, 1)), sizes, places.length);
         for (int row = 0; row < places.length; row++) {
@@ -50,8 +54,11 @@ final class KeptColumns {
     /** Measures what is new in its dictionary; gives what the column takes beside objects. */
     private long reckon(ValueColumn values, int rows) {
         long reference = ObjectSizes.ofField(Object.class);
-        if (!values.hasCodes()) {
-
+        PackedTexts texts = values.packed();
+        if (texts != null) {
+            texts.trim();
+            return texts.bytes();
+        } else if (!values.hasCodes()) {
             return reference * rows - values.pack();
         }
         Dictionary dictionary = values.dictionary();

@@ -1,5 +1,9 @@
 package io.evenkeel.internal.column;
 
+import io.evenkeel.internal.codec.ByteReader;
+import io.evenkeel.internal.codec.EncodedTexts;
+import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.flat.ValuePool;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +50,59 @@ final class PackedTexts {
             packed.add(texts[i]);
         }
         return packed;
+    }
+
+    /** Packs the encoded texts that have some numbers; null if one has wide characters, or they are too long together. */
+    static @Nullable PackedTexts of(ValuePool pool, long[] numbers, int count) {
+        PackedTexts packed = new PackedTexts(count, 0);
+        ByteReader in = new ByteReader();
+        for (int row = 0; row < count; row++) {
+            pool.open((int) numbers[row], in);
+            int length = numbers[row] == 0 ? 0 : EncodedTexts.readLength(in);
+            if (length < 0 || !packed.addNarrow(in.array(), in.position(), length, numbers[row] == 0)) {
+                return null;
+            }
+        }
+        return packed;
+    }
+
+    /** The texts at some places, none where a place is below 0; null if they have wide characters, or are too long together. */
+    @Nullable
+    PackedTexts at(int[] places, int count) {
+        PackedTexts packed = new PackedTexts(count, 0);
+        for (int i = 0; i < count; i++) {
+            int end = places[i] < 0 ? -1 : ends[places[i]];
+            int start = end < 0 ? 0 : start(places[i]);
+            if (wide != null || !packed.addNarrow(narrow, start, Math.max(0, end - start), end < 0)) {
+                return null;
+            }
+        }
+        return packed;
+    }
+
+    private boolean addNarrow(byte[] characters, int from, int length, boolean isNull) {
+        if (!makeRoom(1, length)) {
+            return false;
+        }
+        int start = start(size);
+        System.arraycopy(characters, from, narrow, start, length);
+        ends[size++] = isNull ? ~start : start + length;
+        return true;
+    }
+
+    /** Encodes the texts at some places, and tells their numbers, 0 for null; false as for {@link #at}. */
+    boolean encode(int[] places, int count, ValuePool pool, long[] numbers) {
+        long length = 0;
+        for (int i = 0; i < count; i++) {
+            int end = ends[places[i]];
+            int start = start(places[i]);
+            length += Math.max(0, end - start);
+            if (wide != null || length > FlatRows.MOST_BYTES) {
+                return false;
+            }
+            numbers[i] = end < 0 ? 0 : pool.addText(narrow, start, end - start);
+        }
+        return true;
     }
 
     /** Adds a text; false if there is no room for it. */

@@ -1,8 +1,9 @@
 package io.evenkeel.internal.column;
 
+import java.io.Serializable;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * What is looked at of a value: all of it, or what some of its accessors give; with none of these, only whether it is there.
@@ -10,7 +11,7 @@ import java.util.Set;
  *
  * @param parts by accessor, what is looked at of what it gives; empty if all is looked at
  */
-public record PartsRead(boolean isAll, Map<String, PartsRead> parts) {
+public record PartsRead(boolean isAll, Map<String, PartsRead> parts) implements Serializable {
 
     public static final PartsRead ALL = new PartsRead(true, Map.of());
 
@@ -22,6 +23,9 @@ public record PartsRead(boolean isAll, Map<String, PartsRead> parts) {
 
     /** Stands for any element of an iterable, as if an accessor gave it. */
     static final String EACH = "each";
+
+    /** The accessors of the sides of {@link io.evenkeel.record.Groups}. */
+    static final List<String> SIDES = List.of("first", "second", "third", "fourth");
 
     /** Copies the map. */
     public PartsRead {
@@ -45,13 +49,21 @@ public record PartsRead(boolean isAll, Map<String, PartsRead> parts) {
 
     /** What is looked at of each element of an iterable. */
     public PartsRead each() {
-        return !isAll && Set.of(EACH).containsAll(parts.keySet()) ? parts.getOrDefault(EACH, NOTHING) : ALL;
+        return among(List.of(EACH), EACH);
     }
 
-    /** Other methods of pairs, such as {@code hashCode}, look at all. */
+    /** What is looked at of one side of the groups of a key. */
+    public PartsRead side(int side) {
+        return among(SIDES, SIDES.get(side));
+    }
+
     private PartsRead ofPair(String accessor) {
-        boolean isKnown = !isAll && parts.keySet().stream().allMatch(part -> part.equals(KEY) || part.equals(VALUE));
-        return isKnown ? parts.getOrDefault(accessor, NOTHING) : ALL;
+        return among(List.of(KEY, VALUE), accessor);
+    }
+
+    /** Other methods than the accessors, such as {@code hashCode}, look at all. */
+    private PartsRead among(List<String> accessors, String accessor) {
+        return !isAll && accessors.containsAll(parts.keySet()) ? parts.getOrDefault(accessor, NOTHING) : ALL;
     }
 
     /** What is looked at by two. */

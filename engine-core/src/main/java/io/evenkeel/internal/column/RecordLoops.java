@@ -8,7 +8,6 @@ import io.evenkeel.internal.column.RowForm.Made;
 import io.evenkeel.internal.record.Sink;
 import java.lang.invoke.MethodHandles;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,24 +48,6 @@ abstract class RecordLoops {
     /** What makes records of some components only. */
     @GuardedBy("itself")
     private final Map<BitSet, ColumnCode> makers = new LastUsed<>(MOST_WORKS);
-
-    /** Forgets what was not used for longest. */
-    private static final class LastUsed<K, V> extends LinkedHashMap<K, V> {
-
-        private static final long serialVersionUID = 1L;
-
-        private final int most;
-
-        LastUsed(int most) {
-            super(16, 0.75f, true);
-            this.most = most;
-        }
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-            return size() > most;
-        }
-    }
 
     /** Made when the first record is taken apart. */
     private volatile @Nullable ComponentStore store;

@@ -6,6 +6,7 @@ import io.evenkeel.internal.flat.KeyTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,9 @@ public final class RowValues {
     @Nullable
     Dictionary dictionary;
 
+    private Map<Integer, LateValues> late = Map.of();
+    private Object[] columns = {};
+
     private @Nullable KeyNumbers numbers;
     private SerializableFunction<Integer, Object> keyAt = place -> place;
 
@@ -78,6 +82,7 @@ public final class RowValues {
         codedKeys = 0;
         dictionary = null;
         numbers = null;
+        late = Map.of();
         for (int input = 0; input < others.length; input++) {
             others[input] = null;
         }
@@ -87,6 +92,22 @@ public final class RowValues {
     void takeAll(int from, int count) {
         KeyTable.ascend(from, count, places);
         size = count;
+    }
+
+    /** Some inputs were not taken, and are to be made of these columns. */
+    void leave(Map<Integer, LateValues> inputs, Object[] ofRows) {
+        late = inputs;
+        columns = ofRows;
+    }
+
+    /** How an input is made that was not taken; null if it was. */
+    public @Nullable LateValues late(int input) {
+        return late.get(input);
+    }
+
+    /** What {@link #late} values are made of. */
+    public Object[] columns() {
+        return columns;
     }
 
     /** All keys have numbers, which stand where those of numbers do that are keys. */

@@ -80,6 +80,8 @@ public record RowWork(
         DOUBLE,
         /** As it is. */
         OBJECT,
+        /** As it is, and as {@link LateValues} where it can be. */
+        LATE,
         /** Nobody wants to know it. */
         CALLED
     }

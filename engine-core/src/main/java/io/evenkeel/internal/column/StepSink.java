@@ -62,7 +62,7 @@ public abstract sealed class StepSink implements ColumnSink {
         }
         List<RowWork.Step> all = new ArrayList<>(columns.steps());
         all.add(step.on(rows));
-        after = List.copyOf(all);
+        after = JoinedSteps.fitting(all);
         given = function == null ? rows : null;
     }
 

@@ -1,6 +1,5 @@
 package io.evenkeel.internal.column;
 
-import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codec.Shredding;
 import io.evenkeel.internal.column.RowForm.Column;
@@ -9,9 +8,8 @@ import io.evenkeel.internal.column.RowForm.Made;
 import io.evenkeel.internal.column.RowForm.Perhaps;
 import io.evenkeel.internal.flat.FlatColumn;
 import io.evenkeel.internal.flat.FlatRows;
-import io.evenkeel.internal.flat.KeyTable;
-import io.evenkeel.internal.flat.ValuePool;
 import io.evenkeel.internal.flat.WordKind;
+import io.evenkeel.record.Pair;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,12 +22,13 @@ import org.jspecify.annotations.Nullable;
  * into then. Confined to the task's thread.
  */
 final class TypedColumns {
-    /** A pool that takes more is not decoded as a whole: nobody has granted the memory for that. */
-    private static final long MOST_DECODED_BYTES = 1 << 23;
+    /** What is kept of values that were decoded takes so much at most: nobody has granted the memory for that. */
+    private static final long MOST_DECODED_BYTES =
+            Math.min(1 << 25, Runtime.getRuntime().maxMemory() / 32);
 
     private final Shredding shredding;
     private final Source[] sources;
-    private final ByteReader in = new ByteReader();
+
     private @Nullable RecordLoops loops;
 
     /** Who read last, and the columns and components that it looks at; null for all. */
@@ -49,14 +48,8 @@ final class TypedColumns {
 
         boolean hadGaps;
 
-        /** The pool that came last, for how many rows, and its values where they were decoded. */
         @Nullable
-        ValuePool pool;
-
-        long rows;
-
-        @Nullable
-        ValueColumn decoded;
+        DecodedValues decoded;
 
         /** The column of rows none of which has a value. */
         @Nullable
@@ -70,9 +63,9 @@ final class TypedColumns {
     }
 
     /**
-     * The rows, which are records, in columns that are never written again.
+     * The rows in columns that are never written again.
      *
-     * @param reader what it does not look at is blank; null for nothing
+     * @param reader what it does not look at is blank, of rows that are records; null for nothing
      */
     ColumnBatch of(FlatRows rows, @Nullable ColumnSink reader) {
         RecordLoops before = loops;
@@ -119,7 +112,10 @@ final class TypedColumns {
             }
         }
         if (loops == null) {
-            loops = RecordLoops.of((Made) form(shredding, 0)).orElseThrow();
+            RowForm form = form(shredding, 0);
+            loops = RecordLoops.of(form instanceof Made made ? made.shape().type() : Pair.class)
+                    .orElseThrow()
+                    .on(form);
         }
         return loops;
     }
@@ -156,33 +152,21 @@ final class TypedColumns {
         return source.blank;
     }
 
-    /** A pool becomes a dictionary once there were twice as many rows as it has values. */
+    /** The column that holds most gives up where all hold too much. */
     private ValueColumn values(Source source, Shredding part, FlatColumn column, int rows) {
-        ValuePool pool = column.pool();
-        if (pool != source.pool) {
-            source.pool = pool;
-            source.rows = 0;
-            source.decoded = null;
+        DecodedValues decoded = source.decoded == null ? new DecodedValues(part) : source.decoded;
+        source.decoded = decoded;
+        ValueColumn values = decoded.of(column, rows);
+        long bytes = 0;
+        DecodedValues largest = decoded;
+        for (Source each : sources) {
+            if (each.decoded != null) {
+                bytes += each.decoded.bytes();
+                largest = each.decoded.bytes() > largest.bytes() ? each.decoded : largest;
+            }
         }
-        source.rows += rows;
-        int[] numbers = ints(column.words(rows), rows);
-        if (source.decoded == null
-                && part.isImmutable()
-                && 2L * pool.size() <= source.rows
-                && pool.bytes() <= MOST_DECODED_BYTES) {
-            int[] all = new int[pool.size()];
-            KeyTable.ascend(0, all.length, all);
-            source.decoded = ValueColumn.of(part.type(), all, decode(pool, part, all));
-        }
-        return source.decoded != null
-                ? source.decoded.at(numbers, rows)
-                : ValueColumn.of(part.type(), null, decode(pool, part, numbers));
-    }
-
-    private @Nullable Object[] decode(ValuePool pool, Shredding part, int[] numbers) {
-        @Nullable Object[] values = Dictionary.array(part.type(), numbers.length);
-        for (int i = 0; i < values.length; i++) {
-            values[i] = pool.value(numbers[i], part.ownCodec(), in);
+        if (bytes > MOST_DECODED_BYTES) {
+            largest.giveUp();
         }
         return values;
     }
@@ -203,7 +187,7 @@ final class TypedColumns {
         return numbers;
     }
 
-    private static int[] ints(long[] words, int rows) {
+    static int[] ints(long[] words, int rows) {
         int[] numbers = new int[rows];
         for (int row = 0; row < rows; row++) {
             numbers[row] = (int) words[row];

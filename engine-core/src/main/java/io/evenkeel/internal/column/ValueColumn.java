@@ -58,6 +58,25 @@ public final class ValueColumn {
         return new ValueColumn(type, new Dictionary(values), new RowSizes(new ObjectSizes()), codes, values);
     }
 
+    /** Values by their numbers in a dictionary. */
+    static ValueColumn of(Class<?> type, Dictionary dictionary, int[] codes, RowSizes sizes) {
+        return new ValueColumn(type, dictionary, sizes, codes, Dictionary.array(type, 0));
+    }
+
+    /** So many texts. */
+    static ValueColumn of(PackedTexts texts, int count) {
+        ValueColumn column = of(String.class, null, new String[0]);
+        column.packed = texts;
+        column.size = count;
+        return column;
+    }
+
+    /** Its texts, if they lie one behind the other. */
+    @Nullable
+    PackedTexts packed() {
+        return codes == null ? packed : null;
+    }
+
     /** The values at some places, one after the other; null where a place is below 0. */
     ValueColumn at(int[] places, int count) {
         int[] numbers = codes;
@@ -67,6 +86,10 @@ public final class ValueColumn {
                 taken[i] = places[i] < 0 ? 0 : numbers[places[i]];
             }
             return new ValueColumn(type, dictionary, sizes, taken, values);
+        }
+        PackedTexts texts = packed == null ? null : packed.at(places, count);
+        if (texts != null) {
+            return of(texts, count);
         }
         @Nullable Object[] taken = Dictionary.array(type, count);
         for (int i = 0; i < count; i++) {

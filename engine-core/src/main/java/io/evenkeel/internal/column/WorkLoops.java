@@ -250,7 +250,7 @@ abstract class WorkLoops {
                 } else {
                     into.putOther(input, row, value);
                 }
-            } else if (kind == RowWork.Kind.OBJECT) {
+            } else if (kind != RowWork.Kind.CALLED) {
                 into.putOther(input, row, Detachable.detach(value));
             }
         }

@@ -5,7 +5,9 @@ import io.evenkeel.internal.column.RowWork.Input;
 import io.evenkeel.internal.column.RowWork.Kind;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param loops null if nothing has to be called
  * @param further inputs that have no place in these loops
+ * @param late the inputs that are left to who combines them, by their places
  */
-record WorkPlan(@Nullable WorkLoops loops, CopiedParts copied, List<Further> further) {
+record WorkPlan(@Nullable WorkLoops loops, CopiedParts copied, List<Further> further, Map<Integer, LateValues> late) {
 
     /** An input with a loop of its own. */
     record Further(int input, Kind kind, InputLoops loops) {}
@@ -44,12 +47,18 @@ record WorkPlan(@Nullable WorkLoops loops, CopiedParts copied, List<Further> fur
         int[] copied = new int[work.inputs().size()];
         List<Boolean> called = new ArrayList<>();
         List<Further> further = new ArrayList<>();
+        Map<Integer, LateValues> late = new HashMap<>();
         for (int i = 0; i < copied.length; i++) {
             Input input = work.inputs().get(i);
             Reads read = input.reads(reads, values);
             copied[i] = copied(input, read);
             boolean isUnasked = input.kind() == Kind.CALLED && input.function() == null && values.isPart();
-            boolean isCalled = copied[i] == CopiedParts.NONE && !isUnasked;
+            if (input.kind() == Kind.LATE && isPure(input, values, read)) {
+                BitSet looked = (values.isPart() ? read : values).components();
+                ColumnCode maker = looked == null ? records.maker() : records.maker(looked);
+                late.put(i, new LateValues(maker, work.value(), input.function()));
+            }
+            boolean isCalled = copied[i] == CopiedParts.NONE && !isUnasked && !late.containsKey(i);
             called.add(isCalled && i < RowWork.MOST_INPUTS);
             if (isCalled && i >= RowWork.MOST_INPUTS) {
                 RowForm value = values.part();
@@ -65,7 +74,16 @@ record WorkPlan(@Nullable WorkLoops loops, CopiedParts copied, List<Further> fur
         return Optional.of(new WorkPlan(
                 hasLoops ? WorkLoops.of(work, rest, isMapped ? null : maker(records, work, rest, values)) : null,
                 new CopiedParts(isKeyCopied ? key.copied() : CopiedParts.NONE, key.given(), copied),
-                further));
+                further,
+                Map.copyOf(late)));
+    }
+
+    /** Whether all that leads from a row to an input only computes. */
+    private static boolean isPure(Input input, Reads values, Reads read) {
+        if (input.function() == null || input.function() instanceof SomeParts) {
+            return values.isPure() || values.isPart();
+        }
+        return values.isPart() && (read.isPure() || read.isPart());
     }
 
     private static int copied(Input input, Reads reads) {

@@ -2,9 +2,11 @@ package io.evenkeel.internal.combine;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableToDoubleFunction;
+import io.evenkeel.internal.column.PartsRead;
 import io.evenkeel.internal.column.RowWork;
 import io.evenkeel.internal.column.RowWork.Input;
 import io.evenkeel.internal.column.RowWork.Kind;
+import io.evenkeel.internal.column.SomeParts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +69,11 @@ public final class CombinerInputs {
         if (combiner instanceof AllNumbers<?> all) {
             return Optional.of(number(all.number(), function));
         }
-        return Optional.of(new Input(function, Kind.OBJECT));
+        PartsRead read =
+                function == null && combiner instanceof ObjectCombiner<?, ?> own ? own.partsRead() : PartsRead.ALL;
+        return Optional.of(new Input(
+                read.isAll() ? function : new SomeParts(read),
+                CombiningLoops.takes(combiner) ? Kind.LATE : Kind.OBJECT));
     }
 
     /** The number of what a function takes from a value; null for the value itself. */

@@ -32,6 +32,9 @@ public final class GroupValues<V> extends Detachable implements Iterable<V> {
 
     private static final int FEW_VALUES = 8 << 10;
 
+    /** So many are, whatever they take, where all are in memory anyway. */
+    private static final int FEW_MADE = 1 << 9;
+
     private final KeyGroups<?> groups;
     private final long group;
     private final RecordList records;
@@ -40,7 +43,15 @@ public final class GroupValues<V> extends Detachable implements Iterable<V> {
     /** Known also when the values have gone, for messages. */
     private final long count;
 
+    /** Makes the values faster than the codec does; null if nothing does. */
+    private final @Nullable Iterable<V> made;
+
     GroupValues(KeyGroups<?> groups, RecordList records, Codec<V> codec) {
+        this(groups, records, codec, null);
+    }
+
+    GroupValues(KeyGroups<?> groups, RecordList records, Codec<V> codec, @Nullable Iterable<V> made) {
+        this.made = made;
         this.groups = groups;
         this.group = groups.ordinal();
         this.records = records;
@@ -97,6 +108,9 @@ public final class GroupValues<V> extends Detachable implements Iterable<V> {
 
     /** All values, if they are small together; else null. */
     private @Nullable List<V> few() throws IOException {
+        if (made != null && count <= FEW_MADE) {
+            return detached();
+        }
         List<V> few = new ArrayList<>();
         ByteReader reader = new ByteReader();
         long bytes = 0;
@@ -131,7 +145,27 @@ public final class GroupValues<V> extends Detachable implements Iterable<V> {
     @Override
     public Iterator<V> iterator() {
         checkCurrent();
-        return new Values(records.open());
+        return made == null ? new Values(records.open()) : new Checked(made.iterator());
+    }
+
+    private final class Checked implements Iterator<V> {
+        private final Iterator<V> values;
+
+        Checked(Iterator<V> values) {
+            this.values = values;
+        }
+
+        @Override
+        public boolean hasNext() {
+            checkCurrent();
+            return values.hasNext();
+        }
+
+        @Override
+        public V next() {
+            checkCurrent();
+            return values.next();
+        }
     }
 
     private final class Values implements Iterator<V> {

@@ -1,7 +1,9 @@
 package io.evenkeel.internal.combine;
 
 import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.column.FlatObjects;
 import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.flat.KeyTable;
 import io.evenkeel.internal.flat.RowsByKey;
@@ -9,7 +11,9 @@ import io.evenkeel.internal.sort.RecordCursor;
 import io.evenkeel.internal.sort.RecordList;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.Iterator;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The groups of flat pairs that are all in memory, in the order that a {@link RecordGrouper} gives. Confined to the task's thread. */
 public final class HeldGroups implements KeyGroups<Object> {
@@ -28,7 +32,13 @@ public final class HeldGroups implements KeyGroups<Object> {
     private final int[] groups = new int[MOST_FETCHED];
     private final int[] starts = new int[MOST_FETCHED];
     private final int[] ends = new int[MOST_FETCHED];
+    private final @Nullable GroupWindows windows;
     private int ordinal;
+
+    /** How many values the groups have up to the one at hand, and with it. */
+    private int before;
+
+    private int behind;
 
     private HeldGroups(RowsByKey held, Closeable memory) {
         this.held = held;
@@ -39,6 +49,9 @@ public final class HeldGroups implements KeyGroups<Object> {
             hashKeys(first, Math.min(MOST_FETCHED, hashes.length - first));
         }
         this.order = HashOrder.of(hashes, hashes.length);
+        this.windows = FlatObjects.of(held.values().shredding(), held.values().size())
+                .map(objects -> new GroupWindows(held, order, objects))
+                .orElse(null);
     }
 
     /**
@@ -71,7 +84,12 @@ public final class HeldGroups implements KeyGroups<Object> {
         if (ordinal < order.length && ordinal % MOST_FETCHED == 0) {
             fetch(Math.min(MOST_FETCHED, order.length - ordinal));
         }
-        return ordinal++ < order.length;
+        if (ordinal++ >= order.length) {
+            return false;
+        }
+        before = behind;
+        behind += ends[row()] - starts[row()];
+        return true;
     }
 
     private void fetch(int count) {
@@ -100,6 +118,16 @@ public final class HeldGroups implements KeyGroups<Object> {
     @Override
     public RecordList records(int side) {
         return new Values(held.values(), starts[row()], ends[row()]);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the columns are those of the codec
+    public <V> GroupValues<V> values(int side, Codec<V> codec) {
+        GroupWindows made = windows;
+        int group = ordinal - 1;
+        int first = before;
+        return new GroupValues<>(
+                this, records(side), codec, made == null ? null : () -> (Iterator<V>) made.values(group, first));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.combine;
 
+import io.evenkeel.internal.column.LateValues;
 import io.evenkeel.internal.column.RowValues;
 import org.jspecify.annotations.Nullable;
 
@@ -7,10 +8,12 @@ import org.jspecify.annotations.Nullable;
 final class ObjectColumn<V, C> extends CombinedColumn<V, C> {
 
     private final Combiner<V, C> combiner;
+    private final CombiningLoops.Finder loops;
     private final ObjectSlots combined = new ObjectSlots();
 
     ObjectColumn(Combiner<V, C> combiner) {
         this.combiner = combiner;
+        this.loops = new CombiningLoops.Finder(combiner);
     }
 
     @Override
@@ -47,14 +50,20 @@ final class ObjectColumn<V, C> extends CombinedColumn<V, C> {
     @SuppressWarnings({"unchecked", "NullAway"}) // values are what the combiner takes, and may be null
     int addAll(int[] groups, RowValues rows, int input) throws Exception {
         combined.fetch(groups, rows.size(), 1);
-        for (int row = 0; row < rows.size(); row++) {
+        LateValues late = rows.late(input);
+        int row = 0;
+        for (; row < rows.size() && (late == null || row == 0); row++) {
             rows.combining(row);
-            V value = (V) rows.value(input, row);
+            V value = (V) (late == null ? rows.value(input, row) : CombiningLoops.value(late, rows, row));
             if (groups[row] < 0) {
                 combined.set(~groups[row], combiner.create(value));
             } else {
                 combined.set(groups[row], combiner.add(get(groups[row]), value));
             }
+        }
+        while (late != null && row < rows.size()) {
+            combined.preferWords(); // the first result shows what they are
+            row = loops.of(late, combined).combine(rows, row, groups, combined);
         }
         return input + 1;
     }

@@ -2,6 +2,10 @@ package io.evenkeel.internal.combine;
 
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.function.SerializableSupplier;
+import io.evenkeel.internal.column.AddedReads;
+import io.evenkeel.internal.column.FunctionReads;
+import io.evenkeel.internal.column.PartsRead;
 
 /**
  * A combiner made of three functions. Immutable.
@@ -13,6 +17,27 @@ import io.evenkeel.function.SerializableFunction;
 public record ObjectCombiner<V, C>(
         SerializableFunction<V, C> create, SerializableBiFunction<C, V, C> add, SerializableBiFunction<C, C, C> merge)
         implements Combiner<V, C> {
+
+    /** One whose results begin as what a supplier gives. */
+    public static <V, C> ObjectCombiner<V, C> from(
+            SerializableSupplier<C> zero, SerializableBiFunction<C, V, C> add, SerializableBiFunction<C, C, C> merge) {
+        return new ObjectCombiner<>(new FromZero<>(zero, add), add, merge);
+    }
+
+    private record FromZero<V, C>(SerializableSupplier<C> zero, SerializableBiFunction<C, V, C> add)
+            implements SerializableFunction<V, C> {
+        @Override
+        public C apply(V value) throws Exception {
+            return add.apply(zero.get(), value);
+        }
+    }
+
+    /** What it looks at of values. */
+    PartsRead partsRead() {
+        return create instanceof FromZero<V, C> first
+                ? AddedReads.of(add, first.zero())
+                : FunctionReads.of(create).read(PartsRead.ALL).and(AddedReads.of(add));
+    }
 
     @Override
     public C create(V value) throws Exception {

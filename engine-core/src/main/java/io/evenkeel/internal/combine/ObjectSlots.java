@@ -22,6 +22,7 @@ final class ObjectSlots {
     private int width;
     private int length;
     private boolean hadNull;
+    private boolean isWordsTried;
 
     @SuppressWarnings("UnusedVariable") // it is written so that reads for the processor are not left out
     private long touched;
@@ -29,34 +30,47 @@ final class ObjectSlots {
     /** What was put at a place. */
     @Nullable
     Object get(int at) {
-        if (type == null) {
-            return objects[at];
-        } else if (code != null) {
-            return code.make(words, at * width);
-        }
-        return box(words[at]);
-    }
-
-    private Object box(long word) {
-        if (type == Double.class) {
-            return Double.longBitsToDouble(word);
-        }
-        return type == Long.class ? (Object) word : (Object) (int) word;
+        return code == null ? objects[at] : code.make(words, at * width);
     }
 
     void set(int at, @Nullable Object value) {
-        if (value == null || value.getClass() != type) {
-            if (type != null) {
-                toObjects();
-            }
-            hadNull |= value == null;
-            objects[at] = value;
-        } else if (code != null) {
+        if (code != null && value != null && value.getClass() == type) {
             code.store(value, words, at * width);
-        } else {
-            words[at] =
-                    value instanceof Double number ? Double.doubleToRawLongBits(number) : ((Number) value).longValue();
+            return;
+        } else if (code != null) {
+            toObjects();
         }
+        hadNull |= value == null;
+        objects[at] = value;
+    }
+
+    /** Puts what is at one place to another one, too. */
+    void copy(int from, int to) {
+        if (code == null) {
+            objects[to] = objects[from];
+        }
+        for (int i = 0; code != null && i < width; i++) {
+            words[to * width + i] = words[from * width + i];
+        }
+    }
+
+    /** The class of all objects, if they are words. */
+    @Nullable
+    Class<?> type() {
+        return type;
+    }
+
+    /** Those of all places, one behind the other; another array once there are objects again. */
+    long[] words() {
+        return words;
+    }
+
+    /** Makes words of the objects, however few they are, where that can be done. It is tried once, when there is a first one. */
+    void preferWords() {
+        if (!isWordsTried && type == null && !hadNull) {
+            toWords();
+        }
+        isWordsTried = true;
     }
 
     /** Whether there are objects, which may grow. */
@@ -86,8 +100,7 @@ final class ObjectSlots {
         @Nullable Object[] all = objects;
         Object first = all[0];
         Class<?> only = first == null ? Object.class : first.getClass();
-        boolean isBox = only == Double.class || only == Long.class || only == Integer.class;
-        if (!isBox && !WordCode.takes(only)) {
+        if (!WordCode.takes(only)) {
             return;
         }
         for (Object value : all) {
@@ -96,8 +109,8 @@ final class ObjectSlots {
             }
         }
         type = only;
-        code = isBox ? null : WordCode.of(only);
-        width = isBox ? 1 : Math.max(1, only.getRecordComponents().length);
+        code = WordCode.of(only);
+        width = WordCode.width(only);
         words = new long[Math.multiplyExact(length, width)];
         objects = new Object[0];
         for (int at = 0; at < length; at++) {
@@ -113,6 +126,7 @@ final class ObjectSlots {
             objects[at] = get(at);
         }
         type = null;
+        code = null;
         words = new long[0];
     }
 

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.combine;
 
+import io.evenkeel.internal.column.LateValues;
 import io.evenkeel.internal.column.RowValues;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,11 +14,13 @@ final class TopColumn<V> extends CombinedColumn<V, List<V>> {
     private final int count;
     private final Comparator<? super V> order;
     private final ObjectSlots kept = new ObjectSlots();
+    private final CombiningLoops.Finder loops;
     private byte[] sizes = {};
 
-    TopColumn(int count, Comparator<? super V> order) {
-        this.count = count;
-        this.order = order;
+    TopColumn(TopCombiner<V> combiner) {
+        this.count = combiner.count();
+        this.order = combiner.order();
+        this.loops = new CombiningLoops.Finder(combiner);
     }
 
     @Override
@@ -28,19 +31,23 @@ final class TopColumn<V> extends CombinedColumn<V, List<V>> {
     @Override
     void add(int group, @Nullable V value) {
         int first = group * count;
-        if (sizes[group] < count) {
-            insert(first, first + sizes[group]++, value);
-        } else if (order.compare((V) kept.get(first + count - 1), value) < 0) {
-            insert(first, first + count - 1, value);
+        int size = sizes[group];
+        int rank = size;
+        while (rank > 0 && order.compare((V) kept.get(first + rank - 1), value) < 0) {
+            rank--;
+        }
+        if (rank < count) {
+            makeRoom(kept, first + rank, first + Math.min(size, count - 1));
+            sizes[group] = (byte) Math.min(size + 1, count);
+            kept.set(first + rank, value);
         }
     }
 
-    private void insert(int first, int free, V value) {
-        int at = free;
-        for (; at > first && order.compare((V) kept.get(at - 1), value) < 0; at--) {
-            kept.set(at, kept.get(at - 1));
+    /** Moves values one place further, from one on; what was at the last place goes. */
+    static void makeRoom(ObjectSlots slots, int place, int last) {
+        for (int at = last; at > place; at--) {
+            slots.copy(at - 1, at);
         }
-        kept.set(at, value);
     }
 
     @Override
@@ -65,11 +72,18 @@ final class TopColumn<V> extends CombinedColumn<V, List<V>> {
     }
 
     @Override
-    int addAll(int[] groups, RowValues rows, int input) {
+    int addAll(int[] groups, RowValues rows, int input) throws Exception {
         kept.fetch(groups, rows.size(), count);
-        for (int row = 0; row < rows.size(); row++) {
+        LateValues late = rows.late(input);
+        int row = 0;
+        for (; row < rows.size() && (late == null || row == 0); row++) {
             rows.combining(row);
-            add(place(groups[row]), (V) rows.value(input, row));
+            add(place(groups[row]), (V)
+                    (late == null ? rows.value(input, row) : CombiningLoops.value(late, rows, row)));
+        }
+        while (late != null && row < rows.size()) {
+            kept.preferWords(); // the first value shows what they are
+            row = loops.of(late, kept).keepTop(rows, row, groups, kept, sizes);
         }
         return input + 1;
     }

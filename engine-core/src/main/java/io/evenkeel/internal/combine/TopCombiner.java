@@ -52,7 +52,7 @@ public record TopCombiner<V>(int count, SerializableComparator<? super V> order)
 
     @Override
     public CombinedColumn<V, List<V>> column() {
-        return count <= MOST_IN_PLACE ? new TopColumn<>(count, order) : new ObjectColumn<>(this);
+        return count <= MOST_IN_PLACE ? new TopColumn<>(this) : new ObjectColumn<>(this);
     }
 
     @Override

@@ -3,12 +3,14 @@ package io.evenkeel.internal.combine;
 import io.evenkeel.internal.codec.RecordCode;
 import io.evenkeel.internal.codec.RecordShape;
 import java.lang.invoke.MethodType;
+import java.util.Map;
+import java.util.Objects;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Keeps records of primitive components as words, by code that is written for their class. Stateless.
+ * Keeps boxed numbers, and records of primitive components, as words, by code that is written for their class. Stateless.
  */
 public abstract class WordCode {
     /** Kept with each class, so that its code goes when it goes. */
@@ -21,6 +23,9 @@ public abstract class WordCode {
 
     private static final String DOUBLE = Type.getInternalName(Double.class);
 
+    private static final Map<Class<?>, WordCode> OF_BOXES =
+            Map.of(Double.class, new Doubles(), Long.class, new Longs(), Integer.class, new Integers());
+
     protected WordCode() {}
 
     /** Makes the object of the words from a place on. */
@@ -29,16 +34,22 @@ public abstract class WordCode {
     /** Puts an object there. */
     public abstract void store(Object value, long[] words, int at);
 
-    /** Whether records of a class can be kept so. */
+    /** Whether objects of a class can be kept so. */
     static boolean takes(Class<?> type) {
-        return RecordShape.isPlain(type)
-                && RecordShape.of(type).components().stream()
-                        .map(RecordShape.Component::type)
-                        .allMatch(number -> number.isPrimitive() && number != float.class);
+        return OF_BOXES.containsKey(type)
+                || (RecordShape.isPlain(type)
+                        && RecordShape.of(type).components().stream()
+                                .map(RecordShape.Component::type)
+                                .allMatch(number -> number.isPrimitive() && number != float.class));
     }
 
-    static WordCode of(Class<?> record) {
-        return OF_RECORDS.get(record);
+    static WordCode of(Class<?> type) {
+        return type.isRecord() ? OF_RECORDS.get(type) : Objects.requireNonNull(OF_BOXES.get(type));
+    }
+
+    /** How many words an object of a class takes. */
+    static int width(Class<?> type) {
+        return type.isRecord() ? Math.max(1, RecordShape.of(type).components().size()) : 1;
     }
 
     private static WordCode define(RecordShape shape) {
@@ -76,6 +87,42 @@ public abstract class WordCode {
             code.visitMethodInsn(Opcodes.INVOKESTATIC, DOUBLE, ofDoubles, descriptor, false);
         } else if (type != long.class) {
             code.visitInsn(ofInts);
+        }
+    }
+
+    private static final class Doubles extends WordCode {
+        @Override
+        public Object make(long[] words, int at) {
+            return Double.longBitsToDouble(words[at]);
+        }
+
+        @Override
+        public void store(Object value, long[] words, int at) {
+            words[at] = Double.doubleToRawLongBits((Double) value);
+        }
+    }
+
+    private static final class Longs extends WordCode {
+        @Override
+        public Object make(long[] words, int at) {
+            return words[at];
+        }
+
+        @Override
+        public void store(Object value, long[] words, int at) {
+            words[at] = (Long) value;
+        }
+    }
+
+    private static final class Integers extends WordCode {
+        @Override
+        public Object make(long[] words, int at) {
+            return (int) words[at];
+        }
+
+        @Override
+        public void store(Object value, long[] words, int at) {
+            words[at] = (Integer) value;
         }
     }
 }

@@ -62,4 +62,7 @@ public interface SkewRewriting {
 
     /** Runs an action on all partitions. */
     <T, R> void run(Dataset<T> rows, PartitionAction<T, R> action, String what, ResultHandler<R> results);
+
+    /** The same on a plan that stays as it is, so that its shuffles serve the job that follows. */
+    <T, R> void runAsPlanned(Dataset<T> rows, PartitionAction<T, R> action, String what, ResultHandler<R> results);
 }

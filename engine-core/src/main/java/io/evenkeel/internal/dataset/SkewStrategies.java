@@ -1,5 +1,6 @@
 package io.evenkeel.internal.dataset;
 
+import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.KeptRows;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.dataset.Skew;
@@ -29,6 +30,18 @@ public interface SkewStrategies {
      * @return empty if both are to be shuffled
      */
     default Optional<Skew> broadcast(SkewRewriting rewriting, JoinType type, long left, long right) {
+        return Optional.empty();
+    }
+
+    /**
+     * One side of a join without most of the rows whose keys the other side has not. May run a job.
+     *
+     * @param bytes how many the files have that the rows come from
+     * @param hashes those of the keys of the other side
+     * @return empty where that would not pay
+     */
+    default <K, V> Optional<KeyedDataset<K, V>> withKeys(
+            SkewRewriting rewriting, KeyedDataset<K, V> rows, long bytes, Dataset<long[]> hashes) {
         return Optional.empty();
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A pool in which equal bytes have one number. A value of another pool is looked up once, however many rows have it. Confined
  * to the task's thread.
  */
-final class DistinctValues {
+public final class DistinctValues {
     /** The number of what is not there. */
     private static final int MISSING = -1;
 
@@ -30,7 +30,8 @@ final class DistinctValues {
     @SuppressWarnings("UnusedVariable") // it is written so that reads for the processor are not left out
     private long touched;
 
-    ValuePool pool() {
+    /** The values that have come. */
+    public ValuePool pool() {
         return pool;
     }
 
@@ -39,7 +40,7 @@ final class DistinctValues {
      *
      * @param adds whether new values are added, else they have a number below 0; once it was false it stays so
      */
-    FlatColumn numbers(FlatColumn values, int rows, boolean adds) {
+    public FlatColumn numbers(FlatColumn values, int rows, boolean adds) {
         ValuePool from = values.pool();
         if (from != source) {
             source = from;
@@ -124,7 +125,8 @@ final class DistinctValues {
         }
     }
 
-    long bytes() {
+    /** What it takes. */
+    public long bytes() {
         return pool.bytes() + (long) Long.BYTES * slots.length;
     }
 }

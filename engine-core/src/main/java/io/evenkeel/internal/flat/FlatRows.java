@@ -99,6 +99,12 @@ public final class FlatRows {
         return leaves[number].column();
     }
 
+    /** What the words of a column are; null for numbers of encoded values. */
+    @Nullable
+    WordKind kind(int column) {
+        return leaves[column].kind();
+    }
+
     boolean isEncoded(int column) {
         return leaves[column].kind() == null;
     }

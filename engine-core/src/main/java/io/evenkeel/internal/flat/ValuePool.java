@@ -3,6 +3,7 @@ package io.evenkeel.internal.flat;
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.EncodedTexts;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -41,6 +42,12 @@ public final class ValuePool {
     /** Encodes a value; gives its number. */
     public int add(Codec<Object> codec, Object value) {
         codec.write(value, bytes);
+        return ended(bytes.position());
+    }
+
+    /** Adds the text that these bytes are the characters of; gives its number. */
+    public int addText(byte[] characters, int start, int length) {
+        EncodedTexts.write(characters, start, length, bytes);
         return ended(bytes.position());
     }
 
@@ -129,8 +136,13 @@ public final class ValuePool {
 
     /** Decodes a value, by way of a reader. */
     public @Nullable Object value(int number, Codec<Object> codec, ByteReader in) {
-        in.reset(array(), start(number), length(number));
+        open(number, in);
         return number == 0 ? null : codec.read(in);
+    }
+
+    /** Puts a reader before a value. */
+    public void open(int number, ByteReader in) {
+        in.reset(array(), start(number), length(number));
     }
 
     /** The structural hashes of the values by their numbers; each is computed once. */

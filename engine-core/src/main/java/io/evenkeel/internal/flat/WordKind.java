@@ -63,6 +63,17 @@ public enum WordKind {
         }
     }
 
+    /** A word that compares, unsigned, as the boxed value does. */
+    long ordered(long word) {
+        long bits = switch (this) {
+            case BOOLEAN, BYTE, SHORT, CHAR, INT, LONG -> word;
+            case FLOAT -> Double.doubleToLongBits(Float.intBitsToFloat((int) word));
+            case DOUBLE -> Double.doubleToLongBits(Double.longBitsToDouble(word));
+        };
+        boolean isTurned = bits < 0 && (this == FLOAT || this == DOUBLE);
+        return isTurned ? ~bits : bits ^ Long.MIN_VALUE;
+    }
+
     /** The value of a word as an object. */
     public Object boxed(long word) {
         return switch (this) {

@@ -86,15 +86,15 @@ public sealed interface Partitioning {
     }
 
     /**
-     * By ranges of the key's natural order. The bounds come from a sample that the first job takes; once taken they are
+     * By ranges of the key's natural order, or of its opposite. The bounds come from a sample that the first job takes; once taken they are
      * part of the lineage and never change. A range ends with its bound; a bound that stands twice has a range for itself
      * alone. Thread-safe.
      */
-    record Range(int partitions, boolean isCountGiven, AtomicReference<List<Object>> bounds) implements Partitioning {
-
+    record Range(int partitions, boolean isCountGiven, boolean isDescending, AtomicReference<List<Object>> bounds)
+            implements Partitioning {
         /** As many reducers as the engine thinks right. */
-        public Range(int partitions) {
-            this(partitions, false, new AtomicReference<>());
+        public Range(int partitions, boolean isDescending) {
+            this(partitions, false, isDescending, new AtomicReference<>());
         }
 
         @Override
@@ -104,7 +104,7 @@ public sealed interface Partitioning {
 
         @Override
         public Partitioning withPartitions(int changed) {
-            return new Range(changed, true, new AtomicReference<>());
+            return new Range(changed, true, isDescending, new AtomicReference<>());
         }
     }
 }

@@ -157,7 +157,7 @@ public sealed interface ReduceOperator extends Serializable {
      * @param isInParts whether the rows of a reducer may be read in parts of which each has an order of its own: equal keys are to
      *     lie together, and it does not matter in how many places
      */
-    record Sort(boolean isInParts, boolean isPartial) implements ReduceOperator {
+    record Sort(boolean isInParts, boolean isDescending, boolean isPartial) implements ReduceOperator {
 
         /** An order of all rows. */
         public Sort() {
@@ -166,17 +166,22 @@ public sealed interface ReduceOperator extends Serializable {
 
         /** Of whole records. */
         public Sort(boolean isInParts) {
-            this(isInParts, false);
+            this(isInParts, false, false);
+        }
+
+        /** A sort in the natural order, or in its opposite. */
+        public static Sort inOrder(boolean isDescending) {
+            return new Sort(false, isDescending, false);
         }
 
         @Override
         public ReduceOperator partial() {
-            return new Sort(isInParts, true);
+            return new Sort(isInParts, isDescending, true);
         }
 
         @Override
         public String describe() {
-            return "sort";
+            return isDescending ? "sort descending" : "sort";
         }
 
         @Override
@@ -228,7 +233,17 @@ public sealed interface ReduceOperator extends Serializable {
     }
 
     /** One pair per key, with its values on every side as a {@link io.evenkeel.record.Groups}. */
-    record Cogroup(int sides) implements ReduceOperator {
+    record Cogroup(int sides, boolean isPartial) implements ReduceOperator {
+
+        /** One of whole rows. */
+        public Cogroup(int sides) {
+            this(sides, false);
+        }
+
+        @Override
+        public ReduceOperator partial() {
+            return new Cogroup(sides, true);
+        }
 
         /** Refuses numbers of sides there are no rows for. */
         public Cogroup {
@@ -250,6 +265,28 @@ public sealed interface ReduceOperator extends Serializable {
         @Override
         public <R> R accept(ReduceVisitor<R> visitor) throws Exception {
             return visitor.cogroup(this);
+        }
+    }
+
+    /**
+     * The hashes of the keys that one side of a join has, in arrays of some at a time; the join reads the same shuffle later.
+     *
+     * @param side 0 for the left one
+     */
+    record KeyHashes(JoinType type, int side) implements ReduceOperator {
+        @Override
+        public String describe() {
+            return "read keys";
+        }
+
+        @Override
+        public Traits traits() {
+            return new Traits(false, false, true, Set.of());
+        }
+
+        @Override
+        public <R> R accept(ReduceVisitor<R> visitor) throws Exception {
+            return visitor.keyHashes(this);
         }
     }
 }

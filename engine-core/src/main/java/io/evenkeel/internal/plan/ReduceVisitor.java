@@ -20,4 +20,6 @@ public interface ReduceVisitor<R> {
     R join(ReduceOperator.Join operator) throws Exception;
 
     R cogroup(ReduceOperator.Cogroup operator) throws Exception;
+
+    R keyHashes(ReduceOperator.KeyHashes operator) throws Exception;
 }

@@ -2,7 +2,6 @@ package io.evenkeel.internal.task;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.Codec;
-import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.column.ChosenPlaces;
 import io.evenkeel.internal.column.ColumnRows;
 import io.evenkeel.internal.column.ColumnSink;
@@ -18,7 +17,7 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes each row for the reducer that the hash of its key names. Rows that lie in columns stay so where key and value are parts
+ * Writes each row for the reducer that its key names. Rows that lie in columns stay so where key and value are parts
  * of them. Confined to the task's thread.
  */
 final class ColumnOutput implements RowOutput, ColumnSink {
@@ -54,7 +53,7 @@ final class ColumnOutput implements RowOutput, ColumnSink {
             TaskMemory memory) {
         this.keyOf = key;
         this.valueOf = value;
-        this.encoder = new RecordEncoder(services.codecs(), false, true);
+        this.encoder = new RecordEncoder(services.codecs(), false, partitioner.usesHash());
         this.single = new PlainOutput(key, value, partitioner, encoder, writer, watch);
         this.flat = new FlatOutput(partitioner, reducers, writer, watch, memory, services.combineBytes() / 2);
     }
@@ -67,7 +66,7 @@ final class ColumnOutput implements RowOutput, ColumnSink {
         if (way != null && valueOf instanceof SomeComponents some && ++behindColumns <= FlatRows.MOST_ROWS) {
             // one whole record would make the reducer hold all columns for all rows
             Object key = keyOf.apply(row);
-            single.write(key, some.emptied(row), StructuralHash.hash(key));
+            single.write(key, some.emptied(row));
             return true;
         }
         return single.accept(row);
@@ -148,7 +147,7 @@ final class ColumnOutput implements RowOutput, ColumnSink {
                 Object key = known.key().make(rows, place);
                 Object value = known.value().make(rows, place);
                 single.adopt(key, value); // also of a row that goes nowhere: the next such one stays in columns
-                single.write(key, value, StructuralHash.hash(key));
+                single.write(key, value);
             } catch (Exception e) {
                 throw rows.failedAt(place, e);
             }

@@ -3,7 +3,6 @@ package io.evenkeel.internal.task;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.codec.Shredding;
-import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.combine.Unspillable;
 import io.evenkeel.internal.flat.BlockScatter;
 import io.evenkeel.internal.flat.FlatHashes;
@@ -16,7 +15,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes flat pairs for the reducers that the hashes of their keys name: as blocks of columns, or row by row where the writer
+ * Writes flat pairs for the reducers that their keys name: as blocks of columns, or row by row where the writer
  * takes none, or blocks would be small. Confined to the task's thread.
  */
 final class FlatOutput implements Closeable {
@@ -69,8 +68,8 @@ final class FlatOutput implements Closeable {
             reducersOfRows = new int[pairs.size()];
         }
         FlatRows keys = pairs.keys();
-        long[] ofKeys = hashes.of(keys);
-        place(keys, ofKeys);
+        long[] ofKeys = partitioner.usesHash() ? hashes.of(keys) : watch.hashes(keys, hashes);
+        partitioner.place(keys, ofKeys, reducersOfRows);
         pairs.lengths(lengths);
         watch.sawAll(keys, ofKeys, lengths, reducersOfRows);
         if (scatter != null) {
@@ -98,16 +97,6 @@ final class FlatOutput implements Closeable {
             writer.layout(layout);
         }
         form = pairs.shredding();
-    }
-
-    private void place(FlatRows keys, long[] ofKeys) throws Exception {
-        long ofNull = StructuralHash.hash(null);
-        for (int row = 0; row < keys.size(); row++) {
-            long hash = ofKeys[row];
-            reducersOfRows[row] = hash == ofNull
-                    ? partitioner.reducer(keys.value(row), hash)
-                    : StructuralHash.reducer(hash, reducers);
-        }
     }
 
     private void writeEach(FlatRows pairs) throws IOException {

@@ -1,7 +1,6 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.codec.Shredding;
-import io.evenkeel.internal.combine.GroupTable;
 import io.evenkeel.internal.combine.Unspillable;
 import io.evenkeel.internal.flat.FlatInput;
 import io.evenkeel.internal.flat.FlatRows;
@@ -29,7 +28,7 @@ final class HeldInput implements FlatInput {
         this.input = input;
         this.held = new RowsByKey(pairs);
         this.memory = memory.lease(new Unspillable("rows by their keys"));
-        this.mostBytes = Math.min(mostBytes, GroupTable.MOST_BYTES);
+        this.mostBytes = mostBytes;
     }
 
     /** Reads the input; false if there was no room for all. */

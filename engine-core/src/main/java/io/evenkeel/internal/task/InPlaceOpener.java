@@ -53,6 +53,11 @@ record InPlaceOpener(List<MergedRows.Part> parts, List<KeyedSide> sides, ReduceI
         return asShuffled(operator);
     }
 
+    @Override
+    public Records<Object> keyHashes(ReduceOperator.KeyHashes operator) {
+        throw losesKeys(operator);
+    }
+
     private Records<Object> asShuffled(ReduceOperator operator) throws Exception {
         List<LocalShuffle> kept = new ArrayList<>();
         try {

@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.flat.FlatHashes;
 import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.sketch.KeySample;
 import io.evenkeel.internal.sketch.KeySketch;
@@ -51,6 +52,16 @@ final class KeyWatch {
             if (reducers[row] != RowPartitioner.NOWHERE && counting.add(hashes[row], lengths[row])) {
                 counting.sample(sample(keys, row));
             }
+        }
+    }
+
+    /** The hashes of keys that are sorted by, and that may have none; there are none where keys are not watched. */
+    long[] hashes(FlatRows keys, FlatHashes hashes) {
+        try {
+            return sketcher == null ? new long[0] : hashes.of(keys);
+        } catch (EngineException e) {
+            sketcher = null; // keys of a class without equality can't be counted
+            return new long[0];
         }
     }
 

@@ -34,9 +34,10 @@ public sealed interface PartitionRule extends Serializable {
      * By the key's place among bounds, in natural order: the reducer is the number of bounds that are smaller than the
      * key, and one more for a key that is a bound which stands twice.
      *
-     * @param bounds the bounds in ascending order, fewer than {@code partitions}
+     * @param bounds the bounds in their order, fewer than {@code partitions}
+     * @param isDescending whether the order is the opposite of the natural one
      */
-    record ByRange(int partitions, EncodedRows bounds) implements PartitionRule {}
+    record ByRange(int partitions, EncodedRows bounds, boolean isDescending) implements PartitionRule {}
 
     /** By a function of the user's. */
     record ByFunction(Partitioner<Object> partitioner) implements PartitionRule {

@@ -181,8 +181,11 @@ public final class PartsThroughShuffles {
                 return side == 0 ? ofValues : PartsRead.NOTHING; // of the right rows only the keys count
             }
             return side == 0 ? ofValues.key() : ofValues.value();
-        } else if (operator instanceof ReduceOperator.Group group && group.order() == null) {
-            return ofRows.value().each();
+        } else if (operator instanceof ReduceOperator.Group group) {
+            Object order = group.order();
+            return ofRows.value().each().and(order == null ? PartsRead.NOTHING : FunctionReads.ofOrder(order));
+        } else if (operator instanceof ReduceOperator.Cogroup) {
+            return ofRows.value().side(side).each();
         } else if (operator instanceof ReduceOperator.Pairs) {
             return ofRows.value();
         }

@@ -49,11 +49,7 @@ final class PlainOutput implements RowOutput, ColumnSink {
 
     @Override
     public boolean accept(Object row) throws Exception {
-        Object keyOfRow = key.apply(row);
-        write(
-                keyOfRow,
-                Detachable.detach(value.apply(row)),
-                partitioner.usesHash() ? StructuralHash.hash(keyOfRow) : 0);
+        write(key.apply(row), Detachable.detach(value.apply(row)));
         return true;
     }
 
@@ -108,6 +104,11 @@ final class PlainOutput implements RowOutput, ColumnSink {
     }
 
     /** Writes one record. */
+    void write(@Nullable Object keyOfRow, @Nullable Object valueOfRow) throws Exception {
+        write(keyOfRow, valueOfRow, partitioner.usesHash() ? StructuralHash.hash(keyOfRow) : 0);
+    }
+
+    /** The same where the hash of its key is known. */
     void write(@Nullable Object keyOfRow, @Nullable Object valueOfRow, long hash) throws Exception {
         int reducer = partitioner.reducer(keyOfRow, hash);
         if (reducer == RowPartitioner.NOWHERE) {

@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.combine.GroupTable;
 import io.evenkeel.internal.flat.FlatInput;
 import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.plan.adapt.KeyChoice;
@@ -109,7 +110,12 @@ final class ReduceInputs {
 
     /** What takes pairs into memory, and leaves room for other structures of the task. */
     HeldInput hold(FlatInput input, Shredding pairs) {
-        return new HeldInput(input, pairs, spills.memory(), services.combineBytes());
+        return new HeldInput(input, pairs, spills.memory(), heldBytes());
+    }
+
+    /** How much memory rows may take that can't be spilled. */
+    long heldBytes() {
+        return Math.min(services.combineBytes(), GroupTable.MOST_BYTES);
     }
 
     /** The pairs of one input, with such keys. */

@@ -39,7 +39,7 @@ record ReduceOpener(ReduceInputs inputs) implements ReduceVisitor<Records<Object
 
     @Override
     public Records<Object> sort(ReduceOperator.Sort operator) throws Exception {
-        return SortedRows.of(inputs);
+        return SortReader.open(inputs, operator.isDescending());
     }
 
     @Override
@@ -50,5 +50,10 @@ record ReduceOpener(ReduceInputs inputs) implements ReduceVisitor<Records<Object
     @Override
     public Records<Object> cogroup(ReduceOperator.Cogroup operator) throws Exception {
         return new CogroupedRows(GroupReader.read(inputs, operator.sides()));
+    }
+
+    @Override
+    public Records<Object> keyHashes(ReduceOperator.KeyHashes operator) {
+        return new HashesOfKeys(inputs.open(0));
     }
 }

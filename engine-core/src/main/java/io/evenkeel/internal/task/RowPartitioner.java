@@ -3,10 +3,17 @@ package io.evenkeel.internal.task;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.Partitioner;
+import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.NaturalOrder;
+import io.evenkeel.internal.codec.Shredding;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.flat.BlockScatter;
+import io.evenkeel.internal.flat.FlatColumn;
+import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.flat.ValuePool;
+import io.evenkeel.internal.flat.WordKind;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +30,29 @@ abstract class RowPartitioner {
      * @param hash the key's structural hash; looked at by hash partitioning only
      */
     abstract int reducer(@Nullable Object key, long hash) throws Exception;
+
+    /** Whether {@link #place} may be called. */
+    boolean takesColumns() {
+        return usesHashOnly();
+    }
+
+    /**
+     * Tells the reducers of the next rows.
+     *
+     * @param hashes those of the keys, where they are {@link #usesHash used}
+     */
+    void place(FlatRows keys, long[] hashes, int[] into) throws Exception {
+        throw new IllegalStateException("rows are placed one by one");
+    }
+
+    /** The same by hashes, of which only that of null may not say all. */
+    final void placeByHash(FlatRows keys, long[] hashes, int partitions, int[] into) throws Exception {
+        long ofNull = StructuralHash.hash(null);
+        for (int row = 0; row < keys.size(); row++) {
+            long hash = hashes[row];
+            into[row] = hash == ofNull ? reducer(keys.value(row), hash) : StructuralHash.reducer(hash, partitions);
+        }
+    }
 
     /** Whether the hash of the key is needed. */
     abstract boolean usesHash();
@@ -44,7 +74,8 @@ abstract class RowPartitioner {
         } else if (rule instanceof PartitionRule.ByFunction function) {
             return new ByFunction(function.partitioner());
         }
-        return new ByRange(((PartitionRule.ByRange) rule).bounds().decode(codecs));
+        PartitionRule.ByRange range = (PartitionRule.ByRange) rule;
+        return new ByRange(range.bounds().decode(codecs), NaturalOrder.of(range.isDescending()));
     }
 
     private static final class ByHash extends RowPartitioner {
@@ -53,6 +84,11 @@ abstract class RowPartitioner {
 
         ByHash(int partitions) {
             this.partitions = partitions;
+        }
+
+        @Override
+        void place(FlatRows keys, long[] hashes, int[] into) throws Exception {
+            placeByHash(keys, hashes, partitions, into);
         }
 
         @Override
@@ -77,6 +113,11 @@ abstract class RowPartitioner {
             this.partitions = partitions;
             this.dropsNull = dropsNull;
             this.next = first;
+        }
+
+        @Override
+        void place(FlatRows keys, long[] hashes, int[] into) throws Exception {
+            placeByHash(keys, hashes, partitions, into);
         }
 
         @Override
@@ -124,13 +165,59 @@ abstract class RowPartitioner {
 
         private final Object[] bounds;
         private final boolean[] isDoubled;
-        private final Comparator<Object> order = NaturalOrder.nullsFirst();
+        private final Comparator<Object> order;
 
-        ByRange(List<Object> bounds) {
+        /** The pool of the keys that came last, and the reducers of its values, counted from 1; 0 where that is not known. */
+        private @Nullable ValuePool pool;
+
+        private int[] ofValues = {};
+
+        ByRange(List<Object> bounds, Comparator<Object> order) {
+            this.order = order;
             this.bounds = bounds.toArray();
             this.isDoubled = new boolean[bounds.size()];
             for (int i = 0; i + 1 < isDoubled.length; i++) {
                 isDoubled[i] = order.compare(bounds.get(i), bounds.get(i + 1)) == 0;
+            }
+        }
+
+        @Override
+        boolean takesColumns() {
+            return true;
+        }
+
+        @Override
+        void place(FlatRows keys, long[] hashes, int[] into) {
+            Shredding form = keys.shredding();
+            if (form.kind() == Shredding.Kind.ENCODED) {
+                placeEncoded(keys, into);
+                return;
+            }
+            WordKind kind = form.kind() == Shredding.Kind.NUMBER ? WordKind.of(form.type()) : null;
+            for (int row = 0; row < keys.size(); row++) {
+                into[row] = reducer(
+                        kind == null
+                                ? keys.value(row)
+                                : kind.boxed(keys.column(0).get(row)),
+                        0);
+            }
+        }
+
+        /** A value is compared with the bounds once, however many rows have it. */
+        private void placeEncoded(FlatRows keys, int[] into) {
+            FlatColumn numbers = keys.column(0);
+            ValuePool values = numbers.pool();
+            if (values != pool || ofValues.length < values.size()) {
+                ofValues = values == pool ? Arrays.copyOf(ofValues, 2 * values.size()) : new int[values.size()];
+                pool = values;
+            }
+            ByteReader in = new ByteReader();
+            for (int row = 0; row < keys.size(); row++) {
+                int number = (int) numbers.get(row);
+                if (ofValues[number] == 0) {
+                    ofValues[number] = 1 + reducer(values.value(number, keys.codec(), in), 0);
+                }
+                into[row] = ofValues[number] - 1;
             }
         }
 

@@ -135,7 +135,7 @@ final class ShuffleTask {
             return new CombiningOutput(
                     output, combiner, partitioner, writer, services.codecs(), spills, services.combineBytes(), keys);
         }
-        if (partitioner.usesHashOnly()) {
+        if (partitioner.takesColumns()) {
             return new ColumnOutput(
                     output.key(),
                     output.value(),

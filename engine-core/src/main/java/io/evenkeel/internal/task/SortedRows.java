@@ -5,6 +5,9 @@ import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.NaturalOrder;
+import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.flat.FlatInput;
+import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.sort.ExternalSorter;
@@ -14,7 +17,7 @@ import java.io.IOException;
 import java.util.Comparator;
 
 /**
- * The values of a shuffle in the natural order of their keys. Where all keys are written by one codec that can tell the
+ * The values of a shuffle in the order of their keys, sorted as bytes. Where all keys are written by one codec that can tell the
  * order from bytes, no key is decoded; else keys are compared as objects. Confined to the task's thread.
  */
 final class SortedRows implements Records<Object> {
@@ -30,47 +33,93 @@ final class SortedRows implements Records<Object> {
         this.valueCodec = valueCodec;
     }
 
-    /** Reads the whole share of the reducer and sorts it. */
-    static SortedRows of(ReduceInputs inputs) throws IOException {
-        Codec<Object> tagged = inputs.codecs().tagged();
-        Codec<Object> key = inputs.keyCodec().orElse(tagged);
-        Codec<Object> value = inputs.valueCodec(0).orElse(tagged);
-        RecordComparator comparator = key.ordered()
-                ? (left, leftOffset, leftLength, right, rightOffset, rightLength) ->
-                        key.compareEncoded(left, leftOffset, right, rightOffset)
-                : comparingObjects(key);
-        ExternalSorter sorter = new ExternalSorter(inputs.spills(), comparator);
-        try (ShuffleCursor cursor = inputs.open(0)) {
-            insertAll(cursor, sorter, key, value);
-            return new SortedRows(sorter.sorted(), key, value);
-        } catch (Throwable e) {
-            Closing.after(e, sorter);
-            throw e;
-        }
+    /** Reads the whole share of the reducer and sorts it, with keys that a codec writes. */
+    static SortedRows of(ReduceInputs inputs, Codec<Object> key, boolean isDescending) throws IOException {
+        Codec<Object> value = inputs.valueCodec(0).orElse(inputs.codecs().tagged());
+        return new Sorting(inputs, key, value, isDescending).sorted(sorting -> {
+            try (ShuffleCursor cursor = inputs.open(0)) {
+                sorting.insertAll(cursor);
+            }
+        });
     }
 
-    private static void insertAll(ShuffleCursor cursor, ExternalSorter sorter, Codec<Object> key, Codec<Object> value)
-            throws IOException {
-        ByteWriter encoded = new ByteWriter(256);
-        while (cursor.next()) {
-            ByteReader in = cursor.in();
-            byte[] bytes = in.array();
-            int start = in.position();
-            if (cursor.keyCodec() == key && cursor.valueCodec() == value) {
-                key.skip(in);
-                value.skip(in);
-                sorter.insert(prefix(key, bytes, start), bytes, start, in.position() - start);
-            } else {
-                encoded.reset();
-                key.write(cursor.keyCodec().read(in), encoded);
-                value.write(cursor.valueCodec().read(in), encoded);
-                sorter.insert(prefix(key, encoded.array(), 0), encoded.array(), 0, encoded.position());
+    /** Reads flat pairs and sorts them. */
+    static SortedRows of(ReduceInputs inputs, Shredding pairs, boolean isDescending, FlatInput all) throws IOException {
+        return new Sorting(
+                        inputs,
+                        pairs.parts().get(0).ownCodec(),
+                        pairs.parts().get(1).ownCodec(),
+                        isDescending)
+                .sorted(sorting -> sorting.insertAll(all));
+    }
+
+    /** What puts all records into the sorter. */
+    private interface Filling {
+        void fill(Sorting sorting) throws IOException;
+    }
+
+    private static final class Sorting {
+        private final Codec<Object> key;
+        private final Codec<Object> value;
+        private final ExternalSorter sorter;
+        private final ByteWriter encoded = new ByteWriter(256);
+
+        /** All bits where the order is descending. */
+        private final long turned;
+
+        Sorting(ReduceInputs inputs, Codec<Object> key, Codec<Object> value, boolean isDescending) {
+            RecordComparator order = key.ordered()
+                    ? (left, leftOffset, leftLength, right, rightOffset, rightLength) ->
+                            key.compareEncoded(left, leftOffset, right, rightOffset)
+                    : comparingObjects(key);
+            RecordComparator opposite = (one, oneOffset, oneLength, other, otherOffset, otherLength) ->
+                    order.compare(other, otherOffset, otherLength, one, oneOffset, oneLength);
+            this.key = key;
+            this.value = value;
+            this.sorter = new ExternalSorter(inputs.spills(), isDescending ? opposite : order);
+            this.turned = isDescending ? -1 : 0;
+        }
+
+        SortedRows sorted(Filling filling) throws IOException {
+            try {
+                filling.fill(this);
+                return new SortedRows(sorter.sorted(), key, value);
+            } catch (Throwable e) {
+                Closing.after(e, sorter);
+                throw e;
             }
         }
-    }
 
-    private static long prefix(Codec<Object> key, byte[] bytes, int offset) {
-        return key.ordered() ? key.orderPrefix(bytes, offset) : 0;
+        void insertAll(ShuffleCursor cursor) throws IOException {
+            while (cursor.next()) {
+                ByteReader in = cursor.in();
+                int start = in.position();
+                if (cursor.keyCodec() == key && cursor.valueCodec() == value) {
+                    key.skip(in);
+                    value.skip(in);
+                    insert(in.array(), start, in.position() - start);
+                } else {
+                    encoded.reset();
+                    key.write(cursor.keyCodec().read(in), encoded);
+                    value.write(cursor.valueCodec().read(in), encoded);
+                    insert(encoded.array(), 0, encoded.position());
+                }
+            }
+        }
+
+        void insertAll(FlatInput input) throws IOException {
+            for (FlatRows pairs = input.next(); pairs != null; pairs = input.next()) {
+                for (int row = 0; row < pairs.size(); row++) {
+                    encoded.reset();
+                    pairs.write(row, encoded);
+                    insert(encoded.array(), 0, encoded.position());
+                }
+            }
+        }
+
+        private void insert(byte[] bytes, int start, int length) throws IOException {
+            sorter.insert(key.ordered() ? turned ^ key.orderPrefix(bytes, start) : 0, bytes, start, length);
+        }
     }
 
     private static RecordComparator comparingObjects(Codec<Object> key) {

@@ -221,6 +221,9 @@ public final class StagePlanner {
      * them out in the same way.
      */
     private static NullKeys nullKeys(ReduceOperator operator, int side, ExchangeNode exchange) {
+        if (operator instanceof ReduceOperator.KeyHashes hashes) {
+            return nullKeys(new ReduceOperator.Join(hashes.type()), hashes.side(), exchange);
+        }
         boolean isPlain = exchange.partitioning() instanceof Partitioning.Hash
                 && exchange.combiner().isEmpty();
         if (isPlain
@@ -248,7 +251,7 @@ public final class StagePlanner {
         } else if (exchange.partitioning() instanceof Partitioning.Range range) {
             List<Object> bounds = range.bounds().get();
             return new PartitionRule.ByRange(
-                    partitions, EncodedRows.encode(bounds == null ? List.of() : bounds, codecs));
+                    partitions, EncodedRows.encode(bounds == null ? List.of() : bounds, codecs), range.isDescending());
         }
         if (exchange.partitioning() instanceof Partitioning.Custom custom) {
             return new PartitionRule.ByFunction(custom.partitioner());

@@ -76,6 +76,29 @@ public final class RandomTablePlan {
         }
     }
 
+    /** Keys that compare as equal where they are not. */
+    record ByWord(String word, int id) implements Comparable<ByWord> {
+        @Override
+        public int compareTo(ByWord other) {
+            return String.valueOf(word).compareTo(String.valueOf(other.word));
+        }
+    }
+
+    private static final List<SerializableFunction<Row, Comparable<?>>> ORDERS = List.of(
+            Row::id,
+            Row::large,
+            Row::small,
+            Row::ratio,
+            Row::part,
+            Row::word,
+            Row::boxed,
+            Row::day,
+            Row::colour,
+            row -> -row.ratio(),
+            row -> row.id() > 5,
+            row -> "a long beginning " + row.word(),
+            row -> new ByWord(row.word(), row.id()));
+
     private static final List<SerializableFunction<Row, Object>> KEYS = List.of(
             Row::id,
             Row::large,
@@ -129,6 +152,10 @@ public final class RandomTablePlan {
                     List.of(Aggregators.count(), Aggregators.sumLong(row -> row.boxed() == null ? 1 : row.boxed()))),
             Aggregators.top(3, Double::compare).on(Row::ratio),
             Aggregators.countDistinct().on(Row::boxed),
+            Aggregators.<Row, Long>top(2, Row::large)
+                    .mapped(rows -> rows.stream().map(Row::id).toList()),
+            Aggregators.<Long>top(12, Long::compare).on(Row::large),
+            Aggregators.both(Aggregators.<Row, Long>max(Row::large).mapped(Row::id), Aggregators.count()),
             Aggregator.<Row, Sums, Sums>of(
                     RandomTablePlan::sums, (sums, row) -> sums.plus(sums(row)), Sums::plus, sums -> sums));
 
@@ -208,7 +235,7 @@ public final class RandomTablePlan {
                 session.range(first, first + any(List.of(600, 3_000, 8_000, 30_000)))
                         .map(seed -> row(seed, different, hot, nulls)),
                 StorageLevel.MEMORY_AND_DISK);
-        for (int steps = random.nextInt(4); steps > 0; steps--) {
+        for (int steps = random.nextInt(random.nextInt(4) == 0 ? 9 : 4); steps > 0; steps--) {
             int bound = 2 + random.nextInt(4);
             rows = switch (random.nextInt(5)) {
                 case 0 -> rows.filter(row -> row.id() % bound != 0);
@@ -246,13 +273,64 @@ public final class RandomTablePlan {
     private KeyedDataset<Object, ?> byKey() {
         SerializableFunction<Row, Object> key = any(KEYS);
         KeyedDataset<Object, Row> rows = table().keyBy(key);
-        return switch (random.nextInt(9)) {
+        return switch (random.nextInt(14)) {
             case 0, 1 -> rows.aggregate(any(AGGREGATORS).<Object>mapped(result -> result));
             case 2 -> rows.mapValues(RandomTablePlan::sums).reduceByKey(Sums::plus);
             case 3 -> rows.mapValues(any(VALUES)).groupByKey().mapValues(RandomTablePlan::inOrder);
             case 4 -> rows.mapValues(Row::small).distinct();
+            case 5, 6 -> byFunctions(rows);
+            case 7, 8 -> sorted(rows.values());
+            case 9 ->
+                rows.sortedGroups(Row::small).mapValues(group -> {
+                    long hash = 0;
+                    for (Row row : group) {
+                        hash = 31 * hash + row.id();
+                    }
+                    return hash;
+                });
             default -> joined(rows.mapValues(any(VALUES)), table().keyBy(key));
         };
+    }
+
+    /** Results that are words, objects, or first the one and then the other. */
+    private KeyedDataset<Object, ?> byFunctions(KeyedDataset<Object, Row> rows) {
+        return switch (random.nextInt(6)) {
+            case 0 -> rows.mapValues(Row::ratio).reduceByKey(Double::sum);
+            case 1 -> rows.mapValues(Row::id).reduceByKey((one, other) -> Math.max(one, other));
+            case 2 ->
+                rows.mapValues(Row::boxed)
+                        .reduceByKey((one, other) -> one == null || other == null ? null : (Integer) (one + other));
+            case 3 ->
+                rows.<Number>mapValues(row -> 1)
+                        .reduceByKey((one, other) -> count(one.longValue() + other.longValue()));
+            case 4 -> rows.aggregateByKey(() -> new Sums(0, 0, 0), (sums, row) -> sums.plus(sums(row)), Sums::plus);
+            default ->
+                rows.aggregateByKey(
+                                () -> new long[2],
+                                (sums, row) -> {
+                                    sums[row.id() & 1] += row.large();
+                                    return sums;
+                                },
+                                (sums, more) -> new long[] {sums[0] + more[0], sums[1] + more[1]})
+                        .mapValues(sums -> Pair.of(sums[0], sums[1]));
+        };
+    }
+
+    private static Number count(long count) {
+        return count < 40 ? (Number) (int) count : (Number) count;
+    }
+
+    /** Each row with its place. */
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the keys of one function are of one class
+    private KeyedDataset<Object, ?> sorted(Dataset<Row> rows) {
+        SerializableFunction key = any(ORDERS);
+        Dataset<?> sorted = switch (random.nextInt(4)) {
+            case 0 -> rows.sortBy(key);
+            case 1 -> rows.sortByDescending(key);
+            case 2 -> rows.keyBy(key).mapValues(any(VALUES)).sortByKeyDescending();
+            default -> rows.map(key).sortBy(value -> (Comparable) value);
+        };
+        return sorted.zipWithIndex().mapToPair(row -> Pair.<Object, Object>of(row.value(), row.key()));
     }
 
     private static long inOrder(Iterable<Object> values) {

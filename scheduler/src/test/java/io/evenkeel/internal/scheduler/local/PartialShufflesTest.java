@@ -80,6 +80,41 @@ class PartialShufflesTest {
     }
 
     @Test
+    void whatIsKeptOfAJoinIsAllThatIsWrittenForIt() {
+        try (TestCluster cluster = cluster()) {
+            Dataset<Row> rows = file(cluster.session());
+            Dataset<Long> kept = rows.keyBy(Row::id)
+                    .join(rows.keyBy(Row::id))
+                    .map(row -> row.value().left().number())
+                    .cache();
+            written(cluster);
+
+            assertThat(kept.reduce(Long::sum)).contains(ROWS * (ROWS - 1L) / 2);
+            assertThat(written(cluster)).isBetween(1L, ROWS * 40L);
+        }
+    }
+
+    @Test
+    void cogroupsAndSortedGroupsGetWhatIsLookedAt() {
+        try (TestCluster cluster = cluster()) {
+            KeyedDataset<Integer, Row> rows = file(cluster.session()).keyBy(Row::id);
+            written(cluster);
+
+            assertThat(rows.cogroup(rows)
+                            .map(row -> row.value().second().iterator().next().number())
+                            .reduce(Math::max))
+                    .contains(ROWS - 1L);
+            assertThat(written(cluster)).isBetween(1L, ROWS * 40L);
+
+            assertThat(rows.sortedGroups(Row::number)
+                            .map(row -> row.value().iterator().next().id())
+                            .reduce(Math::max))
+                    .contains(ROWS - 1);
+            assertThat(written(cluster)).isBetween(1L, ROWS * 40L);
+        }
+    }
+
+    @Test
     void aRowInAMessageSaysWhatItLacks() {
         try (TestCluster cluster = cluster()) {
             Dataset<Row> sorted = file(cluster.session()).sortBy(Row::id);

@@ -8,9 +8,11 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.dataset.Skew;
+import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
+import java.io.Serializable;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -162,7 +164,104 @@ class ShuffledRecordsTest {
                     .map(row -> row.value().right().id()),
             (a, b) -> a.keyBy(Row::id).cogroup(b.keyBy(Row::boxed)).mapValues(groups -> count(groups.second())),
             (a, b) -> a.keyBy(Row::id).partitionByHash().map(row -> row.value().large()),
+            (a, b) -> a.keyBy(Row::small).cogroup(b.keyBy(Row::boxed)).mapValues(groups -> {
+                long sum = 0;
+                for (Row row : groups.first()) {
+                    sum += row.large();
+                }
+                for (Row row : groups.second()) {
+                    sum += String.valueOf(row.word()).length();
+                }
+                return sum;
+            }),
+            (a, b) -> a.keyBy(Row::small)
+                    .cogroup(b.keyBy(Row::id))
+                    .mapValues(groups -> groups.detached().toString()),
+            (a, b) -> a.keyBy(Row::small)
+                    .sortedGroups(SerializableComparator.comparing(Row::day)
+                            .thenComparing(Row::large)
+                            .reversed())
+                    .mapValues(group -> group.iterator().next().id()),
+            (a, b) -> a.keyBy(Row::id)
+                    .join(b.keyBy(Row::small))
+                    .map(row -> row.value().right().price())
+                    .cache(),
+            (a, b) -> a.keyBy(Row::day)
+                    .aggregateByKey(Sum::new, Sum::add, Sum::merge)
+                    .mapValues(Sum::total),
+            (a, b) -> a.keyBy(Row::day)
+                    .aggregateByKey(Sum::new, Sum::addOnce, Sum::merge)
+                    .mapValues(Sum::total),
             (a, b) -> a.repartition(3).map(Row::word));
+
+    /** Programs that join what conditions leave. */
+    private static final List<Program> FILTERED = List.of(
+            (a, b) -> some(a).keyBy(Row::id).join(b.keyBy(Row::boxed)),
+            (a, b) -> a.keyBy(Row::word)
+                    .join(some(b).keyBy(Row::word))
+                    .map(row -> row.value().left().large()),
+            (a, b) ->
+                    some(a).keyBy(Row::boxed).leftOuterJoin(b.keyBy(Row::boxed).mapValues(Row::twice)),
+            (a, b) -> a.keyBy(Row::boxed).leftOuterJoin(some(b).keyBy(Row::boxed)),
+            (a, b) -> a.keyBy(Row::boxed).rightOuterJoin(some(b).keyBy(Row::boxed)),
+            (a, b) -> some(a).keyBy(Row::boxed).fullOuterJoin(some(b).keyBy(Row::id)),
+            (a, b) -> some(a).keyBy(Row::id).semiJoin(b.keyBy(Row::boxed)),
+            (a, b) -> a.keyBy(Row::price).semiJoin(some(b).keyBy(Row::price)),
+            (a, b) -> some(a).keyBy(Row::boxed).antiJoin(b.keyBy(Row::boxed)),
+            (a, b) -> a.keyBy(Row::boxed).antiJoin(some(b).keyBy(Row::boxed)),
+            (a, b) -> some(a).map(Row::boxed).subtract(b.map(Row::boxed)),
+            (a, b) -> some(a).keyBy(row -> new Two(row.word(), row.id() % 2))
+                    .join(b.keyBy(row -> new Two(row.word(), row.id() % 2))),
+            (a, b) -> some(a).keyBy(row -> row.ratio() * row.id() + row.id()).semiJoin(b.keyBy(row -> row.id() * 2.5)),
+            (a, b) -> a.filter(row -> row.id() < 0).keyBy(Row::id).join(b.keyBy(Row::id)),
+            (a, b) -> some(a).keyBy(Row::id)
+                    .join(b.keyBy(Row::id))
+                    .values()
+                    .keyBy(both -> both.right().boxed())
+                    .join(a.keyBy(Row::id))
+                    .mapValues(row -> row.left().left().word() + row.right().small()));
+
+    private static Dataset<Row> some(Dataset<Row> rows) {
+        return rows.filter(row -> row.small() < 5);
+    }
+
+    /** An accumulator that changes. */
+    static class Sum implements Serializable {
+        private static final long serialVersionUID = 1L;
+
+        long total;
+
+        Sum add(Row row) {
+            total += row.small();
+            return this;
+        }
+
+        /** From the second row on another class adds, which looks at another component. */
+        Sum addOnce(Row row) {
+            Sum next = new OtherSum();
+            next.total = total;
+            return next;
+        }
+
+        Sum merge(Sum other) {
+            total += other.total;
+            return this;
+        }
+
+        long total() {
+            return Long.signum(total) * (this instanceof OtherSum ? 1 : total);
+        }
+    }
+
+    static final class OtherSum extends Sum {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        Sum addOnce(Row row) {
+            total += row.id();
+            return this;
+        }
+    }
 
     /** Programs whose second dataset has room in memory. */
     private static final List<Program> BROADCASTS = List.of(
@@ -251,6 +350,7 @@ class ShuffledRecordsTest {
             Random random = new Random(seed);
             ExecutorSize size = new ExecutorSize(1, 2, ByteSize.ofMib(64));
             List<String> all = new ArrayList<>(List.of("evenkeel.default.parallelism", "2")); // rows enough for columns
+            all.addAll(List.of("evenkeel.join.keyFilter.minOtherFiles", "0b"));
             all.addAll(List.of(settings));
             try (TestCluster cluster = TestCluster.of(size, directory, all.toArray(String[]::new))) {
                 EngineSession session = cluster.session();
@@ -260,6 +360,7 @@ class ShuffledRecordsTest {
                 Dataset<Row> second = session.of(b.collect());
                 List<Program> programs = new ArrayList<>(PROGRAMS);
                 programs.addAll(settings.length == 0 ? BROADCASTS : List.of());
+                programs.addAll(FILTERED);
                 for (int program = 0; program < programs.size(); program++) {
                     List<String> found = texts(programs.get(program).apply(a, b));
                     List<String> expected = texts(programs.get(program).apply(first, second));

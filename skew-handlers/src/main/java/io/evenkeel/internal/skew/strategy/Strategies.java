@@ -1,5 +1,6 @@
 package io.evenkeel.internal.skew.strategy;
 
+import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.KeptRows;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.dataset.Skew;
@@ -40,6 +41,12 @@ public final class Strategies implements SkewStrategies {
         return pays && Legality.mayCopy(type, small)
                 ? Optional.of(Skew.broadcast(small, settings.broadcastThreshold()))
                 : Optional.empty();
+    }
+
+    @Override
+    public <K, V> Optional<KeyedDataset<K, V>> withKeys(
+            SkewRewriting rewriting, KeyedDataset<K, V> rows, long bytes, Dataset<long[]> hashes) {
+        return KeyFiltering.filter(rewriting, rows, bytes, hashes);
     }
 
     /** Refuses what would give other rows, before anything runs. */

@@ -15,6 +15,10 @@ public final class StrategySettingGroup implements SettingGroup {
     @Override
     public List<Setting<?>> settings() {
         return List.of(
-                StrategySettings.BROADCAST_THRESHOLD, StrategySettings.SMALL_FILES, StrategySettings.LARGE_FILES);
+                StrategySettings.BROADCAST_THRESHOLD,
+                StrategySettings.SMALL_FILES,
+                StrategySettings.LARGE_FILES,
+                StrategySettings.FILTERED_KEYS,
+                StrategySettings.FILTERED_FILES);
     }
 }

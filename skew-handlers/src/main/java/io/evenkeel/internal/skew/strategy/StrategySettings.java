@@ -11,7 +11,12 @@ import io.evenkeel.internal.config.Setting;
  * @param smallFiles up to this size the files of a side are small
  * @param largeFiles from this size on those of the other side are large
  */
-public record StrategySettings(ByteSize broadcastThreshold, ByteSize smallFiles, ByteSize largeFiles) {
+public record StrategySettings(
+        ByteSize broadcastThreshold,
+        ByteSize smallFiles,
+        ByteSize largeFiles,
+        int filteredKeys,
+        ByteSize filteredFiles) {
 
     public static final Setting<ByteSize> BROADCAST_THRESHOLD = Setting.size(
             "evenkeel.skew.broadcast.threshold",
@@ -40,8 +45,28 @@ public record StrategySettings(ByteSize broadcastThreshold, ByteSize smallFiles,
             new ByteSize(Long.MAX_VALUE),
             "It does so only if the files of the other side have at least this size.");
 
+    public static final Setting<Integer> FILTERED_KEYS = Setting.integer(
+            "evenkeel.join.keyFilter.maxKeys",
+            2_000_000,
+            0,
+            1 << 26,
+            "Where conditions leave one side of a join at most so many rows, that side is shuffled first, and rows of the other"
+                    + " side whose keys it has not are dropped before their shuffle; 0 for never. A small heap allows fewer.");
+
+    public static final Setting<ByteSize> FILTERED_FILES = Setting.size(
+            "evenkeel.join.keyFilter.minOtherFiles",
+            ByteSize.ofMib(16),
+            "b",
+            new ByteSize(0),
+            new ByteSize(Long.MAX_VALUE),
+            "They are dropped only if the files of the other side have at least this size.");
+
     public static StrategySettings from(Configuration configuration) {
         return new StrategySettings(
-                configuration.get(BROADCAST_THRESHOLD), configuration.get(SMALL_FILES), configuration.get(LARGE_FILES));
+                configuration.get(BROADCAST_THRESHOLD),
+                configuration.get(SMALL_FILES),
+                configuration.get(LARGE_FILES),
+                configuration.get(FILTERED_KEYS),
+                configuration.get(FILTERED_FILES));
     }
 }

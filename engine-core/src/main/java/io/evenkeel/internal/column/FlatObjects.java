@@ -1,0 +1,35 @@
+package io.evenkeel.internal.column;
+
+import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.flat.FlatRows;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the objects of flat rows by way of typed columns, without encoding them. Confined to the task's thread. */
+public final class FlatObjects {
+
+    private final TypedColumns typed;
+
+    private FlatObjects(Shredding shredding) {
+        this.typed = new TypedColumns(shredding);
+    }
+
+    /** For so many rows of a form; none where they are too few to pay, or have parts that change, which objects would share. */
+    public static Optional<FlatObjects> of(Shredding shredding, int rows) {
+        return rows >= ColumnBatch.FEWEST_ROWS && sharesNothing(shredding)
+                ? Optional.of(new FlatObjects(shredding))
+                : Optional.empty();
+    }
+
+    private static boolean sharesNothing(Shredding part) {
+        return part.kind() == Shredding.Kind.ENCODED
+                ? part.isImmutable()
+                : part.parts().stream().allMatch(FlatObjects::sharesNothing);
+    }
+
+    /** Makes those of some rows by their places, as often as wanted, also when the rows have gone. */
+    public IntFunction<@Nullable Object> of(FlatRows rows) {
+        return typed.of(rows, null)::row;
+    }
+}

@@ -1,0 +1,85 @@
+package io.evenkeel.internal.scheduler.skew;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.event.EngineEvent;
+import io.evenkeel.internal.scheduler.local.TestCluster;
+import io.evenkeel.stats.LongAccumulator;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How many rows are shuffled for a join one side of which conditions leave a part of. */
+class FilteredJoinsTest {
+
+    private static final int SALES = 40_000;
+    private static final int SHOPS = 10_000;
+
+    @TempDir
+    private Path directory;
+
+    record Sale(int shop, long cents) {}
+
+    /** Counts the rows of a join of a hundredth of the shops with all sales; gives how many rows were shuffled for it. */
+    private long shuffled(boolean isDeterminate, String... settings) throws IOException {
+        Path sales = write("sales.csv", SALES);
+        Path shops = write("shops.csv", SHOPS);
+        try (TestCluster cluster = TestCluster.of(2, 2, directory, settings)) {
+            EngineSession session = cluster.session();
+            LongAccumulator asked = session.longAccumulator("asked");
+            Dataset<Sale> some = session.csv(shops.toString())
+                    .records(Sale.class)
+                    .filter(shop -> {
+                        asked.add(1);
+                        return shop.shop() % 100 == 0;
+                    });
+            Dataset<?> joined = session.csv(sales.toString())
+                    .records(Sale.class)
+                    .keyBy(Sale::shop)
+                    .join((isDeterminate ? some : some.indeterminate()).keyBy(Sale::shop));
+
+            assertThat(joined.count()).isEqualTo(SALES / 100);
+            assertThat(joined.count()).as("again").isEqualTo(SALES / 100);
+            assertThat(asked.value()).as("calls of the condition").isEqualTo(SHOPS);
+            return cluster.events(EngineEvent.TaskEnded.class)
+                    .mapToLong(task -> task.metrics().shuffleRecordsWritten())
+                    .sum();
+        }
+    }
+
+    private Path write(String name, int rows) throws IOException {
+        StringBuilder text = new StringBuilder("shop,cents\n");
+        IntStream.range(0, rows)
+                .forEach(row -> text.append(row % SHOPS).append(',').append(row).append('\n'));
+        return Files.writeString(directory.resolve(name), text);
+    }
+
+    @Test
+    void rowsWhoseKeysTheOtherSideHasNotAreDropped() throws IOException {
+        assertThat(shuffled(true, "evenkeel.join.keyFilter.minOtherFiles", "0b"))
+                .isBetween((SALES + SHOPS) / 100L, (SALES + SHOPS) / 50L);
+    }
+
+    @Test
+    void notWhereFilesAreSmall() throws IOException {
+        assertThat(shuffled(true)).isEqualTo(SALES + SHOPS / 100);
+    }
+
+    @Test
+    void notWhereKeysAreTooMany() throws IOException {
+        assertThat(shuffled(
+                        true, "evenkeel.join.keyFilter.minOtherFiles", "0b", "evenkeel.join.keyFilter.maxKeys", "99"))
+                .isEqualTo(SALES + SHOPS / 100);
+    }
+
+    @Test
+    void notWhereKeysMayBeOthersTheNextTime() throws IOException {
+        assertThat(shuffled(false, "evenkeel.join.keyFilter.minOtherFiles", "0b"))
+                .isEqualTo(SALES + SHOPS / 100);
+    }
+}

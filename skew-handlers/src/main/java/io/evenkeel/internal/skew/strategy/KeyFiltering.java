@@ -1,0 +1,116 @@
+package io.evenkeel.internal.skew.strategy;
+
+import io.evenkeel.broadcast.Broadcast;
+import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.internal.column.ColumnJoin;
+import io.evenkeel.internal.column.HeldSide;
+import io.evenkeel.internal.column.PlacedValues;
+import io.evenkeel.internal.dataset.SkewRewriting;
+import io.evenkeel.internal.operator.MapMultiOperator;
+import io.evenkeel.internal.operator.Operator;
+import io.evenkeel.internal.operator.PartitionAction;
+import io.evenkeel.internal.record.Records;
+import io.evenkeel.operator.TaskContext;
+import io.evenkeel.record.Pair;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Drops rows of one side of a join before its shuffle, by a {@link KeyFilter} of the keys that the other side has. Which ones it
+ * drops depends on their keys alone, so a task that runs again writes the same. Stateless.
+ */
+final class KeyFiltering {
+
+    /** With fewer bytes of files for each key of the other side most rows would pass; some thousand keys cost nothing. */
+    private static final int BYTES_OF_KEY = 32;
+
+    private static final int FEW_KEYS = 1 << 16;
+
+    /** How many bytes of the driver's heap there are for each hash that it gathers. */
+    private static final int HEAP_OF_KEY = 256;
+
+    private KeyFiltering() {}
+
+    /** As {@link SkewStrategies#withKeys}. */
+    static <K, V> Optional<KeyedDataset<K, V>> filter(
+            SkewRewriting rewriting, KeyedDataset<K, V> rows, long bytes, Dataset<long[]> hashes) {
+        StrategySettings settings = StrategySettings.from(rewriting.configuration());
+        long most = Math.min(
+                Math.min(settings.filteredKeys(), Runtime.getRuntime().maxMemory() / HEAP_OF_KEY),
+                Math.max(FEW_KEYS, bytes / BYTES_OF_KEY));
+        if (most == 0 || bytes < settings.filteredFiles().bytes()) {
+            return Optional.empty();
+        }
+        Gathered all = new Gathered(most);
+        rewriting.runAsPlanned(hashes, gathering(most), "look at keys", (partition, some) -> all.addAll(some));
+        return all.areTooMany()
+                ? Optional.empty()
+                : Optional.of(rewriting.pipe(rows, new Passing<>(rewriting.broadcast(KeyFilter.of(all.hashes)))));
+    }
+
+    /** What a task tells: how many keys it has seen, and their hashes unless they are too many. */
+    record Seen(long keys, List<long[]> hashes) {}
+
+    /** Hashes, as long as they are few enough. Confined to one thread. */
+    private static final class Gathered {
+        private final long most;
+        private final List<long[]> hashes = new ArrayList<>();
+        private long keys;
+
+        Gathered(long most) {
+            this.most = most;
+        }
+
+        /** False once they are too many. */
+        boolean addAll(Seen more) {
+            keys += more.keys();
+            hashes.addAll(more.hashes());
+            if (areTooMany()) {
+                hashes.clear();
+            }
+            return !areTooMany();
+        }
+
+        boolean areTooMany() {
+            return keys > most;
+        }
+    }
+
+    private static PartitionAction<long[], Seen> gathering(long most) {
+        return PartitionAction.ofAnyPartitions((rows, context) -> {
+            Gathered own = new Gathered(most);
+            rows.forEachRemaining(some -> own.addAll(new Seen(some.length, List.of(some))));
+            return new Seen(own.keys, own.hashes);
+        });
+    }
+
+    /** Hands on the rows whose keys pass. Immutable. */
+    private record Passing<K, V>(Broadcast<KeyFilter> filter) implements Operator<Pair<K, V>, Pair<K, V>> {
+
+        @Override
+        public String name() {
+            return "filter by the keys of the other side";
+        }
+
+        @Override
+        public boolean seesPartitions() {
+            return false;
+        }
+
+        @Override
+        public Records<Pair<K, V>> open(Records<Pair<K, V>> input, TaskContext context) throws Exception {
+            KeyFilter keys = filter.value();
+            return MapMultiOperator.<Pair<K, V>, Pair<K, V>>opened(
+                    input,
+                    (row, taker) -> {
+                        if (keys.find(row.key()) != HeldSide.NONE) {
+                            taker.accept(row);
+                        }
+                    },
+                    (next, rest) ->
+                            new ColumnJoin(ColumnJoin.Kind.SEMI, keys, false, PlacedValues.of(List.of()), next, rest));
+        }
+    }
+}
