@@ -1,5 +1,7 @@
 package io.evenkeel.internal.jdbc;
 
+import io.evenkeel.internal.column.BatchedRows;
+import io.evenkeel.internal.column.OpenRecords;
 import io.evenkeel.internal.jdbc.Database.Trait;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
@@ -10,11 +12,15 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.temporal.Temporal;
+import org.jspecify.annotations.Nullable;
 
 /** The rows of a query that is running. Confined to the task's thread; closes the connection. */
 final class QueryRows<R> implements Records<R> {
 
     private static final int CHECK_EVERY = 1 << 10;
+
+    /** A batch ends early where its texts and bytes are so long together. */
+    private static final int MOST_BATCH_LENGTH = 1 << 22;
 
     private final Connection connection;
     private final Database database;
@@ -23,6 +29,9 @@ final class QueryRows<R> implements Records<R> {
     private final ResultSet result;
     private final ResultMaker.Bound<R> maker;
     private final TaskContext context;
+    /** Null where rows are no records that can be taken apart. */
+    private final @Nullable BatchedRows batches;
+
     private long rows;
     private boolean ended;
     private boolean closed;
@@ -42,6 +51,11 @@ final class QueryRows<R> implements Records<R> {
         this.result = result;
         this.maker = maker;
         this.context = context;
+        this.batches = maker instanceof ResultMaker.BoundRecords<R> records
+                ? OpenRecords.of(records.constructor().getDeclaringClass())
+                        .map(BatchedRows::new)
+                        .orElse(null)
+                : null;
     }
 
     /** Starts a query for some of its rows; the caller closes the connection if that fails. */
@@ -86,9 +100,37 @@ final class QueryRows<R> implements Records<R> {
         return !ended;
     }
 
-    private R row() {
+    /** Puts rows into columns, without making records; false if they were the last ones. */
+    private boolean fill(OpenRecords open) {
+        ResultMaker.Bound<@Nullable Object[]> components = ((ResultMaker.BoundRecords<R>) maker).components();
+        int count = 0;
         try {
-            return maker.make(result);
+            for (long length = 0; count < open.room() && length < MOST_BATCH_LENGTH && next(); count++) {
+                length += put(row(components), open, open.size() + count);
+            }
+        } finally {
+            open.added(count);
+        }
+        return !ended && !closed;
+    }
+
+    /** Gives how long the texts and bytes among them are. */
+    private static long put(@Nullable Object[] components, OpenRecords open, int at) {
+        long length = 0;
+        for (int i = 0; i < components.length; i++) {
+            if (open.isWanted(i)) {
+                OpenRecords.repeat(components[i], open.column(i), at, 1);
+                length += components[i] instanceof String text
+                        ? text.length()
+                        : components[i] instanceof byte[] bytes ? bytes.length : 0;
+            }
+        }
+        return length;
+    }
+
+    private <T> T row(ResultMaker.Bound<T> of) {
+        try {
+            return of.make(result);
         } catch (SQLException e) {
             throw JdbcFailures.of("reading row " + rows + " of the query " + query, e);
         }
@@ -96,17 +138,20 @@ final class QueryRows<R> implements Records<R> {
 
     @Override
     public boolean tryAdvance(Sink<? super R> sink) throws Exception {
-        if (!next()) {
+        return !forEachRemaining(row -> {
+            sink.accept(row);
             return false;
-        }
-        sink.accept(row());
-        return true;
+        });
     }
 
     @Override
+    @SuppressWarnings("unchecked") // the columns are those of such records
     public boolean forEachRemaining(Sink<? super R> sink) throws Exception {
+        if (batches != null && !closed && !batches.push((Sink<Object>) sink, this::fill)) {
+            return false;
+        }
         while (next()) {
-            if (!sink.accept(row())) {
+            if (!sink.accept(row(maker))) {
                 return false;
             }
         }

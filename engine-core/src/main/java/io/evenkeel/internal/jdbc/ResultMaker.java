@@ -31,6 +31,18 @@ sealed interface ResultMaker<R> extends Serializable {
     }
 
     /**
+     * The same where rows are records.
+     *
+     * @param components gives those of a row, each of its type
+     */
+    record BoundRecords<R>(Constructor<R> constructor, Bound<@Nullable Object[]> components) implements Bound<R> {
+        @Override
+        public R make(ResultSet result) throws SQLException {
+            return OfRecords.make(constructor, components.make(result));
+        }
+    }
+
+    /**
      * Rows as maps from column to value, in the order of the columns.
      *
      * @param withJavaTime whether dates and times are {@code java.time} values, or what the driver gives unasked
@@ -82,16 +94,15 @@ sealed interface ResultMaker<R> extends Serializable {
                 readers[i] = new ColumnReader(column, places[i] + 1, times);
                 values[i] = new ColumnValue(fields.get(i), column, zones);
             }
-            Constructor<R> constructor = constructor(type.getRecordComponents());
-            return result -> {
+            return new BoundRecords<>(constructor(type.getRecordComponents()), result -> {
                 @Nullable Object[] row = new Object[readers.length];
                 for (int i = 0; i < row.length; i++) {
                     boolean isNumber =
                             Number.class.isAssignableFrom(values[i].field().type());
                     row[i] = values[i].of(isNumber ? readers[i].readNumber(result) : readers[i].read(result));
                 }
-                return make(constructor, row);
-            };
+                return row;
+            });
         }
 
         private Constructor<R> constructor(RecordComponent[] components) {

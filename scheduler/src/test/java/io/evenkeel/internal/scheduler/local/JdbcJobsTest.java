@@ -124,6 +124,30 @@ class JdbcJobsTest {
     record Named(@ColumnName("Item no.") int number, String unitPrice) {}
 
     @Test
+    void manyRecordsAreCombinedInColumns() {
+        try (TestCluster cluster = cluster()) {
+            List<Item> items = items(6_000);
+            cluster.session().of(items).coalesce(1).writeJdbc(to(url)).insert("items", Item.class);
+            Dataset<Item> read =
+                    cluster.session().jdbc(to(url), "SELECT * FROM items").records(Item.class);
+            List<Item> oneByOne = read.collect();
+
+            assertThat(oneByOne).hasSameSizeAs(items);
+            assertThat(read.filter(Item::good).keyBy(item -> String.valueOf(item.name())).countByKey())
+                    .isEqualTo(cluster.session()
+                            .of(oneByOne)
+                            .filter(Item::good)
+                            .keyBy(item -> String.valueOf(item.name()))
+                            .countByKey());
+            assertThat(read.filter(Item::good).take(1_500))
+                    .isEqualTo(oneByOne.stream().filter(Item::good).limit(1_500).toList());
+            Dataset<Item> kept = read.cache();
+            assertThat(kept.count()).isEqualTo(items.size());
+            assertThat(kept.collect()).isEqualTo(oneByOne);
+        }
+    }
+
+    @Test
     void columnsOfOtherNames() throws SQLException {
         List<Named> rows = List.of(new Named(1, "2.50"), new Named(2, "4"));
         try (Connection connection = DriverManager.getConnection(url);
