@@ -1,5 +1,6 @@
 package io.evenkeel.internal.column;
 
+import io.evenkeel.internal.flat.Repeats;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.RowSizes;
 import java.lang.reflect.Array;
@@ -45,6 +46,9 @@ public final class Dictionary {
     /** From so many values on it looks whether they come again: fewer may all be new, and come again later. */
     private static final int FEW = 1 << 17;
 
+    /** So many different values of rows that are kept get numbers, though at first most are new. */
+    static final int MOST_KEPT = (int) Math.min(1_200_000, Runtime.getRuntime().maxMemory() >> 11);
+
     /** Texts of so many characters are no codes: it gives up on fewer of these where next to none has come again. */
     private static final long LONG_TEXT = 14;
 
@@ -78,6 +82,7 @@ public final class Dictionary {
     private long asked;
     private long characters;
     private boolean hasGivenUp;
+    private boolean isKept;
 
     /** @param type the class of the column */
     Dictionary(Class<?> type, RowSizes sizes) {
@@ -185,11 +190,21 @@ public final class Dictionary {
         return -1;
     }
 
+    /** Says that its rows are kept, and read again and again: more values are worth their numbers then. */
+    void keep() {
+        isKept = true;
+    }
+
+    private boolean areMostNew() {
+        if (size <= FEW) {
+            return size > FEW_LONG && characters > LONG_TEXT * size && size > NEARLY_ALL * asked;
+        }
+        return 2L * size > asked && !(isKept && Repeats.areOfAtMost(MOST_KEPT, asked, size));
+    }
+
     private int add(Object value, int hash, int slot) {
         characters += value instanceof String text ? text.length() : 0;
-        if (size > FEW
-                ? 2L * size > asked
-                : size > FEW_LONG && characters > LONG_TEXT * size && size > NEARLY_ALL * asked) {
+        if (areMostNew()) {
             return giveUp();
         }
         sizes.add(value);

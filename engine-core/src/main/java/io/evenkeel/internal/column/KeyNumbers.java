@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class KeyNumbers {
 
     /** Numbers of so few bits may be places in an array. */
-    public static final int FEW_BITS = 20;
+    public static final int FEW_BITS = 21;
 
     /** So many values more may come where a dictionary still takes some, before others numbers are needed. */
     private static final int BITS_TO_GROW = 3;
@@ -54,15 +54,21 @@ public final class KeyNumbers {
                     return Optional.empty();
                 }
                 dictionary = Optional.of(values.dictionary());
-                bits = bitsOf(values.dictionary().size()) + (values.dictionary().isWorthwhile() ? BITS_TO_GROW : 0);
+                bits = bitsOf(values.dictionary().size());
+                bits = values.dictionary().isWorthwhile() ? withRoom(bits) : bits;
             } else {
                 int most = bitsOf(columns[component].getClass().getComponentType());
-                bits = Math.min(most, bitsOfValues(columns[component]) + BITS_TO_GROW);
+                bits = Math.min(most, withRoom(bitsOfValues(columns[component])));
             }
             parts.add(new Part(component, bits, shift, dictionary));
             shift += bits;
         }
         return shift <= Long.SIZE ? Optional.of(new KeyNumbers(parts, shift)) : Optional.empty();
+    }
+
+    /** Room to grow does not make numbers too many for an array. */
+    private static int withRoom(int bits) {
+        return bits > FEW_BITS ? bits + BITS_TO_GROW : Math.max(bits, Math.min(bits + BITS_TO_GROW, FEW_BITS - 1));
     }
 
     private static int bitsOf(int values) {

@@ -143,6 +143,11 @@ final class OpenColumns extends OpenBatch {
         }
     }
 
+    /** Says that the rows are kept. */
+    void keep() {
+        dictionaries.forEach(Dictionary::keep);
+    }
+
     /** Whether it has so many rows, and room for no more. */
     boolean isFull(int rows) {
         return size() == rows;

@@ -122,6 +122,7 @@ public final class OpenRecords {
         long bytes = open.bytes() + valueBytes - known;
         capacity = MOST_ROWS;
         if (isKept) {
+            open.keep();
             open = open.next(capacity);
         } else if (valueBytes < MOST_SHARED_BYTES) {
             open = open.isFull(capacity) ? open.again() : open.next(capacity);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class SliceValues {
 
     /** So many are remembered of values that a dictionary holds anyway. */
-    private static final int MOST_WITH_CODES = 1 << 19;
+    private static final int MOST_WITH_CODES = Math.max(1 << 19, Dictionary.MOST_KEPT);
 
     /** So many of others, by all columns together. */
     private static final int MOST_OTHERS = 1 << 18;

@@ -1,5 +1,7 @@
 package io.evenkeel.internal.combine;
 
+import io.evenkeel.internal.flat.Repeats;
+
 /**
  * Watches whether combining before the shuffle reduces the rows enough to be worth its work. Confined to the task's
  * thread.
@@ -8,6 +10,12 @@ public final class CombineGauge {
 
     /** After so many rows it is looked at for the first time, before the map is full. */
     private static final long FIRST_LOOK_ROWS = 1 << 17;
+
+    /** After so many it is looked at again: by then keys that are not too many have come again and again. */
+    private static final long SECOND_LOOK_ROWS = 1 << 22;
+
+    /** So many keys are worth combining, though at the first look most of them have come once. */
+    private static final double MOST_KEYS = 1_500_000;
 
     /** Combining goes on while it leaves at most this share of the rows. */
     private static final double MOST_LEFT = 0.8;
@@ -26,12 +34,20 @@ public final class CombineGauge {
     public boolean countRows(int more) {
         long before = rows;
         rows = before + more;
-        return before < FIRST_LOOK_ROWS && rows >= FIRST_LOOK_ROWS;
+        return (before < FIRST_LOOK_ROWS && rows >= FIRST_LOOK_ROWS)
+                || (before < SECOND_LOOK_ROWS && rows >= SECOND_LOOK_ROWS);
     }
 
     /** Whether so many keys stand for too large a share of the rows since the map was empty. */
     public boolean reducesTooLittle(long keys) {
         return keys > MOST_LEFT * rows;
+    }
+
+    /** Whether combining is to be given up. A map that has room goes on where keys are going to come again. */
+    public boolean isInVain(long keys, boolean isFull) {
+        return rows >= FIRST_LOOK_ROWS
+                && reducesTooLittle(keys)
+                && (isFull || !Repeats.areOfAtMost(MOST_KEYS, rows, keys));
     }
 
     /** Whether only a few keys, if any, come again and again among so many that don't. */

@@ -42,6 +42,10 @@ final class ObjectAggregationMap<K, V, C> {
     static final int HEAVY_UPDATES = 64;
     private static final long SMALLEST_RESERVE = 16 * 1024;
     private static final int FIRST_GROUPS = 16;
+
+    /** So many are near the processor anyway. */
+    private static final int NEAR_GROUPS = 1 << 13;
+
     private static final int MOST_GROUPS = 1 << 27;
 
     /** Two slots, the hash, the key's reference and its object's header, and its place when they are put in order. */
@@ -78,6 +82,12 @@ final class ObjectAggregationMap<K, V, C> {
     private long heavyGroups;
     private long heavyBytes;
     private boolean full;
+
+    /** The groups that some rows are likely to have. */
+    private final int[] fetched = new int[1 << 7];
+
+    @SuppressWarnings("UnusedVariable") // it is written so that reads for the processor are not left out
+    private long touched;
 
     /** How often it was emptied. */
     private int generation;
@@ -189,10 +199,36 @@ final class ObjectAggregationMap<K, V, C> {
     private void findKeys(RowValues rows, long[] hashesOfRows, int[] groups) {
         Class<?> type = rows.numberKeys();
         for (int row = 0; row < groups.length; row++) {
+            if (size > NEAR_GROUPS && row % fetched.length == 0) {
+                fetch(hashesOfRows, row, Math.min(fetched.length, groups.length - row));
+            }
             long hash = hashesOfRows[row];
             int group = type != null && type == numbers ? findNumber(hash) : find((K) rows.key(row), hash);
             groups[row] = group >= 0 ? group : ~beginOfMany((K) rows.key(row), hash);
         }
+    }
+
+    /**
+     * Looks at what the keys of some rows are compared with first, for the processor's sake, which waits long for what lies far away,
+     * but not one after the other.
+     */
+    private void fetch(long[] hashesOfRows, int from, int count) {
+        int mask = slots.length - 1;
+        for (int i = 0; i < count; i++) {
+            long hash = hashesOfRows[from + i];
+            int slot = StructuralHash.slot(hash, mask);
+            int differing = (int) ((slots[slot] ^ hash) >>> Integer.SIZE);
+            fetched[i] =
+                    Math.max(0, (int) slots[(slot + ((differing | -differing) >>> (Integer.SIZE - 1))) & mask] - 1);
+        }
+        long all = 0;
+        for (int i = 0; i < count; i++) {
+            all += hashes[fetched[i]];
+        }
+        for (int i = 0; numbers == null && i < count; i++) {
+            all += keys[fetched[i]] instanceof String text ? text.length() : 0;
+        }
+        touched = all;
     }
 
     @SuppressWarnings({"unchecked", "NullAway"}) // only keys are put there

@@ -218,8 +218,9 @@ final class TableCombiningOutput implements Closeable {
 
     /** Looks whether combining is worth it, and makes room. An empty table takes the rows at hand in any case. */
     private void look(int groups, int more) throws Exception {
-        boolean givesUp = gauge.hasSeenEnough() && gauge.reducesTooLittle(groups);
-        if (givesUp || !reserve(more)) {
+        boolean isFull = !reserve(more);
+        boolean givesUp = gauge.isInVain(groups, isFull);
+        if (givesUp || isFull) {
             empty();
         }
         table = givesUp ? null : table;
