@@ -28,6 +28,8 @@ record PerfOptions(
         boolean fresh,
         Path page) {
 
+    static final String USUAL_HEAP = "4g";
+
     /**
      * Reads it.
      *
@@ -42,7 +44,7 @@ record PerfOptions(
         String variant = "";
         List<String> engines = List.of("evenkeel");
         double scale = 1;
-        String heap = "4g";
+        String heap = USUAL_HEAP;
         int runs = action.equals("compare") ? 3 : 1;
         Path directory = Path.of(System.getProperty("java.io.tmpdir"), "evenkeel-perf");
         List<String> jvmOptions = new ArrayList<>();

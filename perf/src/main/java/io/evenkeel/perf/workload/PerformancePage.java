@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Writes {@code docs/performance.md} from recorded runs. Stateless. */
 final class PerformancePage {
@@ -75,6 +76,10 @@ final class PerformancePage {
             return lengths == 0 ? key().compareTo(other.key()) : lengths;
         }
 
+        boolean isOfTables() {
+            return Workloads.named(workload) instanceof TableQuestions;
+        }
+
         private String key() {
             return workload + " " + variant + " " + heap + " " + scale;
         }
@@ -109,18 +114,33 @@ final class PerformancePage {
         page.append("Machine: ").append(machine).append(".\n\n## Seconds of the whole process\n\n");
         table(page, "%.1f", whole, Row::seconds);
         if (!parts.isEmpty()) {
-            page.append("\n## Seconds of each question\n\nWhat one process does in its order, from cold.\n\n");
-            table(page, "%.2f", parts, Row::seconds);
+            page.append(
+                    "\n## Seconds of each question\n\nWhat one process does in its order, from cold; with the usual size and memory.\n\n");
+            table(page, "%.2f", usual(parts), Row::seconds);
         }
         page.append("\n## Most memory held at a time, MB\n\n");
-        table(page, "%.0f", whole, Row::megabytes);
+        table(page, "%.0f", usual(whole), Row::megabytes);
         page.append("\n## This engine's runs\n\n");
         ownRuns(page, cases);
         page.append('\n').append(TAIL);
         page.append("\n## All workloads together\n\n");
-        ratios(page, whole, "rows");
-        ratios(page, parts, "questions");
+        page.append(
+                "How many times as long other engines take: the geometric mean, and from the least to the most.\n\n");
+        page.append("| of | memory | size | ")
+                .append(String.join(" | ", ENGINES.subList(1, ENGINES.size())))
+                .append(" |\n| --- | --- |")
+                .append(" --- |".repeat(ENGINES.size()))
+                .append('\n');
+        ratios(page, whole.stream().filter(row -> !row.of.isOfTables()).toList(), "programs on pairs and words");
+        ratios(page, whole.stream().filter(row -> row.of.isOfTables()).toList(), "programs on tables");
+        ratios(page, parts, "single questions");
         return page.toString();
+    }
+
+    private static List<Row> usual(List<Row> rows) {
+        return rows.stream()
+                .filter(row -> row.of.heap.equals(PerfOptions.USUAL_HEAP) && row.of.scale == 1)
+                .toList();
     }
 
     /**
@@ -217,32 +237,43 @@ final class PerformancePage {
                 : String.format(Locale.ROOT, "%.3f", medians.wall() * MICROS / request.records());
     }
 
-    /** How many times as long each engine takes, as the geometric mean for each size of memory. */
+    /** A line for each memory and size that another engine has run with. */
     private static void ratios(StringBuilder page, List<Row> rows, String name) {
-        for (String engine : ENGINES.subList(1, ENGINES.size())) {
-            Map<String, List<Double>> logs = new TreeMap<>();
-            for (Row row : rows) {
-                double ratio = row.seconds(engine) / row.seconds(OWN);
-                if (!Double.isNaN(ratio)) {
-                    logs.computeIfAbsent(row.of.heap, unknown -> new ArrayList<>())
-                            .add(Math.log(ratio));
-                }
+        Map<String, List<Row>> kinds = new TreeMap<>();
+        rows.forEach(
+                row -> kinds.computeIfAbsent(row.of.heap + " | " + number(row.of.scale), unknown -> new ArrayList<>())
+                        .add(row));
+        kinds.forEach((kind, ofKind) -> {
+            String cells = ENGINES.stream()
+                    .skip(1)
+                    .map(engine -> ratio(ofKind, engine) + " |")
+                    .collect(Collectors.joining());
+            if (!cells.replace("|", "").isBlank()) {
+                page.append("| ")
+                        .append(name)
+                        .append(" | ")
+                        .append(kind)
+                        .append(" |")
+                        .append(cells)
+                        .append('\n');
             }
-            logs.forEach((heap, ofHeap) -> {
-                DoubleSummaryStatistics all =
-                        ofHeap.stream().mapToDouble(log -> log).summaryStatistics();
-                page.append(String.format(
+        });
+    }
+
+    private static String ratio(List<Row> rows, String engine) {
+        DoubleSummaryStatistics logs = rows.stream()
+                .mapToDouble(row -> Math.log(row.seconds(engine) / row.seconds(OWN)))
+                .filter(log -> !Double.isNaN(log))
+                .summaryStatistics();
+        return logs.getCount() == 0
+                ? ""
+                : String.format(
                         Locale.ROOT,
-                        "* %s with %s: %.2f times as long, as the geometric mean of %d %s (%.2f to %.2f).%n",
-                        engine,
-                        heap,
-                        Math.exp(all.getAverage()),
-                        ofHeap.size(),
-                        name,
-                        Math.exp(all.getMin()),
-                        Math.exp(all.getMax())));
-            });
-        }
+                        " **%.2f** of %d (%.2f to %.2f)",
+                        Math.exp(logs.getAverage()),
+                        logs.getCount(),
+                        Math.exp(logs.getMin()),
+                        Math.exp(logs.getMax()));
     }
 
     private static String number(double value) {
