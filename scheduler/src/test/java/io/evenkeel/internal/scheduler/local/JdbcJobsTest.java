@@ -133,7 +133,9 @@ class JdbcJobsTest {
             List<Item> oneByOne = read.collect();
 
             assertThat(oneByOne).hasSameSizeAs(items);
-            assertThat(read.filter(Item::good).keyBy(item -> String.valueOf(item.name())).countByKey())
+            assertThat(read.filter(Item::good)
+                            .keyBy(item -> String.valueOf(item.name()))
+                            .countByKey())
                     .isEqualTo(cluster.session()
                             .of(oneByOne)
                             .filter(Item::good)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.internal.scheduler.fuzz.RandomPlan;
+import io.evenkeel.internal.scheduler.fuzz.RandomTablePlan;
 import io.evenkeel.testing.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,28 @@ class SparkPlansTest {
     @Tag("slow")
     void manyPlans() {
         run("manyPlans", 1_000);
+    }
+
+    @Test
+    void fewPlansOnTables() {
+        runOnTables("fewPlansOnTables", 5);
+    }
+
+    @Test
+    @Tag("slow")
+    void manyPlansOnTables() {
+        runOnTables("manyPlansOnTables", 100);
+    }
+
+    private static void runOnTables(String test, int plans) {
+        try (EngineSession spark = TestSpark.inThisJvm();
+                EngineSession naive = TestSpark.naive()) {
+            Seeds.each(
+                    "SparkPlansTest#" + test,
+                    plans,
+                    seed -> assertThat(RandomTablePlan.counted(spark, seed, true))
+                            .isEqualTo(RandomTablePlan.counted(naive, seed, false)));
+        }
     }
 
     private static void run(String test, int plans) {

@@ -120,6 +120,34 @@ class SparkRunnerTest {
         assertThat(joined.explain()).containsPattern("split.* reducer \\d");
     }
 
+    record Sale(int shop, long cents) {}
+
+    @Test
+    void aSideThatIsShuffledFirstForItsKeysIsComputedOnce() {
+        String file = directory.resolve("sales").toString();
+        session.range(0, 20_000)
+                .map(row -> new Sale((int) (row % 5_000), row))
+                .writeCsv(file)
+                .saveRecords(Sale.class);
+        LongAccumulator asked = session.longAccumulator("asked");
+        Dataset<Sale> sales = session.csv(file).records(Sale.class);
+        Dataset<Sale> some = sales.filter(sale -> {
+            asked.add(1);
+            return sale.cents() < 10;
+        });
+
+        assertThat(sales.keyBy(Sale::shop)
+                        .semiJoin(some.keyBy(Sale::shop))
+                        .values()
+                        .map(Sale::cents)
+                        .collect())
+                .containsExactlyInAnyOrderElementsOf(LongStream.range(0, 20_000)
+                        .filter(row -> row % 5_000 < 10)
+                        .boxed()
+                        .toList());
+        assertThat(asked.value()).isEqualTo(20_000);
+    }
+
     @Test
     void jobsRunInSparksPools() {
         Dataset<String> pool = session.range(0, 1)

@@ -58,6 +58,7 @@ final class TestSpark {
                 .set("spark.driver.bindAddress", "127.0.0.1");
         return EngineSession.builder()
                 .config("evenkeel.console", "none")
+                .config("evenkeel.join.keyFilter.minOtherFiles", "0b")
                 .config(PARALLELISM, "3")
                 .runners(on(new JavaSparkContext(spark)))
                 .build();
