@@ -1,6 +1,5 @@
 package io.evenkeel.internal.column;
 
-import io.evenkeel.internal.flat.Repeats;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.RowSizes;
 import java.lang.reflect.Array;
@@ -199,7 +198,8 @@ public final class Dictionary {
         if (size <= FEW) {
             return size > FEW_LONG && characters > LONG_TEXT * size && size > NEARLY_ALL * asked;
         }
-        return 2L * size > asked && !(isKept && Repeats.areOfAtMost(MOST_KEPT, asked, size));
+        // of n rows that are drawn from k values, k (1 - e^(-n/k)) differ
+        return 2L * size > asked && !(isKept && size <= -MOST_KEPT * Math.expm1(-(double) asked / MOST_KEPT));
     }
 
     private int add(Object value, int hash, int slot) {

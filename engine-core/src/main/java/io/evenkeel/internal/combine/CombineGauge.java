@@ -1,7 +1,5 @@
 package io.evenkeel.internal.combine;
 
-import io.evenkeel.internal.flat.Repeats;
-
 /**
  * Watches whether combining before the shuffle reduces the rows enough to be worth its work. Confined to the task's
  * thread.
@@ -14,6 +12,9 @@ public final class CombineGauge {
     /** After so many it is looked at again: by then keys that are not too many have come again and again. */
     private static final long SECOND_LOOK_ROWS = 1 << 22;
 
+    /** The powers of two at which it looks; half way to the first one it only takes note. */
+    private static final long LOOKS = FIRST_LOOK_ROWS / 2 | FIRST_LOOK_ROWS | SECOND_LOOK_ROWS;
+
     /** So many keys are worth combining, though at the first look most of them have come once. */
     private static final double MOST_KEYS = 1_500_000;
 
@@ -25,6 +26,11 @@ public final class CombineGauge {
 
     private long rows;
 
+    /** How many rows and keys there were half way to the first look. */
+    private long earlyRows;
+
+    private long earlyKeys;
+
     /** Counts a row. True when it is time to look, though the map is not full. */
     public boolean countRow() {
         return countRows(1);
@@ -34,8 +40,7 @@ public final class CombineGauge {
     public boolean countRows(int more) {
         long before = rows;
         rows = before + more;
-        return (before < FIRST_LOOK_ROWS && rows >= FIRST_LOOK_ROWS)
-                || (before < SECOND_LOOK_ROWS && rows >= SECOND_LOOK_ROWS);
+        return Long.highestOneBit(rows) != Long.highestOneBit(before) && (Long.highestOneBit(rows) & LOOKS) != 0;
     }
 
     /** Whether so many keys stand for too large a share of the rows since the map was empty. */
@@ -43,11 +48,20 @@ public final class CombineGauge {
         return keys > MOST_LEFT * rows;
     }
 
-    /** Whether combining is to be given up. A map that has room goes on where keys are going to come again. */
+    /**
+     * Whether combining is to be given up; asked at each look. A map that has room goes on where new keys become rarer as they do if
+     * there are no more than {@value #MOST_KEYS}: by the factor e<sup>-n/k</sup> after n rows that are drawn from k keys. A hot key
+     * among others that come once does not make them rarer.
+     */
     public boolean isInVain(long keys, boolean isFull) {
-        return rows >= FIRST_LOOK_ROWS
-                && reducesTooLittle(keys)
-                && (isFull || !Repeats.areOfAtMost(MOST_KEYS, rows, keys));
+        if (!hasSeenEnough()) {
+            earlyRows = rows;
+            earlyKeys = keys;
+            return false;
+        }
+        double early = (double) earlyKeys / Math.max(1, earlyRows);
+        double since = (double) (keys - earlyKeys) / (rows - earlyRows);
+        return reducesTooLittle(keys) && (isFull || since > early * Math.exp(-rows / 2.0 / MOST_KEYS));
     }
 
     /** Whether only a few keys, if any, come again and again among so many that don't. */
@@ -63,10 +77,14 @@ public final class CombineGauge {
     /** Counts the rows of another one, too. */
     public void add(CombineGauge other) {
         rows += other.rows;
+        earlyRows = other.earlyRows;
+        earlyKeys = other.earlyKeys;
     }
 
     /** Begins anew: the map was emptied. */
     public void reset() {
         rows = 0;
+        earlyRows = 0;
+        earlyKeys = 0;
     }
 }

@@ -166,7 +166,7 @@ final class LongCombiningOutput implements Closeable {
 
     /** Counts rows, and looks after the first so many whether it is worth while to go on. */
     private void look(int rows) throws Exception {
-        if (combining && gauge.countRows(rows) && gauge.reducesByFewKeys(size())) {
+        if (combining && gauge.countRows(rows) && gauge.hasSeenEnough() && gauge.reducesByFewKeys(size())) {
             stopCombiningAll();
         }
     }

@@ -89,16 +89,14 @@ final class ObjectCombiningOutput implements Closeable {
         return done;
     }
 
-    /** Looks whether combining is worth it: twice while nothing was spilled, and at spills. */
+    /** Looks whether combining is worth it: when the gauge says so, and at spills. */
     private void look() throws Exception {
         boolean hasSpilled = aggregator.spills() != spillsSeen;
         spillsSeen = aggregator.spills();
-        if (!gauge.hasSeenEnough()) {
-            return;
-        }
+
         if (gauge.isInVain(aggregator.entries() - entriesBefore, hasSpilled)) {
             finish();
-        } else if (hasSpilled) {
+        } else if (hasSpilled && gauge.hasSeenEnough()) {
             gauge.reset();
             entriesBefore = aggregator.entries();
         }

@@ -197,11 +197,14 @@ final class TableCombiningOutput implements Closeable {
         if (count == 0) {
             return;
         }
-        if (table != null && (gauge.countRows(count) || !reserve(count))) {
-            look(table.size(), count);
+        if (table != null && !reserve(count)) {
+            look(table.size(), true); // an empty table takes the rows at hand in any case
         }
         if (table != null) {
             table.add(keys, values);
+            if (gauge.countRows(count)) {
+                look(table.size(), false);
+            }
         } else {
             separate.take(values);
             pairs.size(count);
@@ -216,9 +219,8 @@ final class TableCombiningOutput implements Closeable {
         values.clear();
     }
 
-    /** Looks whether combining is worth it, and makes room. An empty table takes the rows at hand in any case. */
-    private void look(int groups, int more) throws Exception {
-        boolean isFull = !reserve(more);
+    /** Looks whether combining is worth it, and makes room. */
+    private void look(int groups, boolean isFull) throws Exception {
         boolean givesUp = gauge.isInVain(groups, isFull);
         if (givesUp || isFull) {
             empty();

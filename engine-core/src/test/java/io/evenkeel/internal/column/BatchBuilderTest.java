@@ -203,7 +203,7 @@ class BatchBuilderTest {
             many.add(new Word("a word that is rather long " + i));
         }
         assertThat(few.bytes()).isBetween(4L * rows, 5L * rows);
-        assertThat(many.bytes()).isBetween(70L * rows, 110L * rows);
+        assertThat(many.bytes()).as("one behind the other").isBetween(36L * rows, 50L * rows);
         assertThat(few.finish().get(5).row(7))
                 .isEqualTo(new Word("a word that is rather long " + (5 * 8192 + 7) % 100));
     }
