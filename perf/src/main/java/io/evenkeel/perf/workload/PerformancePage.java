@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Writes {@code docs/performance.md} from recorded runs. Stateless. */
 final class PerformancePage {
@@ -124,12 +123,9 @@ final class PerformancePage {
         ownRuns(page, cases);
         page.append('\n').append(TAIL);
         page.append("\n## All workloads together\n\n");
-        page.append(
-                "How many times as long other engines take: the geometric mean, and from the least to the most.\n\n");
-        page.append("| of | memory | size | ")
-                .append(String.join(" | ", ENGINES.subList(1, ENGINES.size())))
-                .append(" |\n| --- | --- |")
-                .append(" --- |".repeat(ENGINES.size()))
+        page.append("How many times as long other engines take, as the geometric mean of the rows that both have.\n\n")
+                .append("| of | memory | size | engine | rows | mean | least | most |\n|")
+                .append(" --- |".repeat(8))
                 .append('\n');
         ratios(page, whole.stream().filter(row -> !row.of.isOfTables()).toList(), "programs on pairs and words");
         ratios(page, whole.stream().filter(row -> row.of.isOfTables()).toList(), "programs on tables");
@@ -237,43 +233,27 @@ final class PerformancePage {
                 : String.format(Locale.ROOT, "%.3f", medians.wall() * MICROS / request.records());
     }
 
-    /** A line for each memory and size that another engine has run with. */
+    /** A line for each memory, size and other engine that has run with these. */
     private static void ratios(StringBuilder page, List<Row> rows, String name) {
-        Map<String, List<Row>> kinds = new TreeMap<>();
-        rows.forEach(
-                row -> kinds.computeIfAbsent(row.of.heap + " | " + number(row.of.scale), unknown -> new ArrayList<>())
-                        .add(row));
-        kinds.forEach((kind, ofKind) -> {
-            String cells = ENGINES.stream()
-                    .skip(1)
-                    .map(engine -> ratio(ofKind, engine) + " |")
-                    .collect(Collectors.joining());
-            if (!cells.replace("|", "").isBlank()) {
-                page.append("| ")
-                        .append(name)
-                        .append(" | ")
-                        .append(kind)
-                        .append(" |")
-                        .append(cells)
-                        .append('\n');
+        Map<String, DoubleSummaryStatistics> logs = new TreeMap<>();
+        for (Row row : rows) {
+            for (String engine : ENGINES.subList(1, ENGINES.size())) {
+                double ratio = row.seconds(engine) / row.seconds(OWN);
+                if (!Double.isNaN(ratio)) {
+                    String kind = String.join(" | ", name, row.of.heap, number(row.of.scale), engine);
+                    logs.computeIfAbsent(kind, unknown -> new DoubleSummaryStatistics())
+                            .accept(Math.log(ratio));
+                }
             }
-        });
-    }
-
-    private static String ratio(List<Row> rows, String engine) {
-        DoubleSummaryStatistics logs = rows.stream()
-                .mapToDouble(row -> Math.log(row.seconds(engine) / row.seconds(OWN)))
-                .filter(log -> !Double.isNaN(log))
-                .summaryStatistics();
-        return logs.getCount() == 0
-                ? ""
-                : String.format(
-                        Locale.ROOT,
-                        " **%.2f** of %d (%.2f to %.2f)",
-                        Math.exp(logs.getAverage()),
-                        logs.getCount(),
-                        Math.exp(logs.getMin()),
-                        Math.exp(logs.getMax()));
+        }
+        logs.forEach((kind, all) -> page.append(String.format(
+                Locale.ROOT,
+                "| %s | %d | %.2f | %.2f | %.2f |%n",
+                kind,
+                all.getCount(),
+                Math.exp(all.getAverage()),
+                Math.exp(all.getMin()),
+                Math.exp(all.getMax()))));
     }
 
     private static String number(double value) {

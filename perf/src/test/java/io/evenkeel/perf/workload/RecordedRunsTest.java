@@ -90,8 +90,8 @@ class RecordedRunsTest {
                 .containsSubsequence("| W3 |", "| W10 |", "| W2 |")
                 .contains("| W2 | hot50 | 4g | 1 | 1 to 3 | 0.240 | 24.0 | 0.5 | 0 | 1.20 |")
                 .contains("| W3 | hot50 | 4g | 1 | 1 | 0.100 | 4.0 | 0.5 | 0 | 1.20 |")
-                .contains("| programs on pairs and words | 4g | 1 | **6.00** of 2 (4.00 to 9.00) | | | | |")
-                .contains("| single questions | 4g | 1 | **1.00** of 2 (1.00 to 1.00) | | | | |")
+                .contains("| programs on pairs and words | 4g | 1 | spark-rdd | 2 | 6.00 | 4.00 | 9.00 |")
+                .contains("| single questions | 4g | 1 | spark-rdd | 2 | 1.00 | 1.00 | 1.00 |")
                 .doesNotContain("programs on tables");
     }
 
