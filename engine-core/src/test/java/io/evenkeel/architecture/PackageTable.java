@@ -29,6 +29,7 @@ final class PackageTable {
         "function:",
         "record: error function",
         "config: error",
+        "rule: config " + BASE,
         "stats: error function id",
         "command:",
         "compression:",
@@ -38,12 +39,12 @@ final class PackageTable {
         "memory: config " + BASE,
         "storage: memory config stats " + BASE,
         "flat: sort codec " + BASE,
-        "column: flat codec memory config " + BASE,
+        "column: rule flat codec memory config " + BASE,
         "storage.block: column flat storage memory codec config stats " + BASE,
         "broadcast: compression memory codec config " + BASE,
         // structures that grow with data
         "sort: compression storage memory codec config stats " + BASE,
-        "combine: flat column sort storage memory codec config stats " + BASE,
+        "combine: rule flat column sort storage memory codec config stats " + BASE,
         "aggregate: combine column " + BASE,
         // between two stages
         "shuffle: sketch combine sort storage memory codec config stats " + BASE,
@@ -64,13 +65,13 @@ final class PackageTable {
         "event: shuffle storage codec config stats " + BASE,
         "event.log: compression event storage config stats " + BASE,
         // what is to be done, and the part of it that an executor does
-        "plan: operator combine shuffle storage event codec config stats " + BASE,
+        "plan: rule operator combine shuffle storage event codec config stats " + BASE,
         "plan.adapt: plan operator sketch combine shuffle storage event codec config stats " + BASE,
-        "task: flat column broadcast plan.adapt plan operator sketch combine read shuffle.format shuffle sort storage.block"
+        "task: rule flat column broadcast plan.adapt plan operator sketch combine read shuffle.format shuffle sort storage.block"
                 + " storage memory codec config event stats "
                 + BASE,
         // the front door
-        "dataset: aggregate broadcast checkpoint task plan jdbc csv json text packing file store operator sketch"
+        "dataset: rule aggregate broadcast checkpoint task plan jdbc csv json text packing file store operator sketch"
                 + " combine column shuffle codec memory storage config event.log event stats "
                 + BASE,
         // formats with libraries of their own

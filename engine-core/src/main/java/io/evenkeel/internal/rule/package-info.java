@@ -1,0 +1,4 @@
+@NullMarked
+package io.evenkeel.internal.rule;
+
+import org.jspecify.annotations.NullMarked;
