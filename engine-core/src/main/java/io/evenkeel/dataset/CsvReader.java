@@ -149,8 +149,19 @@ public final class CsvReader {
         return with(options.withNullWord(word));
     }
 
-    /** How the files are packed; what they begin with tells it unless said. */
+    /**
+     * Sets the compression of the files.
+     *
+     * @deprecated use {@link #compression(Packing)}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public CsvReader packing(Packing packing) {
+        return compression(packing);
+    }
+
+    /** Sets the compression of the files. By default it is detected from their first bytes. */
+    public CsvReader compression(Packing packing) {
         return with(options.withText(options.text().withPacking(packing)));
     }
 

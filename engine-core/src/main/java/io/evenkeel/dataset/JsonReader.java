@@ -44,8 +44,19 @@ public final class JsonReader {
         this.where = where;
     }
 
-    /** How the files are packed; what they begin with tells it unless said. */
+    /**
+     * Sets the compression of the files.
+     *
+     * @deprecated use {@link #compression(Packing)}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public JsonReader packing(Packing packing) {
+        return compression(packing);
+    }
+
+    /** Sets the compression of the files. By default it is detected from their first bytes. */
+    public JsonReader compression(Packing packing) {
         return new JsonReader(session, path, options.withPacking(packing), badRows, where);
     }
 

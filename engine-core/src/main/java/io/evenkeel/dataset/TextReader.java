@@ -30,8 +30,19 @@ public final class TextReader {
         return new TextReader(session, path, changed);
     }
 
-    /** How the files are packed; what they begin with tells it unless said. */
+    /**
+     * Sets the compression of the files.
+     *
+     * @deprecated use {@link #compression(Packing)}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public TextReader packing(Packing packing) {
+        return compression(packing);
+    }
+
+    /** Sets the compression of the files. By default it is detected from their first bytes. */
+    public TextReader compression(Packing packing) {
         return with(options.withPacking(packing));
     }
 
