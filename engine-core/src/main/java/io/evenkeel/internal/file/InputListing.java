@@ -28,6 +28,9 @@ public final class InputListing {
     /** Directories that tell which files of a table hold its rows, and who writes them. */
     private static final Map<String, String> TABLE_LOGS = Map.of("_delta_log", "Delta Lake", ".hoodie", "Apache Hudi");
 
+    /** The log in which the file sink of Spark's Structured Streaming lists the committed files. */
+    private static final String STREAM_LOG = "_spark_metadata";
+
     private final List<FilePiece> files = new ArrayList<>();
 
     private InputListing() {}
@@ -66,7 +69,9 @@ public final class InputListing {
                 throw notFound("nothing matches", element);
             }
             for (FileStatus match : matches) {
-                addMatch(match);
+                if (!isBeingCopied(match)) {
+                    addMatch(match);
+                }
             }
         } catch (IllegalArgumentException e) {
             throw new EngineException(
@@ -89,6 +94,7 @@ public final class InputListing {
 
     private void addNamed(FileStatus named) throws IOException {
         if (named.isDirectory()) {
+            IcebergTables.rejectData(named.path());
             int first = files.size();
             addDirectory(named.path(), List.of());
             requireSameColumns(files.subList(first, files.size()));
@@ -106,11 +112,13 @@ public final class InputListing {
     private void addDirectory(FilePath directory, List<PathColumn> above) throws IOException {
         List<FileStatus> entries = wholeEntries(directory);
         entries.forEach(entry -> requireNoLog(directory, entry.path().name()));
+        IcebergTables.rejectRoot(directory, entries);
         boolean isOutput = !above.isEmpty()
                 || entries.stream().anyMatch(entry -> isMark(entry.path().name()));
         entries = entries.stream()
                 .filter(entry -> !PathPattern.isHidden(entry.path().name())
                         || (isHiddenColumn(entry.path().name()) && entry.isDirectory()))
+                .filter(entry -> !isBeingCopied(entry))
                 .toList();
         if (entries.isEmpty() && !isOutput) {
             throw notFound("no files in the directory", directory.toString());
@@ -131,6 +139,11 @@ public final class InputListing {
                 throw differing(file, column);
             }
         }
+    }
+
+    /** Hadoop's shell gives a file this suffix until it is copied completely. */
+    private static boolean isBeingCopied(FileStatus entry) {
+        return entry.path().name().endsWith("._COPYING_");
     }
 
     private static boolean isMark(String name) {
@@ -164,11 +177,19 @@ public final class InputListing {
                                 || isMark(name)
                                 || isHiddenColumn(name)
                                 || TABLE_LOGS.containsKey(name)
+                                || name.equals(STREAM_LOG)
                                 || name.equals(OutputDirectory.ATTEMPTS));
     }
 
     /** Refuses tables that keep files whose rows were replaced or deleted: all files together are none of their states. */
     private static void requireNoLog(FilePath directory, String name) {
+        if (name.equals(STREAM_LOG)) {
+            throw new EngineException(
+                    ErrorCode.INPUT_UNREADABLE,
+                    directory + " was written by a Spark streaming query and may contain files of failed attempts;"
+                            + " only the log in " + name + " tells them apart. Export it as plain files with Spark,"
+                            + " or, if no task ever failed, name its files with " + directory + "/*");
+        }
         String table = TABLE_LOGS.get(name);
         if (table != null) {
             throw new EngineException(

@@ -166,6 +166,34 @@ class InputListingTest {
     }
 
     @Test
+    void filesThatAreBeingCopiedAreSkipped() throws Exception {
+        Files.writeString(directory.resolve("y/b.txt._COPYING_"), "half");
+        assertThat(readBelow("y")).containsExactly("y/a.txt");
+        assertThat(readBelow("y/*")).containsExactly("y/a.txt");
+    }
+
+    @Test
+    void anIcebergTableAndItsDataDirectoryAreRejected() throws Exception {
+        Files.writeString(Files.createDirectories(directory.resolve("t/data")).resolve("a.txt"), "row");
+        Path metadata = Files.createDirectory(directory.resolve("t/metadata"));
+        Files.createFile(metadata.resolve("notes.json"));
+        assertThat(readBelow("t/data")).containsExactly("row");
+
+        Files.createFile(metadata.resolve("v2.metadata.json"));
+        Files.createDirectory(directory.resolve("t/data/dt=1"));
+        for (String input : List.of("/t", "/t/data", "/t/data/dt=1")) {
+            assertFails(directory + input, ErrorCode.INPUT_UNREADABLE, "Apache Iceberg");
+        }
+    }
+
+    @Test
+    void theOutputOfASparkStreamingQueryIsRejected() throws Exception {
+        Files.createDirectory(directory.resolve("y/_spark_metadata"));
+        assertFails(directory + "/y", ErrorCode.INPUT_UNREADABLE, "_spark_metadata");
+        assertThat(readBelow("y/*")).containsExactly("y/a.txt");
+    }
+
+    @Test
     void emptyFilesHaveNoRows() throws Exception {
         Path file = Files.createFile(directory.resolve("empty.txt"));
         assertThat(TextLines.read(file, TextLines.options())).isEmpty();
