@@ -1,0 +1,19 @@
+package io.evenkeel.internal.rule;
+
+import io.evenkeel.internal.config.Setting;
+import io.evenkeel.internal.config.SettingGroup;
+import java.util.List;
+
+/** Lists {@link OptimizerSettings}. Immutable. */
+public final class OptimizerSettingGroup implements SettingGroup {
+
+    @Override
+    public String name() {
+        return "Optimizer";
+    }
+
+    @Override
+    public List<Setting<?>> settings() {
+        return List.of(OptimizerSettings.ENABLED, OptimizerSettings.EXCLUDED_RULES);
+    }
+}
