@@ -90,7 +90,7 @@ public final class InputFlags {
     public static TextReader text(EngineSession session, String path, Arguments arguments) {
         TextReader reader = session.text(path);
         reader = said(reader, arguments, CHARSET, InputFlags::charset, TextReader::charset);
-        reader = said(reader, arguments, PACKING, InputFlags::packing, TextReader::packing);
+        reader = said(reader, arguments, PACKING, InputFlags::packing, TextReader::compression);
         return said(reader, arguments, MALFORMED, InputFlags::malformed, TextReader::malformed);
     }
 
@@ -98,7 +98,7 @@ public final class InputFlags {
     public static JsonReader json(EngineSession session, String path, Arguments arguments) {
         JsonReader reader = session.json(path);
         reader = said(reader, arguments, CHARSET, InputFlags::charset, JsonReader::charset);
-        reader = said(reader, arguments, PACKING, InputFlags::packing, JsonReader::packing);
+        reader = said(reader, arguments, PACKING, InputFlags::packing, JsonReader::compression);
         reader = said(reader, arguments, MALFORMED, InputFlags::malformed, JsonReader::malformed);
         return skipsBadRows(arguments) ? reader.skipBadRows() : reader;
     }
@@ -107,7 +107,7 @@ public final class InputFlags {
     public static CsvReader csv(EngineSession session, String path, Arguments arguments) {
         CsvReader reader = session.csv(path);
         reader = said(reader, arguments, CHARSET, InputFlags::charset, CsvReader::charset);
-        reader = said(reader, arguments, PACKING, InputFlags::packing, CsvReader::packing);
+        reader = said(reader, arguments, PACKING, InputFlags::packing, CsvReader::compression);
         reader = said(reader, arguments, MALFORMED, InputFlags::malformed, CsvReader::malformed);
         reader = said(reader, arguments, SEPARATOR, text -> character(SEPARATOR, text), CsvReader::separator);
         reader = said(
