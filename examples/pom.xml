@@ -44,7 +44,6 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <!-- To be built before: what it leaves is a part of the distribution, and on no class path here. -->
     <dependency>
