@@ -6,7 +6,9 @@ import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.text.MalformedLineException;
 import io.evenkeel.internal.text.UnclearValueException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +20,16 @@ final class Columns {
     /** The places of the wanted columns in a file's rows; below 0 for those that only other files have. */
     static int[] find(List<String> wanted, CsvFile file, String name) {
         List<String> columns = file.columns();
+        Map<String, Integer> exact = new HashMap<>();
+        Map<String, Integer> stripped = new HashMap<>();
+        for (int i = 0; i < columns.size(); i++) {
+            exact.putIfAbsent(columns.get(i), i);
+            stripped.putIfAbsent(columns.get(i).strip(), i);
+        }
         int[] places = new int[wanted.size()];
         for (int i = 0; i < places.length; i++) {
-            places[i] = find(wanted.get(i), columns);
+            // Surrounding white space is ignored only where no column has the exact name.
+            places[i] = exact.getOrDefault(wanted.get(i), stripped.getOrDefault(wanted.get(i).strip(), -1));
             if (places[i] < 0) {
                 throw new MissingColumnException(
                         ErrorCode.INVALID_ARGUMENT,
@@ -29,14 +38,6 @@ final class Columns {
             }
         }
         return inRows(places, file);
-    }
-
-    /** Where none has exactly the name, blanks around names don't count. */
-    private static int find(String wanted, List<String> columns) {
-        int exactly = columns.indexOf(wanted);
-        return exactly >= 0
-                ? exactly
-                : columns.stream().map(String::strip).toList().indexOf(wanted.strip());
     }
 
     /** Places among all columns as places in the rows of a file. */

@@ -54,9 +54,10 @@ final class InputColumns {
     /** A file that knows which of all columns it lacks. */
     static CsvFile completed(CsvFile file, List<String> all) {
         List<String> names = file.header().names();
+        Set<String> present = new LinkedHashSet<>(names);
         return names.isEmpty() || names.size() == all.size()
                 ? file
                 : file.withMissing(
-                        all.stream().filter(name -> !names.contains(name)).toList());
+                        all.stream().filter(name -> !present.contains(name)).toList());
     }
 }
