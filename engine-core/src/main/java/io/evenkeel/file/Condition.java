@@ -17,6 +17,7 @@ import java.util.List;
  *
  * <p>As in SQL, a row whose value is null is left out by every comparison and by its opposite; {@link Column#isNull} finds it.
  * Numbers are compared by what they are worth, and NaN as in Java: it is neither equal to, less than nor greater than anything.
+ * A decimal that is compared with a {@code double} or {@code float} is first rounded to that type.
  * A text is compared with dates, times, numbers and UUIDs as the value that it says. Not to be implemented by programs.
  */
 public interface Condition extends Serializable {

@@ -29,7 +29,8 @@ final class Columns {
         int[] places = new int[wanted.size()];
         for (int i = 0; i < places.length; i++) {
             // Surrounding white space is ignored only where no column has the exact name.
-            places[i] = exact.getOrDefault(wanted.get(i), stripped.getOrDefault(wanted.get(i).strip(), -1));
+            places[i] = exact.getOrDefault(
+                    wanted.get(i), stripped.getOrDefault(wanted.get(i).strip(), -1));
             if (places[i] < 0) {
                 throw new MissingColumnException(
                         ErrorCode.INVALID_ARGUMENT,

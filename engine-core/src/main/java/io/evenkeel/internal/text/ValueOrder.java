@@ -79,6 +79,7 @@ public final class ValueOrder {
             return text;
         }
         return reading.read(other instanceof Number ? BigDecimal.class : other.getClass(), text)
+                .or(() -> other instanceof Number ? reading.read(Double.class, text) : Optional.empty())
                 .orElseThrow(() -> new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
                         "'" + text + "' in the column '" + column + "' can't be compared with " + other + " ("
@@ -133,7 +134,22 @@ public final class ValueOrder {
         if (isFloating(another) && Double.isInfinite(another.doubleValue())) {
             return another.doubleValue() > 0 ? -1 : 1;
         }
-        return decimal(one).compareTo(decimal(another));
+        return decimal(roundedLike(one, another)).compareTo(decimal(roundedLike(another, one)));
+    }
+
+    /**
+     * Rounds a decimal to the floating-point type that it is compared with, so that 19.99 in a file equals the literal 19.99.
+     * Rounding is monotonic, so pruning by minimum and maximum stays valid.
+     */
+    private static Number roundedLike(Number number, Number other) {
+        if (!(number instanceof BigDecimal) || !isFloating(other)) {
+            return number;
+        }
+        double rounded = other instanceof Float ? number.floatValue() : number.doubleValue();
+        if (Double.isInfinite(rounded)) {
+            return number;
+        }
+        return rounded;
     }
 
     private static boolean isWhole(Number number) {

@@ -43,7 +43,7 @@ class OutcomesTest {
     @Test
     void numbersAreComparedByWhatTheyAreWorth() {
         assertThat(holds(column("x").equalTo(1L), 1)).isTrue();
-        assertThat(holds(column("x").equalTo(0.1), new BigDecimal("0.1"))).isFalse();
+        assertThat(holds(column("x").equalTo(0.1), new BigDecimal("0.1"))).isTrue();
         assertThat(holds(column("x").equalTo(0.5), new BigDecimal("0.50"))).isTrue();
         assertThat(holds(column("x").lessThan(Double.POSITIVE_INFINITY), new BigDecimal("1e400")))
                 .isTrue();
