@@ -5,6 +5,8 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.file.PathColumn;
 import io.evenkeel.internal.record.RecordColumns;
 import java.io.Serializable;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -117,8 +119,15 @@ record ChosenColumns<R>(List<Column> columns, boolean asMaps) implements RowShap
         if (Set.of(Integer.class, Long.class).containsAll(both)) {
             return Long.class;
         }
-        if (Set.of(Integer.class, Float.class, Double.class).containsAll(both)) {
+        if (Set.of(Integer.class, Long.class, Float.class, Double.class).containsAll(both)) {
             return Double.class;
+        }
+        if (Set.of(Integer.class, Long.class, BigInteger.class).containsAll(both)) {
+            return BigInteger.class;
+        }
+        if (Set.of(Integer.class, Long.class, BigInteger.class, BigDecimal.class)
+                .containsAll(both)) {
+            return BigDecimal.class;
         }
         throw new EngineException(
                 ErrorCode.INVALID_ARGUMENT,

@@ -28,25 +28,25 @@ interface ColumnWriting {
      * @param place the names on the way to the column
      * @throws BadValueException if Parquet has no column for them
      */
-    static ColumnWriting of(java.lang.reflect.Type type, String name, String place) {
+    static ColumnWriting of(java.lang.reflect.Type type, String name, String place, WriteTypes types) {
         if (type instanceof Class<?> plain) {
             if (plain.isRecord()) {
-                return RecordWriting.of(plain, name, place);
+                return RecordWriting.of(plain, List.of(), name, place, types);
             }
-            return ScalarWriting.of(plain, name, place)
+            return ScalarWriting.of(plain, name, place, types)
                     .orElseThrow(() -> new BadValueException(
                             place, plain.getTypeName() + " is no type that can be written to Parquet"));
         }
         if (type instanceof ParameterizedType generic) {
             java.lang.reflect.Type[] arguments = generic.getActualTypeArguments();
             if (generic.getRawType() == Optional.class) {
-                return new OptionalWriting(of(arguments[0], name, place));
+                return new OptionalWriting(of(arguments[0], name, place, types));
             }
             if (generic.getRawType() == List.class) {
-                return ListWriting.of(arguments[0], name, place);
+                return ListWriting.of(arguments[0], name, place, types);
             }
             if (generic.getRawType() == Map.class) {
-                return MapWriting.of(arguments[0], arguments[1], name, place);
+                return MapWriting.of(arguments[0], arguments[1], name, place, types);
             }
         }
         throw new BadValueException(place, type.getTypeName() + " is no type that can be written to Parquet");

@@ -41,6 +41,9 @@ final class Decodings {
         if (column.getLogicalTypeAnnotation() instanceof UnknownLogicalTypeAnnotation) {
             return Optional.of(Void.class);
         }
+        if (column.getLogicalTypeAnnotation() != null && isText(column)) {
+            return Optional.of(String.class);
+        }
         for (Class<?> candidate : new Class<?>[] {
             Boolean.class,
             Integer.class,
@@ -58,10 +61,7 @@ final class Decodings {
                 return Optional.of(candidate);
             }
         }
-        boolean isText = column.getLogicalTypeAnnotation() != null && isText(column);
-        if (isText) {
-            return Optional.of(String.class);
-        }
+
         return of(byte[].class, column).map(found -> byte[].class);
     }
 
@@ -86,6 +86,9 @@ final class Decodings {
                     (physical == PrimitiveTypeName.BINARY || physical == PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY)
                             && !(meaning instanceof DecimalLogicalTypeAnnotation);
             return isBytes ? binary(Binary::getBytes) : Optional.empty();
+        }
+        if (meaning instanceof StringLogicalTypeAnnotation && (wanted == UUID.class || wanted == LocalTime.class)) {
+            return binary(bytes -> wanted == UUID.class ? UUID.fromString(text(bytes)) : LocalTime.parse(text(bytes)));
         }
         if (wanted == UUID.class) {
             return meaning instanceof UUIDLogicalTypeAnnotation ? binary(Decodings::uuid) : Optional.empty();
@@ -261,7 +264,15 @@ final class Decodings {
             return Optional.of(new Decoding.OfFloat(value -> value));
         }
         int bits = wholeBits(column);
-        return bits > 0 && bits <= 33 ? Optional.of(ofWhole(column, value -> (double) value)) : Optional.empty();
+        return bits > 0 && bits <= Long.SIZE ? Optional.of(ofWhole(column, Decodings::exactDouble)) : Optional.empty();
+    }
+
+    private static Object exactDouble(long value) {
+        double converted = (double) value;
+        if ((long) converted != value || value == Long.MAX_VALUE) {
+            throw new ArithmeticException("a double can't hold it exactly");
+        }
+        return converted;
     }
 
     private static Optional<Decoding> ofDecimal(

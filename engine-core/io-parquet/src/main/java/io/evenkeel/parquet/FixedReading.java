@@ -8,8 +8,15 @@ import org.apache.parquet.io.api.Converter;
 import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
-/** A column that has the same value in all rows of a file, and does not stand in it. Immutable. */
-record FixedReading(@Nullable Object value) implements ColumnReading {
+/** A column that has the same value in all rows of a file, and is not stored in it. Immutable.
+ *
+ * @param missing for a column that the file lacks, the error to report if all files lack it
+ */
+record FixedReading(@Nullable Object value, @Nullable String missing) implements ColumnReading {
+
+    FixedReading(@Nullable Object value) {
+        this(value, null);
+    }
 
     /**
      * The value that a file's path has.

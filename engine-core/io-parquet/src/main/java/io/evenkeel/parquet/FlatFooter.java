@@ -4,8 +4,10 @@ import io.evenkeel.internal.column.Slices;
 import io.evenkeel.internal.file.FilePiece;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.parquet.format.CompressionCodec;
@@ -34,8 +36,14 @@ final class FlatFooter {
     private static final int SCHEMA = 2;
 
     private static final int ROW_GROUPS = 4;
+    private static final int METADATA = 5;
     private static final int CREATED_BY = 6;
     private static final int ENCRYPTION = 8;
+
+    /** Of KeyValue. */
+    private static final int KEY = 1;
+
+    private static final int VALUE = 2;
 
     /** Of RowGroup. */
     private static final int CHUNKS = 1;
@@ -109,7 +117,17 @@ final class FlatFooter {
                 columns,
                 List.copyOf(groups),
                 Set.copyOf(withoutNulls),
-                footer.has(CREATED_BY) ? footer.text(CREATED_BY) : "");
+                footer.has(CREATED_BY) ? footer.text(CREATED_BY) : "",
+                metadata(footer));
+    }
+
+    private static FileMetadata metadata(ThriftStruct footer) {
+        Map<String, String> entries = new HashMap<>();
+        for (int i = 0; footer.has(METADATA) && i < footer.size(METADATA); i++) {
+            ThriftStruct entry = footer.structAt(METADATA, i);
+            entries.put(entry.text(KEY), entry.has(VALUE) ? entry.text(VALUE) : "");
+        }
+        return new FileMetadata(entries);
     }
 
     private static boolean hasNoNulls(ThriftStruct details) {

@@ -25,7 +25,8 @@ record Footer(
         MessageType columns,
         List<BlockMetaData> rowGroups,
         Set<ColumnChunkMetaData> withoutNulls,
-        String createdBy) {
+        String createdBy,
+        FileMetadata metadata) {
 
     /** What is known of the file without a look at its rows, for people. */
     String words() {
@@ -82,7 +83,8 @@ record Footer(
                             .filter(chunk -> !chunk.isEncrypted()
                                     && chunk.getStatistics().getNumNulls() == 0)
                             .collect(Collectors.toUnmodifiableSet()),
-                    Objects.requireNonNullElse(open.createdBy(), ""));
+                    Objects.requireNonNullElse(open.createdBy(), ""),
+                    open.metadata());
         } catch (IOException e) {
             throw OpenFile.failed(file, "it could not be closed", e);
         }

@@ -57,8 +57,8 @@ final class GroupColumns implements Closeable {
         this.input = input;
         this.file = file;
         this.footer = Footer.read(part.file(), file);
-        this.components =
-                ParquetSource.reading(part.file(), footer.columns(), shape).parts();
+        this.components = ParquetSource.reading(part.file(), footer.columns(), footer.metadata(), shape)
+                .parts();
         this.types = shape.type().getRecordComponents();
         this.group = part.first() - 1;
         this.fillers = new ColumnFiller[types.length];

@@ -61,8 +61,8 @@ record InputRows<R>(RowShape<R> shape, List<StoredFile> files, List<ParquetSourc
         List<Sized> groups = new ArrayList<>();
         int all = 0;
         for (Footer file : files) {
-            GroupType projection =
-                    ParquetSource.reading(file.file(), file.columns(), known).projection();
+            GroupType projection = ParquetSource.reading(file.file(), file.columns(), file.metadata(), known)
+                    .projection();
             all += file.rowGroups().size();
             for (int i = 0; i < file.rowGroups().size(); i++) {
                 BlockMetaData block = file.rowGroups().get(i);
@@ -93,7 +93,9 @@ record InputRows<R>(RowShape<R> shape, List<StoredFile> files, List<ParquetSourc
 
     private static boolean mayBeWanted(Condition where, Footer file, BlockMetaData group) {
         try {
-            return WantedRows.hasAny(FileCondition.of(where, file.columns(), file.path()), group);
+            FileCondition condition = FileCondition.of(where, file.columns(), file.path());
+            return !file.metadata().hasUsableStatistics(file.columns(), condition.columns())
+                    || WantedRows.hasAny(condition, group);
         } catch (BadValueException e) {
             throw OpenFile.failed(file.file(), "the condition", e);
         }

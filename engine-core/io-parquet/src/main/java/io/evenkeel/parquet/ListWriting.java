@@ -11,8 +11,8 @@ record ListWriting(GroupType column, ColumnWriting element) implements ColumnWri
 
     private static final String ELEMENTS = "list";
 
-    static ListWriting of(java.lang.reflect.Type elements, String name, String place) {
-        ColumnWriting element = ColumnWriting.of(elements, "element", place + "[]");
+    static ListWriting of(java.lang.reflect.Type elements, String name, String place, WriteTypes types) {
+        ColumnWriting element = ColumnWriting.of(elements, "element", place + "[]", types);
         GroupType repeated = new GroupType(Type.Repetition.REPEATED, ELEMENTS, element.column());
         return new ListWriting(
                 Columns.group(Type.Repetition.OPTIONAL, name, LogicalTypeAnnotation.listType(), List.of(repeated)),

@@ -12,9 +12,10 @@ record MapWriting(GroupType column, ColumnWriting key, ColumnWriting value, Stri
 
     private static final String ENTRIES = "key_value";
 
-    static MapWriting of(java.lang.reflect.Type keys, java.lang.reflect.Type values, String name, String place) {
-        ColumnWriting key = ColumnWriting.of(keys, "key", place + ".key");
-        ColumnWriting value = ColumnWriting.of(values, "value", place + ".value");
+    static MapWriting of(
+            java.lang.reflect.Type keys, java.lang.reflect.Type values, String name, String place, WriteTypes types) {
+        ColumnWriting key = ColumnWriting.of(keys, "key", place + ".key", types);
+        ColumnWriting value = ColumnWriting.of(values, "value", place + ".value", types);
         GroupType repeated =
                 new GroupType(Type.Repetition.REPEATED, ENTRIES, Columns.required(key.column()), value.column());
         return new MapWriting(

@@ -17,7 +17,10 @@ final class NumberArrays {
         LogicalTypeAnnotation meaning = column.getLogicalTypeAnnotation();
         boolean isPlain = meaning == null
                 || (meaning instanceof IntLogicalTypeAnnotation whole && (whole.isSigned() || type == int.class));
-        return isPlain && (type == int.class || type == long.class || type == double.class || type == float.class);
+        boolean mayRound = type == double.class && column.getPrimitiveTypeName() == PrimitiveTypeName.INT64;
+        return isPlain
+                && !mayRound
+                && (type == int.class || type == long.class || type == double.class || type == float.class);
     }
 
     /** Copies plain values. */

@@ -78,6 +78,10 @@ final class OpenFile implements Closeable {
         return reader.getFileMetaData().getCreatedBy();
     }
 
+    FileMetadata metadata() {
+        return new FileMetadata(reader.getFileMetaData().getKeyValueMetaData());
+    }
+
     List<BlockMetaData> rowGroups() {
         return reader.getRowGroups();
     }

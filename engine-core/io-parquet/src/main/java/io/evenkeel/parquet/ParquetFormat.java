@@ -16,12 +16,17 @@ import java.util.List;
  * @param rowGroupBytes about how much a row group holds
  * @param leftOut columns that are not written
  */
-record ParquetFormat<R>(Class<R> type, ParquetCompression compression, long rowGroupBytes, List<String> leftOut)
+record ParquetFormat<R>(
+        Class<R> type,
+        ParquetCompression compression,
+        long rowGroupBytes,
+        List<String> leftOut,
+        boolean sparkCompatible)
         implements RowFormat<R> {
 
     /** Writes all columns. */
     ParquetFormat(Class<R> type, ParquetCompression compression, long rowGroupBytes) {
-        this(type, compression, rowGroupBytes, List.of());
+        this(type, compression, rowGroupBytes, List.of(), false);
     }
 
     /** Refuses what is no record, and components that Parquet has no columns for. */
@@ -29,12 +34,12 @@ record ParquetFormat<R>(Class<R> type, ParquetCompression compression, long rowG
         if (!type.isRecord()) {
             throw new EngineException(ErrorCode.INVALID_ARGUMENT, type.getName() + " is no record class");
         }
-        columnsOf(type, leftOut);
+        columnsOf(type, leftOut, new WriteTypes(sparkCompatible));
     }
 
-    private static RecordWriting columnsOf(Class<?> type, List<String> leftOut) {
+    private static RecordWriting columnsOf(Class<?> type, List<String> leftOut, WriteTypes types) {
         try {
-            return RecordWriting.of(type, leftOut, "row", "");
+            return RecordWriting.of(type, leftOut, "row", "", types);
         } catch (BadValueException e) {
             throw new EngineException(ErrorCode.INVALID_ARGUMENT, type.getName() + ": " + e.reason(), e);
         }
@@ -47,6 +52,7 @@ record ParquetFormat<R>(Class<R> type, ParquetCompression compression, long rowG
 
     @Override
     public RowWriter<R> open(OutputStream target, TaskContext context) throws IOException {
-        return ParquetRowWriter.open(columnsOf(type, leftOut), compression, rowGroupBytes, target);
+        WriteTypes types = new WriteTypes(sparkCompatible);
+        return ParquetRowWriter.open(columnsOf(type, leftOut, types), types, compression, rowGroupBytes, target);
     }
 }

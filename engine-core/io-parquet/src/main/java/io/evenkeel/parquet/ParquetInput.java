@@ -55,8 +55,8 @@ public final class ParquetInput {
      *     or one of another type; the message names file, column and type
      */
     public <R> Dataset<R> records(Class<R> type) {
-        RowShape<R> shape = new RowShape.OfRecords<>(type);
-        return read(files -> shape);
+        RowShape.OfRecords<R> shape = new RowShape.OfRecords<>(type);
+        return read(files -> SchemaChecks.checked(shape, files));
     }
 
     /**

@@ -18,9 +18,10 @@ public final class ParquetOutput<R> {
     private final ParquetCompression compression;
     private final ByteSize rowGroup;
     private final List<String> partitionColumns;
+    private final boolean sparkCompatible;
 
     ParquetOutput(Dataset<R> rows, String directory) {
-        this(rows, directory, false, ParquetCompression.SNAPPY, ROW_GROUP, List.of());
+        this(rows, directory, false, ParquetCompression.SNAPPY, ROW_GROUP, List.of(), false);
     }
 
     private ParquetOutput(
@@ -29,7 +30,9 @@ public final class ParquetOutput<R> {
             boolean overwrite,
             ParquetCompression compression,
             ByteSize rowGroup,
-            List<String> partitionColumns) {
+            List<String> partitionColumns,
+            boolean sparkCompatible) {
+        this.sparkCompatible = sparkCompatible;
         this.rows = rows;
         this.directory = directory;
         this.overwrite = overwrite;
@@ -40,7 +43,7 @@ public final class ParquetOutput<R> {
 
     /** Whether a directory that is there is replaced, once the job has succeeded; unless said it is an error. */
     public ParquetOutput<R> overwrite(boolean replace) {
-        return new ParquetOutput<>(rows, directory, replace, compression, rowGroup, partitionColumns);
+        return new ParquetOutput<>(rows, directory, replace, compression, rowGroup, partitionColumns, sparkCompatible);
     }
 
     /**
@@ -49,12 +52,18 @@ public final class ParquetOutput<R> {
      * task. {@link ParquetInput} reads the columns again from the directory.
      */
     public ParquetOutput<R> partitionBy(String... columns) {
-        return new ParquetOutput<>(rows, directory, overwrite, compression, rowGroup, List.of(columns));
+        return new ParquetOutput<>(
+                rows, directory, overwrite, compression, rowGroup, List.of(columns), sparkCompatible);
+    }
+
+    /** Writes {@code UUID} and {@code LocalTime} as strings, because Spark rejects their Parquet types. */
+    public ParquetOutput<R> sparkCompatible() {
+        return new ParquetOutput<>(rows, directory, overwrite, compression, rowGroup, partitionColumns, true);
     }
 
     /** How the pages of columns are packed; by Snappy unless said. */
     public ParquetOutput<R> compression(ParquetCompression chosen) {
-        return new ParquetOutput<>(rows, directory, overwrite, chosen, rowGroup, partitionColumns);
+        return new ParquetOutput<>(rows, directory, overwrite, chosen, rowGroup, partitionColumns, sparkCompatible);
     }
 
     /**
@@ -67,7 +76,7 @@ public final class ParquetOutput<R> {
         if (size.bytes() < MIN_ROW_GROUP_BYTES) {
             throw new EngineException(ErrorCode.INVALID_ARGUMENT, "row groups have at least 1 KB, not " + size);
         }
-        return new ParquetOutput<>(rows, directory, overwrite, compression, size, partitionColumns);
+        return new ParquetOutput<>(rows, directory, overwrite, compression, size, partitionColumns, sparkCompatible);
     }
 
     /**
@@ -78,7 +87,8 @@ public final class ParquetOutput<R> {
      * @throws EngineException if the class has a component that Parquet has no column for, or the job fails
      */
     public void saveRecords(Class<R> type) {
-        ParquetFormat<R> format = new ParquetFormat<>(type, compression, rowGroup.bytes(), partitionColumns);
+        ParquetFormat<R> format =
+                new ParquetFormat<>(type, compression, rowGroup.bytes(), partitionColumns, sparkCompatible);
         rows.saveFiles(directory, format, overwrite, partitionColumns);
     }
 }

@@ -30,11 +30,15 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
     }
 
     static <R> ParquetRowWriter<R> open(
-            RecordWriting columns, ParquetCompression compression, long rowGroupBytes, OutputStream target)
+            RecordWriting columns,
+            WriteTypes types,
+            ParquetCompression compression,
+            long rowGroupBytes,
+            OutputStream target)
             throws IOException {
         StreamOutput output = new StreamOutput(target);
         try {
-            ParquetWriter<R> writer = new Builder<R>(output, columns)
+            ParquetWriter<R> writer = new Builder<R>(output, new Records<>(columns, types))
                     .withConf(new PlainParquetConfiguration())
                     .withCodecFactory(new PageCodecs())
                     .withCompressionCodec(compression.codec())
@@ -89,11 +93,11 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
 
     private static final class Builder<R> extends ParquetWriter.Builder<R, Builder<R>> {
 
-        private final RecordWriting columns;
+        private final Records<R> records;
 
-        Builder(StreamOutput output, RecordWriting columns) {
+        Builder(StreamOutput output, Records<R> records) {
             super(output);
-            this.columns = columns;
+            this.records = records;
         }
 
         @Override
@@ -104,12 +108,12 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
         @Override
         @Deprecated // in Parquet, which has it abstract still
         protected WriteSupport<R> getWriteSupport(Configuration configuration) {
-            return new Records<>(columns);
+            return records;
         }
 
         @Override
         protected WriteSupport<R> getWriteSupport(ParquetConfiguration configuration) {
-            return new Records<>(columns);
+            return records;
         }
     }
 
@@ -117,10 +121,17 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
     private static final class Records<R> extends WriteSupport<R> {
 
         private final RecordWriting columns;
+        private final WriteTypes types;
         private @Nullable RecordConsumer consumer;
 
-        Records(RecordWriting columns) {
+        Records(RecordWriting columns, WriteTypes types) {
             this.columns = columns;
+            this.types = types;
+        }
+
+        @Override
+        public FinalizedWriteContext finalizeWrite() {
+            return new FinalizedWriteContext(types.metadata());
         }
 
         @Override

@@ -50,8 +50,14 @@ final class ParquetSource<R> implements FileSource<R> {
     /** The rows of an input as records. */
     static <R> ParquetSource<R> of(
             String input, Class<R> type, int minPartitions, long minSplitBytes, long maxSplitBytes) {
-        RowShape<R> shape = new RowShape.OfRecords<>(type);
-        return of(input, files -> shape, Optional.empty(), minPartitions, minSplitBytes, maxSplitBytes);
+        RowShape.OfRecords<R> shape = new RowShape.OfRecords<>(type);
+        return of(
+                input,
+                files -> SchemaChecks.checked(shape, files),
+                Optional.empty(),
+                minPartitions,
+                minSplitBytes,
+                maxSplitBytes);
     }
 
     /**
@@ -79,9 +85,11 @@ final class ParquetSource<R> implements FileSource<R> {
     }
 
     /** How the rows of a file are read. */
-    static GroupReading reading(FilePiece file, MessageType columns, RowShape<?> shape) {
+    static GroupReading reading(FilePiece file, MessageType columns, FileMetadata metadata, RowShape<?> shape) {
         try {
-            return shape.reading(columns, file.file().columns());
+            GroupReading reading = shape.reading(columns, file.file().columns());
+            SchemaChecks.requireUniqueNames(reading.projection(), columns, "");
+            return metadata.applyTo(reading);
         } catch (BadValueException e) {
             throw new EngineException(ErrorCode.MALFORMED_INPUT, file.path() + ": " + e.reason(), e);
         }

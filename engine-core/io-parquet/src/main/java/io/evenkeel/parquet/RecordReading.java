@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.Type;
@@ -59,6 +60,19 @@ final class RecordReading implements GroupReading.Maker {
         List<ColumnReading> columns = new ArrayList<>();
         List<String> names = new ArrayList<>();
         for (RecordComponent component : type.getRecordComponents()) {
+            if (places[columns.size()] < 0) {
+                BadValueException missing = new BadValueException(
+                        place, "it has " + RecordColumns.of(type).missing(columns.size(), all));
+                // A nested group needs one stored column, which tells whether the group is null.
+                if (component.getType().isPrimitive()
+                        || (!place.isEmpty() && Arrays.stream(places).allMatch(at -> at < 0))) {
+                    throw missing;
+                }
+                names.add(RecordColumns.name(component));
+                columns.add(new FixedReading(
+                        component.getType() == Optional.class ? Optional.empty() : null, missing.reason()));
+                continue;
+            }
             String name = all.get(places[columns.size()]);
             PathColumn fixed = outside.get(name);
             names.add(name);
@@ -76,7 +90,7 @@ final class RecordReading implements GroupReading.Maker {
 
     private static int[] places(Class<?> type, List<String> columns, String place) {
         try {
-            return RecordColumns.of(type).find(columns);
+            return RecordColumns.of(type).findPresent(columns);
         } catch (IllegalArgumentException e) {
             throw new BadValueException(place, "it has " + e.getMessage());
         }

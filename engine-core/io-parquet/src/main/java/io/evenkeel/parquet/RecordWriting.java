@@ -2,6 +2,7 @@ package io.evenkeel.parquet;
 
 import io.evenkeel.internal.error.Thrown;
 import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.record.Decimal;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -15,12 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** Writes a record as a group of columns, one for each component. Confined to one thread. */
 record RecordWriting(GroupType column, List<ColumnWriting> columns, List<Method> accessors) implements ColumnWriting {
 
-    static RecordWriting of(Class<?> type, String name, String place) {
-        return of(type, List.of(), name, place);
-    }
-
-    /** The same without some columns. */
-    static RecordWriting of(Class<?> type, List<String> leftOut, String name, String place) {
+    /** Writes all columns but those that are left out. */
+    static RecordWriting of(Class<?> type, List<String> leftOut, String name, String place, WriteTypes types) {
         List<ColumnWriting> columns = new ArrayList<>();
         List<Method> accessors = new ArrayList<>();
         List<String> names = RecordColumns.of(type).names();
@@ -36,7 +33,11 @@ record RecordWriting(GroupType column, List<ColumnWriting> columns, List<Method>
                 continue;
             }
             try {
-                columns.add(ColumnWriting.of(component.getGenericType(), column, ColumnReading.below(place, column)));
+                columns.add(ColumnWriting.of(
+                        component.getGenericType(),
+                        column,
+                        ColumnReading.below(place, column),
+                        types.declaring(component.getAnnotation(Decimal.class))));
             } catch (StackOverflowError e) {
                 throw new BadValueException(place, type.getName() + " contains itself, which can't be written");
             }

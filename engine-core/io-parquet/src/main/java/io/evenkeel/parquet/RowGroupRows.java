@@ -46,7 +46,9 @@ final class RowGroupRows implements Closeable {
         this.part = part;
         this.file = file;
         this.group = part.first() - 1;
-        this.condition = condition;
+        this.condition = condition != null && file.metadata().hasUsableStatistics(file.columns(), condition.columns())
+                ? condition
+                : null;
         this.projection = reading.projection();
         MessageType read = new MessageType("row", projection.getFields());
         this.columns = new ColumnIOFactory(file.createdBy()).getColumnIO(read, file.columns());
@@ -60,7 +62,7 @@ final class RowGroupRows implements Closeable {
     static RowGroupRows open(RowGroups part, RowShape<?> shape) {
         OpenFile file = OpenFile.open(part.file());
         try {
-            GroupReading reading = ParquetSource.reading(part.file(), file.columns(), shape);
+            GroupReading reading = ParquetSource.reading(part.file(), file.columns(), file.metadata(), shape);
             file.readOnly(reading.projection());
             FileCondition condition = shape instanceof FilteredShape<?> filtered
                     ? FileCondition.of(

@@ -1,5 +1,7 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.internal.record.TimeText;
+import io.evenkeel.record.Decimal;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -10,6 +12,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
@@ -31,13 +34,17 @@ record ScalarWriting(PrimitiveType column, BiConsumer<Object, RecordConsumer> wr
     private static final int DECIMAL_DIGITS = 38;
 
     private static final int DECIMAL_SCALE = 18;
+    private static final int INT_DIGITS = 9;
+    private static final int LONG_DIGITS = 18;
     private static final int DECIMAL_BYTES = 16;
     private static final int UUID_BYTES = 16;
     private static final int NANOS_PER_MICRO = 1_000;
     private static final long MICROS_PER_SECOND = 1_000_000;
 
-    static Optional<ScalarWriting> of(Class<?> type, String name, String place) {
-        Optional<Shape> shape = shape(type);
+    static Optional<ScalarWriting> of(Class<?> type, String name, String place, WriteTypes types) {
+        Optional<Shape> shape = type == BigDecimal.class
+                ? Optional.of(bigDecimals(place, types))
+                : types.isSparkCompatible() ? forSpark(type) : shape(type);
         Type.Repetition repetition = type.isPrimitive() ? Type.Repetition.REQUIRED : Type.Repetition.OPTIONAL;
         return shape.map(known -> new ScalarWriting(
                 Types.primitive(known.physical(), repetition)
@@ -106,11 +113,9 @@ record ScalarWriting(PrimitiveType column, BiConsumer<Object, RecordConsumer> wr
     }
 
     private static Optional<Shape> composed(Class<?> type) {
-        if (type == BigDecimal.class) {
-            return Optional.of(decimals(DECIMAL_SCALE));
-        }
+
         if (type == BigInteger.class) {
-            return Optional.of(decimals(0));
+            return Optional.of(decimals(DECIMAL_DIGITS, 0));
         }
         if (type == LocalDate.class) {
             return Optional.of(new Shape(
@@ -164,15 +169,56 @@ record ScalarWriting(PrimitiveType column, BiConsumer<Object, RecordConsumer> wr
                 (value, target) -> target.addBinary(Binary.fromConstantByteArray(Utf8.encode(text.apply(value)))));
     }
 
-    private static Shape decimals(int scale) {
+    /** Spark has no UUID type and rejects TIME columns. */
+    private static Optional<Shape> forSpark(Class<?> type) {
+        if (type == UUID.class) {
+            return Optional.of(bytes(LogicalTypeAnnotation.stringType(), Object::toString));
+        }
+        return type == LocalTime.class
+                ? Optional.of(bytes(LogicalTypeAnnotation.stringType(), value -> TimeText.of((LocalTime) value)))
+                : shape(type);
+    }
+
+    private static Shape bigDecimals(String place, WriteTypes types) {
+        Decimal declared = types.declared();
+        if (declared != null) {
+            int precision = declared.precision();
+            if (precision < 1 || precision > DECIMAL_DIGITS || declared.scale() < 0 || declared.scale() > precision) {
+                throw new BadValueException(
+                        place, "@Decimal needs a precision from 1 to 38 and a scale from 0 to the precision");
+            }
+            return decimals(precision, declared.scale());
+        }
+        Shape wide = decimals(DECIMAL_DIGITS, DECIMAL_SCALE);
+        Set<Integer> scales = types.scalesOf(place);
+        return new Shape(
+                wide.physical(),
+                wide.length(),
+                wide.meaning(),
+                wide.writer().andThen((value, target) -> scales.add(((BigDecimal) value).scale())));
+    }
+
+    private static Shape decimals(int precision, int scale) {
+        if (precision <= LONG_DIGITS) {
+            LogicalTypeAnnotation type = LogicalTypeAnnotation.decimalType(scale, precision);
+            return precision <= INT_DIGITS
+                    ? new Shape(
+                            PrimitiveTypeName.INT32,
+                            0,
+                            type,
+                            (value, target) -> target.addInteger(
+                                    unscaled(value, precision, scale).intValueExact()))
+                    : longs(type, value -> unscaled(value, precision, scale).longValueExact());
+        }
         return new Shape(
                 PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY,
                 DECIMAL_BYTES,
-                LogicalTypeAnnotation.decimalType(scale, DECIMAL_DIGITS),
-                (value, target) -> target.addBinary(Binary.fromConstantByteArray(bytes(unscaled(value, scale)))));
+                LogicalTypeAnnotation.decimalType(scale, precision),
+                (value, target) ->
+                        target.addBinary(Binary.fromConstantByteArray(bytes(unscaled(value, precision, scale)))));
     }
 
-    private static BigInteger unscaled(Object value, int scale) {
+    private static BigInteger unscaled(Object value, int precision, int scale) {
         BigDecimal decimal = value instanceof BigInteger whole ? new BigDecimal(whole) : (BigDecimal) value;
         BigDecimal scaled;
         try {
@@ -180,9 +226,9 @@ record ScalarWriting(PrimitiveType column, BiConsumer<Object, RecordConsumer> wr
         } catch (ArithmeticException e) {
             throw new IllegalArgumentException("it has more than " + scale + " digits behind the point; round it", e);
         }
-        if (scaled.precision() > DECIMAL_DIGITS) {
+        if (scaled.precision() > precision) {
             throw new IllegalArgumentException(
-                    "it has more than " + (DECIMAL_DIGITS - scale) + " digits before the point; write it as text");
+                    "it has more than " + (precision - scale) + " digits before the point; write it as text");
         }
         return scaled.unscaledValue();
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.csv;
 
+import io.evenkeel.internal.record.TimeText;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.temporal.TemporalAccessor;
@@ -32,12 +33,14 @@ final class CsvText {
         if (value instanceof Enum<?> constant) {
             return Optional.of(constant.name());
         }
+        if (value instanceof TemporalAccessor time) {
+            return Optional.of(TimeText.of(time));
+        }
         boolean plain = value instanceof String
                 || value instanceof Boolean
                 || value instanceof Character
                 || value instanceof BigInteger
                 || value instanceof Number
-                || value instanceof TemporalAccessor
                 || value instanceof UUID;
         return plain ? Optional.of(value.toString()) : Optional.empty();
     }

@@ -53,6 +53,7 @@ sealed interface ResultMaker<R> extends Serializable {
         @SuppressWarnings("NullAway") // nothing is null, as the type's users are told
         public Bound<Map<String, Object>> bind(List<SqlColumn> columns) {
             ColumnReader[] readers = new ColumnReader[columns.size()];
+            columns.forEach(column -> column.requireUniqueIn(columns));
             DriverTimes times = new DriverTimes();
             Arrays.setAll(readers, i -> new ColumnReader(columns.get(i), i + 1, times));
             return result -> {
@@ -91,6 +92,7 @@ sealed interface ResultMaker<R> extends Serializable {
             int[] places = SqlColumn.find(type, columns, "the query gives");
             for (int i = 0; i < readers.length; i++) {
                 SqlColumn column = columns.get(places[i]);
+                column.requireUniqueIn(columns);
                 readers[i] = new ColumnReader(column, places[i] + 1, times);
                 values[i] = new ColumnValue(fields.get(i), column, zones);
             }

@@ -102,6 +102,16 @@ record SqlColumn(String name, int type, String title, ColumnKind kind, int secon
         }
     }
 
+    /** Rejects a column that shares its name with another one of the query, as after {@code select *} of a join. */
+    void requireUniqueIn(List<SqlColumn> columns) {
+        if (columns.stream().filter(other -> other.name.equals(name)).count() > 1) {
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "the query gives several columns named '" + name
+                            + "'; select only one of them, or rename them with AS");
+        }
+    }
+
     /** Whether it was declared to hold texts. */
     boolean isText() {
         return isPadded() || type == Types.VARCHAR || type == Types.CLOB;

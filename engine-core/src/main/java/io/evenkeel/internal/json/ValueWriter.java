@@ -4,6 +4,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.error.Thrown;
 import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.record.TimeText;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -57,8 +58,8 @@ final class ValueWriter {
             json.writeBoolean(truth);
         } else if (value instanceof Enum<?> constant) {
             json.writeString(constant.name());
-        } else if (value instanceof TemporalAccessor) {
-            json.writeString(value.toString());
+        } else if (value instanceof TemporalAccessor time) {
+            json.writeString(TimeText.of(time));
         } else {
             writeComposed(value, json);
         }

@@ -85,17 +85,28 @@ public final class RecordColumns {
      *     {@code several columns …}, so that who calls puts before it what has the columns
      */
     public int[] find(List<String> columns) {
+        int[] found = findPresent(columns);
+        for (int i = 0; i < found.length; i++) {
+            if (found[i] < 0) {
+                throw new IllegalArgumentException(missing(i, columns));
+            }
+        }
+        return found;
+    }
+
+    /** What is wrong where a component has no column. */
+    public String missing(int place, List<String> columns) {
+        return "no column '" + names.get(place) + "' for the component '" + component(place) + "' of " + type.getName()
+                + "; its columns are " + shown(columns) + "; " + advice();
+    }
+
+    /** Like {@link #find}, but with -1 for a component that has no column. */
+    public int[] findPresent(List<String> columns) {
         int[] found = new int[names.size()];
         Arrays.setAll(found, i -> columns.indexOf(names.get(i)));
         if (Arrays.stream(found).anyMatch(place -> place < 0)) {
             int[] near = near(columns, found);
             Arrays.setAll(found, i -> found[i] < 0 ? near[i] : found[i]);
-        }
-        for (int i = 0; i < found.length; i++) {
-            if (found[i] < 0) {
-                throw new IllegalArgumentException("no column '" + names.get(i) + "' for the component '" + component(i)
-                        + "' of " + type.getName() + "; its columns are " + shown(columns) + "; " + advice());
-            }
         }
         return found;
     }

@@ -1,0 +1,110 @@
+package io.evenkeel.parquet;
+
+import java.math.BigDecimal;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.apache.parquet.schema.LogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.DateLogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.TimestampLogicalTypeAnnotation;
+import org.apache.parquet.schema.MessageType;
+import org.apache.parquet.schema.PrimitiveType;
+import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
+
+/** The key-value metadata of a footer, and how it changes the values that are read. Immutable. */
+record FileMetadata(Map<String, String> entries) {
+    /** Followed by the path of a decimal column: the scale that all its values had when they were written. */
+    static final String DECIMAL_SCALE = "evenkeel.decimalScale.";
+
+    private static final String SPARK_VERSION = "org.apache.spark.version";
+
+    /** Adjusts the values of all columns below a reading. */
+    GroupReading applyTo(GroupReading group) {
+        return new GroupReading(group.projection(), applyTo(group.columns()), group.maker(), applyTo(group.parts()));
+    }
+
+    private List<ColumnReading> applyTo(List<ColumnReading> columns) {
+        return columns.stream().map(this::adjusted).toList();
+    }
+
+    private ColumnReading adjusted(ColumnReading reading) {
+        if (reading instanceof ScalarReading scalar) {
+            return adjustedScalar(scalar);
+        } else if (reading instanceof GroupReading group) {
+            return applyTo(group);
+        } else if (reading instanceof OptionalReading optional) {
+            return new OptionalReading(adjusted(optional.value()));
+        } else if (reading instanceof ListReading list) {
+            return new ListReading(list.projection(), adjusted(list.element()), list.isWrapped());
+        } else if (reading instanceof RepeatedReading list) {
+            return new RepeatedReading(list.projection(), adjusted(list.element()));
+        } else if (reading instanceof MapReading map) {
+            return new MapReading(map.projection(), applyTo(map.entry()));
+        } else if (reading instanceof SharedReading shared) {
+            return new SharedReading(adjusted(shared.one()), adjustedScalar(shared.other()));
+        }
+        return reading;
+    }
+
+    private ScalarReading adjustedScalar(ScalarReading reading) {
+        if (hasLegacyCalendar(reading.projection())) {
+            String named = entries.get("org.apache.spark.timeZone");
+            ZoneId zone = named == null ? ZoneId.systemDefault() : ZoneId.of(named, ZoneId.SHORT_IDS);
+            return mapped(reading, value -> LegacyCalendar.rebase(value, zone));
+        }
+        String scale = entries.get(DECIMAL_SCALE + reading.place());
+        if (scale != null
+                && scale.matches("-?\\d{1,2}")
+                && reading.projection().getLogicalTypeAnnotation() instanceof DecimalLogicalTypeAnnotation) {
+            int digits = Integer.parseInt(scale);
+            return mapped(reading, value -> value instanceof BigDecimal decimal ? rescaled(decimal, digits) : value);
+        }
+        return reading;
+    }
+
+    /** A program that rewrote the file may have kept the metadata and changed the values. */
+    private static BigDecimal rescaled(BigDecimal value, int scale) {
+        try {
+            return value.setScale(scale);
+        } catch (ArithmeticException e) {
+            return value;
+        }
+    }
+
+    private static ScalarReading mapped(ScalarReading reading, UnaryOperator<Object> change) {
+        Decoding decoding = reading.decoding();
+        if (decoding instanceof Decoding.OfInt ints) {
+            decoding = new Decoding.OfInt(value -> change.apply(ints.value().apply(value)));
+        } else if (decoding instanceof Decoding.OfLong longs) {
+            decoding = new Decoding.OfLong(value -> change.apply(longs.value().apply(value)));
+        } else if (decoding instanceof Decoding.OfBinary bytes) {
+            decoding = new Decoding.OfBinary(value -> change.apply(bytes.value().apply(value)));
+        }
+        return new ScalarReading(reading.projection(), decoding, reading.place());
+    }
+
+    /** Whether the statistics of these columns bound the values that are read: they do not where values are rebased. */
+    boolean hasUsableStatistics(MessageType schema, List<String> columns) {
+        return schema.getFields().stream()
+                .noneMatch(field -> columns.contains(field.getName())
+                        && field.isPrimitive()
+                        && hasLegacyCalendar(field.asPrimitiveType()));
+    }
+
+    /** Spark changed calendars in 3.0, for INT96 in 3.1; later versions set a key when they write the old one. */
+    private boolean hasLegacyCalendar(PrimitiveType column) {
+        String version = entries.get(SPARK_VERSION);
+        if (version == null) {
+            return false;
+        }
+        if (column.getPrimitiveTypeName() == PrimitiveTypeName.INT96) {
+            return version.matches("([0-2]|3\\.0)\\..*") || entries.containsKey("org.apache.spark.legacyINT96");
+        }
+        LogicalTypeAnnotation type = column.getLogicalTypeAnnotation();
+        boolean isAffected = type instanceof DateLogicalTypeAnnotation
+                || (type instanceof TimestampLogicalTypeAnnotation time && time.isAdjustedToUTC());
+        return isAffected && (version.matches("[0-2]\\..*") || entries.containsKey("org.apache.spark.legacyDateTime"));
+    }
+}

@@ -1,0 +1,53 @@
+package io.evenkeel.parquet;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
+import java.util.Calendar;
+import java.util.GregorianCalendar;
+import java.util.TimeZone;
+
+/** Converts from the hybrid Julian and Gregorian calendar of Spark 2 to the proleptic one of {@code java.time}. Stateless. */
+final class LegacyCalendar {
+    private static final LocalDate FIRST_GREGORIAN_DAY = LocalDate.of(1582, 10, 15);
+
+    /** From here on {@link TimeZone} and {@link ZoneId} agree on offsets. */
+    private static final Instant SAME_OFFSETS = Instant.parse("1900-01-01T00:00:00Z");
+
+    private LegacyCalendar() {}
+
+    /** The date or timestamp with the fields that its writer saw in a time zone. */
+    static Object rebase(Object value, ZoneId zone) {
+        if (value instanceof LocalDate date && date.isBefore(FIRST_GREGORIAN_DAY)) {
+            return fields(date.atStartOfDay().toInstant(ZoneOffset.UTC), ZoneOffset.UTC)
+                    .toLocalDate();
+        }
+        if (value instanceof Instant time && time.isBefore(SAME_OFFSETS)) {
+            return fields(time, zone).atZone(zone).toInstant();
+        }
+        if (value instanceof LocalDateTime time) {
+            return LocalDateTime.ofInstant((Instant) rebase(time.toInstant(ZoneOffset.UTC), zone), ZoneOffset.UTC);
+        }
+        return value;
+    }
+
+    private static LocalDateTime fields(Instant time, ZoneId zone) {
+        Calendar hybrid = new GregorianCalendar(TimeZone.getTimeZone(zone));
+        hybrid.setTimeInMillis(time.toEpochMilli());
+        int year = hybrid.get(Calendar.YEAR);
+        // Days are added because a Julian February 29 may not exist in the Gregorian calendar.
+        return LocalDate.of(
+                        hybrid.get(Calendar.ERA) == GregorianCalendar.BC ? 1 - year : year,
+                        hybrid.get(Calendar.MONTH) + 1,
+                        1)
+                .plusDays(hybrid.get(Calendar.DAY_OF_MONTH) - 1L)
+                .atTime(
+                        hybrid.get(Calendar.HOUR_OF_DAY),
+                        hybrid.get(Calendar.MINUTE),
+                        hybrid.get(Calendar.SECOND),
+                        time.get(ChronoField.NANO_OF_SECOND));
+    }
+}
