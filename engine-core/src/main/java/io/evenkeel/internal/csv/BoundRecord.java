@@ -220,7 +220,11 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
     private @Nullable Object nothing(int component) throws BadFieldException {
         FieldType type = types[component];
         if (type.primitive()) {
-            throw new BadFieldException(names.get(component), "", "it is empty, which a " + type.title() + " can't be");
+            throw new BadFieldException(
+                    names.get(component),
+                    "",
+                    "it is empty, which a " + type.title()
+                            + " can't be; to read it as null, declare the component with the boxed type (such as Double for double)");
         }
         return null;
     }
