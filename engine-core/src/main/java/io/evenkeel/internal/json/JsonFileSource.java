@@ -124,7 +124,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
                 (TextSplit) split,
                 options,
                 type,
-                new JsonObjects<>(RowReader.of(type), where == null ? null : new WantedLines(where)),
+                new JsonObjects<>(RowReader.of(type), where == null ? null : new WantedLines(where, type)),
                 badRows,
                 bufferBytes,
                 context);

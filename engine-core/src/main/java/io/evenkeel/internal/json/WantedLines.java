@@ -4,6 +4,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.PathColumn;
+import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.text.Outcomes;
 import io.evenkeel.internal.text.ValueOrder;
 import io.evenkeel.internal.text.Values;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
@@ -22,18 +24,35 @@ import tools.jackson.core.JsonToken;
  */
 final class WantedLines {
 
+    private static final int MAX_CACHED_NAMES = 10_000;
+
     private final Condition condition;
+    private final Map<String, String> boundNames = new HashMap<>();
     private final Map<String, Values> path = new HashMap<>();
     private final Set<String> fields = new HashSet<>();
 
-    WantedLines(Condition condition) {
+    /** How fields map to record components; null for maps. */
+    private final @Nullable RecordColumns components;
+
+    WantedLines(Condition condition, Class<?> rowType) {
         this.condition = condition;
+        this.components = rowType.isRecord() ? RecordColumns.of(rowType) : null;
+    }
+
+    /** The column name of the component that a field binds to if no field has that exact name; else the field's own name. */
+    private String boundName(String field) {
+        if (components == null) {
+            return field;
+        }
+        OptionalInt index = components.loosely(field);
+        return index.isPresent() ? components.names().get(index.getAsInt()) : field;
     }
 
     /** Called before the first line of each file. The values of its path count more than those of its fields. */
     void startFile(List<PathColumn> columns) {
         path.clear();
         columns.forEach(column -> path.put(column.name(), new Values.Stored(column)));
+        columns.forEach(column -> path.putIfAbsent(boundName(column.name()), new Values.Stored(column)));
         fields.clear();
         fields.addAll(Outcomes.columns(condition));
         fields.removeAll(path.keySet());
@@ -50,8 +69,19 @@ final class WantedLines {
         while (json.nextToken() == JsonToken.PROPERTY_NAME) {
             String name = json.currentName();
             JsonToken next = AnyValue.whole(json.nextToken());
-            if (fields.contains(name)) {
-                known.put(name, new Values.Stored(name, value(json, next, name), ValueOrder.TextReading.USUAL));
+            String bound = boundNames.size() < MAX_CACHED_NAMES
+                    ? boundNames.computeIfAbsent(name, this::boundName)
+                    : boundName(name);
+            boolean isExact = fields.contains(name);
+            boolean isFallback = fields.contains(bound) && !known.containsKey(bound);
+            if (isExact || isFallback) {
+                Values value = new Values.Stored(name, value(json, next, name), ValueOrder.TextReading.USUAL);
+                if (isExact) {
+                    known.put(name, value);
+                }
+                if (isFallback) {
+                    known.put(bound, value);
+                }
             } else {
                 json.skipChildren();
             }
