@@ -1,10 +1,12 @@
 package io.evenkeel.parquet;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
 import java.util.Calendar;
 import java.util.GregorianCalendar;
@@ -26,7 +28,12 @@ final class LegacyCalendar {
                     .toLocalDate();
         }
         if (value instanceof Instant time && time.isBefore(SAME_OFFSETS)) {
-            return fields(time, zone).atZone(zone).toInstant();
+            // Where a local time occurs twice, Spark takes the later one unless the legacy offset is about to change.
+            ZonedDateTime earlier = fields(time, zone).atZone(zone);
+            TimeZone legacy = TimeZone.getTimeZone(zone);
+            boolean isSteady = legacy.getOffset(time.toEpochMilli())
+                    == legacy.getOffset(time.plus(Duration.ofDays(1)).toEpochMilli());
+            return (isSteady ? earlier.withLaterOffsetAtOverlap() : earlier).toInstant();
         }
         if (value instanceof LocalDateTime time) {
             return LocalDateTime.ofInstant((Instant) rebase(time.toInstant(ZoneOffset.UTC), zone), ZoneOffset.UTC);

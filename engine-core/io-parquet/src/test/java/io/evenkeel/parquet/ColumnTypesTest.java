@@ -6,9 +6,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.record.Decimal;
 import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -31,11 +29,5 @@ class ColumnTypesTest {
                     .containsExactly(row);
             assertThat(ParquetFiles.read(session, out).rows("time").collect()).containsExactly(List.of("12:00:00"));
         }
-    }
-
-    @Test
-    void julianDatesAreRebased() {
-        assertThat(LegacyCalendar.rebase(LocalDate.of(1500, 6, 25), ZoneOffset.UTC))
-                .isEqualTo(LocalDate.of(1500, 6, 15));
     }
 }

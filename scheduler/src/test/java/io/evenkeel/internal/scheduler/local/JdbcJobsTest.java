@@ -121,6 +121,25 @@ class JdbcJobsTest {
         }
     }
 
+    record Key(int id) {}
+
+    @Test
+    void aRepeatedColumnNameIsAnErrorWhereItIsRead() {
+        try (TestCluster cluster = cluster()) {
+            EngineSession session = cluster.session();
+            String join = "SELECT 1 AS id, 2 AS id";
+            assertThatThrownBy(() -> session.jdbc(to(url), join).maps().collect())
+                    .hasMessageContaining("several columns named 'id'");
+            assertThatThrownBy(
+                            () -> session.jdbc(to(url), join).records(Key.class).collect())
+                    .hasMessageContaining("several columns named 'id'");
+            assertThat(session.jdbc(to(url), "SELECT 1 AS id, 2 AS n, 3 AS n")
+                            .records(Key.class)
+                            .collect())
+                    .containsExactly(new Key(1));
+        }
+    }
+
     record Named(@ColumnName("Item no.") int number, String unitPrice) {}
 
     @Test
