@@ -14,6 +14,7 @@ import io.evenkeel.internal.combine.SameValue;
 import io.evenkeel.internal.combine.SingleGroup;
 import io.evenkeel.internal.operator.PartitionAction;
 import io.evenkeel.internal.operator.RowCount;
+import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.PulledRows;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import io.evenkeel.internal.combine.Combiners;
 import io.evenkeel.internal.combine.ObjectCombiner;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.record.Pair;
 import java.util.Optional;

@@ -11,6 +11,7 @@ import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.ReduceOperator;
 import java.util.List;
 import java.util.Optional;

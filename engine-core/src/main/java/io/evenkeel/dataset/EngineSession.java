@@ -35,6 +35,7 @@ import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanRunner;
 import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
+import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.jdbc.ConnectionFactory;
 import io.evenkeel.stats.CollectionAccumulator;

@@ -24,6 +24,7 @@ import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.record.Groups;
 import io.evenkeel.record.Pair;

@@ -8,6 +8,7 @@ import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PipeNode;
+import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import io.evenkeel.internal.combine.SameValue;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.ReduceOperator;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.evenkeel.dataset;
+package io.evenkeel.internal.plan;
 
 import io.evenkeel.function.Partitioner;
 import io.evenkeel.function.SerializableBiFunction;
@@ -15,12 +15,12 @@ import java.util.Iterator;
 import java.util.List;
 
 /** The functions by which rows become keys and values. They are named records, so that they can be told apart. */
-final class Projections {
+public final class Projections {
 
     private Projections() {}
 
     /** No key. */
-    record NoKey<T>() implements SerializableFunction<T, Object> {
+    public record NoKey<T>() implements SerializableFunction<T, Object> {
         @Override
         @SuppressWarnings("NullAway") // "none" is a key like any other to the codecs
         public Object apply(T row) {
@@ -29,20 +29,20 @@ final class Projections {
     }
 
     /** The same for every row. */
-    record Constant<T, R extends Serializable>(R constant) implements SerializableFunction<T, R> {
+    public record Constant<T, R extends Serializable>(R constant) implements SerializableFunction<T, R> {
         @Override
         public R apply(T row) {
             return constant;
         }
 
         /** The same, where nobody looks at the class of values. */
-        SerializableFunction<T, Object> untyped() {
+        public SerializableFunction<T, Object> untyped() {
             return Projections.untyped(this);
         }
     }
 
     /** The key of a pair. */
-    record PairKey<K, V>() implements SerializableFunction<Pair<K, V>, K> {
+    public record PairKey<K, V>() implements SerializableFunction<Pair<K, V>, K> {
         @Override
         public K apply(Pair<K, V> row) {
             return row.key();
@@ -50,7 +50,7 @@ final class Projections {
     }
 
     /** The value of a pair. */
-    record PairValue<K, V>() implements SerializableFunction<Pair<K, V>, V> {
+    public record PairValue<K, V>() implements SerializableFunction<Pair<K, V>, V> {
         @Override
         public V apply(Pair<K, V> row) {
             return row.value();
@@ -61,7 +61,7 @@ final class Projections {
     private static final int MOST_NESTED = 8;
 
     /** One function after another. Loops make thousands, which no stack would hold one within the other. */
-    static <A, B, C> SerializableFunction<A, C> inTurn(
+    public static <A, B, C> SerializableFunction<A, C> inTurn(
             SerializableFunction<? super A, ? extends B> first, SerializableFunction<? super B, C> second) {
         if (first instanceof SameValue) {
             return untyped(second);
@@ -106,7 +106,7 @@ final class Projections {
     }
 
     /** Key and value of a row as a pair. */
-    record ToPair<T, K, V>(SerializableFunction<? super T, K> key, SerializableFunction<? super T, V> value)
+    public record ToPair<T, K, V>(SerializableFunction<? super T, K> key, SerializableFunction<? super T, V> value)
             implements SerializableFunction<T, Pair<K, V>> {
         @Override
         public Pair<K, V> apply(T row) throws Exception {
@@ -115,7 +115,7 @@ final class Projections {
     }
 
     /** Key and each of many values of a row as pairs. */
-    record ToPairs<T, K, V>(
+    public record ToPairs<T, K, V>(
             SerializableFunction<? super T, K> key, SerializableFunction<? super T, ? extends Iterable<V>> values)
             implements SerializableFunction<T, Iterable<Pair<K, V>>> {
         @Override
@@ -140,7 +140,7 @@ final class Projections {
     }
 
     /** Whether a group has values on both sides. */
-    record InBoth() implements SerializablePredicate<Object> {
+    public record InBoth() implements SerializablePredicate<Object> {
         @Override
         public boolean test(Object row) {
             Groups.OfTwo<?, ?> groups = (Groups.OfTwo<?, ?>) ((Pair<?, ?>) row).value();
@@ -150,7 +150,7 @@ final class Projections {
     }
 
     /** A first value combined with each. */
-    record Fold<V>(V zero, SerializableBiFunction<V, V, V> function) implements SerializableFunction<V, V> {
+    public record Fold<V>(V zero, SerializableBiFunction<V, V, V> function) implements SerializableFunction<V, V> {
         @Override
         public V apply(V value) throws Exception {
             return function.apply(zero, value);
@@ -158,7 +158,7 @@ final class Projections {
     }
 
     /** Whether a pair's key is between two, in natural order. */
-    record KeyInRange<K, V>(K lower, K upper) implements SerializablePredicate<Pair<K, V>> {
+    public record KeyInRange<K, V>(K lower, K upper) implements SerializablePredicate<Pair<K, V>> {
         @Override
         public boolean test(Pair<K, V> pair) {
             return NaturalOrder.nullsFirst().compare(lower, pair.key()) <= 0
@@ -167,7 +167,7 @@ final class Projections {
     }
 
     /** Whether a pair has a key. */
-    record IsKey<K, V>(K key) implements SerializablePredicate<Pair<K, V>> {
+    public record IsKey<K, V>(K key) implements SerializablePredicate<Pair<K, V>> {
         @Override
         public boolean test(Pair<K, V> pair) {
             return StructuralEquality.equals(key, pair.key());
@@ -176,19 +176,19 @@ final class Projections {
 
     /** The same function, seen with other types. */
     @SuppressWarnings("unchecked") // what flows is what the user's types say; a plan holds functions of Object
-    static <A, B> SerializableFunction<A, B> untyped(SerializableFunction<?, ?> function) {
+    public static <A, B> SerializableFunction<A, B> untyped(SerializableFunction<?, ?> function) {
         return (SerializableFunction<A, B>) function;
     }
 
     /** The same for a function of two values. */
     @SuppressWarnings("unchecked")
-    static <A, B, R> SerializableBiFunction<A, B, R> untypedPair(SerializableBiFunction<?, ?, ?> function) {
+    public static <A, B, R> SerializableBiFunction<A, B, R> untypedPair(SerializableBiFunction<?, ?, ?> function) {
         return (SerializableBiFunction<A, B, R>) function;
     }
 
     /** The same partitioner, seen with another type of keys. */
     @SuppressWarnings("unchecked")
-    static Partitioner<Object> untyped(Partitioner<?> partitioner) {
+    public static Partitioner<Object> untyped(Partitioner<?> partitioner) {
         return (Partitioner<Object>) partitioner;
     }
 }
