@@ -86,6 +86,15 @@ public sealed interface EngineEvent {
         }
     }
 
+    /**
+     * How a successful task attempt processed the rows that it read from sources, cached datasets and shuffles. Published just
+     * before its {@link TaskEnded}, unless it read no rows.
+     *
+     * @param vectorizedRows rows that were processed in column batches
+     * @param rowWiseRows rows that were passed through the operators one at a time
+     */
+    record TaskRowsCounted(TaskAttemptId task, long vectorizedRows, long rowWiseRows) implements EngineEvent {}
+
     /** Which writer the exchange got that a stage ends with, and why. */
     record WriterChosen(ShuffleId shuffle, StageId stage, String writer, String reason) implements EngineEvent {}
 

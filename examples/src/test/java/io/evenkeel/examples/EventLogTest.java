@@ -2,6 +2,7 @@ package io.evenkeel.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.internal.event.log.LogText;
@@ -102,6 +103,31 @@ class EventLogTest {
         assertThat(maps.objects("RDD Info").stream().map(rdd -> rdd.text("Callsite")))
                 .allSatisfy(site -> assertThat(site).contains("EventLogTest.java:"));
         assertThat(events.get(events.size() - 1).text("Event")).isEqualTo("SparkListenerApplicationEnd");
+    }
+
+    record Sale(int shop, long amount) {}
+
+    @Test
+    void tasksCountVectorizedAndRowWiseRows() throws IOException {
+        Path large = Files.writeString(scratch.resolve("large.csv"), "shop,amount\n" + "1,2\n".repeat(1024));
+        Path small = Files.writeString(scratch.resolve("small.csv"), "shop,amount\n" + "1,2\n".repeat(30));
+        try (EngineSession session = EngineSession.builder()
+                .master("local[1]")
+                .config("spark.eventLog.enabled", "true")
+                .config("spark.eventLog.dir", directory.toUri().toString())
+                .build()) {
+            var sales = session.csv(large.toString()).records(Sale.class);
+            assertThat(sales.summarize(Aggregators.sumLong(Sale::amount))).contains(2048L);
+            assertThat(session.csv(small.toString()).records(Sale.class).summarize(Aggregators.sumLong(Sale::amount)))
+                    .contains(60L);
+            // The filter accepts a batch, but the consumer takes one row at a time.
+            sales.filter(sale -> sale.amount() > 0).foreach(sale -> {});
+        }
+        assertThat(LogText.events(onlyLog()).stream()
+                        .filter(event -> event.text("Event").equals("SparkListenerTaskEnd"))
+                        .map(end -> end.object("Row Metrics"))
+                        .map(rows -> rows.number("Vectorized Rows") + " and " + rows.number("Row-wise Rows")))
+                .containsExactly("1024 and 0", "0 and 30", "0 and 1024");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.evenkeel.internal.record.Sink;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +27,26 @@ public final class ColumnRows {
 
     private final @Nullable ColumnCode maker;
 
+    /** Is told how many rows {@link #push} passed on one at a time. */
+    private final IntConsumer pushed;
+
     ColumnRows(ColumnBatch batch, int from) {
         this(batch, from, List.of(), batch.loops(), null);
     }
 
     ColumnRows(
             ColumnBatch batch, int from, List<RowWork.Step> steps, @Nullable RecordLoops rows, @Nullable BitSet made) {
+        this(batch, from, steps, rows, made, count -> {});
+    }
+
+    private ColumnRows(
+            ColumnBatch batch,
+            int from,
+            List<RowWork.Step> steps,
+            @Nullable RecordLoops rows,
+            @Nullable BitSet made,
+            IntConsumer pushed) {
+        this.pushed = pushed;
         this.batch = batch;
         this.from = from;
         this.steps = steps;
@@ -58,7 +73,7 @@ public final class ColumnRows {
 
     /** The same columns with other steps, and rows that are made otherwise. */
     ColumnRows with(List<RowWork.Step> others, @Nullable RecordLoops given) {
-        return new ColumnRows(batch.withBytes(0, batch.known()), from, others, given, null);
+        return new ColumnRows(batch.withBytes(0, batch.known()), from, others, given, null, pushed);
     }
 
     /** The batch that they are, if they are all of one that was made to be kept: behind a step nobody knew that it would be. */
@@ -73,6 +88,11 @@ public final class ColumnRows {
                 && others.rows == rows
                 && others.records() == records()
                 && others.columns().length == columns().length;
+    }
+
+    /** The same rows, with a listener for how many of them fall back to being passed on one at a time. */
+    public ColumnRows onPush(IntConsumer listener) {
+        return new ColumnRows(batch, from, steps, rows, made, listener);
     }
 
     /** How many they are. */
@@ -92,12 +112,13 @@ public final class ColumnRows {
             return 0;
         }
         int reached = loops.get().push(batch.columns(), from, batch.size(), sink);
+        pushed.accept((reached < 0 ? ~reached : reached) - from);
         return reached < 0 ? ~(~reached - from) : reached - from;
     }
 
     /** The same rows for who looks at nothing but some components, null for all: the others are empty, or 0. */
     public ColumnRows of(@Nullable BitSet components) {
-        return components == null ? this : new ColumnRows(batch, from, steps, rows, components);
+        return components == null ? this : new ColumnRows(batch, from, steps, rows, components, pushed);
     }
 
     /** What functions read of the records. */

@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers the row that a source or a shuffle gave when a task failed, for the message. Confined to the task's thread. */
+/**
+ * Watches the input rows of a task: counts them, and remembers the one at which the task failed, for the message. One wrapper
+ * does both, so that a row passes through one call. Confined to the task's thread.
+ */
 final class LastRow {
 
     /**
@@ -23,15 +26,26 @@ final class LastRow {
 
     private @Nullable Object row;
     private boolean isPartial;
+    private final Counter input = new Counter();
 
     /** Watches a stream of rows. */
     Records<Object> watch(Records<Object> rows) {
-        return new Watched(rows, false);
+        return new Watched(rows, false, input);
+    }
+
+    /** Watches rows that were counted when they entered the task. */
+    Records<Object> watchIntermediate(Records<Object> rows) {
+        return new Watched(rows, false, new Counter());
     }
 
     /** The same for rows of which some columns may be empty since nobody looks at them. */
     Records<Object> watchPartial(Records<Object> rows) {
-        return new Watched(rows, true);
+        return new Watched(rows, true, input);
+    }
+
+    /** How the input rows were processed so far. */
+    RowCounts counts() {
+        return new RowCounts(input.vectorized, input.rowWise);
     }
 
     /** The row as text, cut where it is long; null if there was none. */
@@ -43,7 +57,9 @@ final class LastRow {
                 : RowText.of(last) + (isPartial ? " (columns that nobody reads are empty here)" : "");
     }
 
-    private boolean accept(Object next, Sink<? super Object> sink, boolean isOfPartial) throws Exception {
+    private boolean accept(Object next, Sink<? super Object> sink, boolean isOfPartial, Counter counter)
+            throws Exception {
+        counter.rowWise++;
         try {
             return sink.accept(next);
         } catch (Throwable e) {
@@ -60,26 +76,33 @@ final class LastRow {
         }
     }
 
+    private static final class Counter {
+        long vectorized;
+        long rowWise;
+    }
+
     private final class Watched implements Records<Object> {
 
         private final Records<Object> rows;
         private final boolean arePartial;
+        private final Counter counter;
 
-        Watched(Records<Object> rows, boolean arePartial) {
+        Watched(Records<Object> rows, boolean arePartial, Counter counter) {
             this.rows = rows;
             this.arePartial = arePartial;
+            this.counter = counter;
         }
 
         @Override
         public boolean tryAdvance(Sink<? super Object> sink) throws Exception {
-            return rows.tryAdvance(next -> LastRow.this.accept(next, sink, arePartial));
+            return rows.tryAdvance(next -> LastRow.this.accept(next, sink, arePartial, counter));
         }
 
         @Override
         public boolean forEachRemaining(Sink<? super Object> sink) throws Exception {
             return sink instanceof ColumnSink columns
-                    ? rows.forEachRemaining(new WatchedColumns(columns, arePartial))
-                    : rows.forEachRemaining(next -> LastRow.this.accept(next, sink, arePartial));
+                    ? rows.forEachRemaining(new WatchedColumns(columns, arePartial, counter))
+                    : rows.forEachRemaining(next -> LastRow.this.accept(next, sink, arePartial, counter));
         }
 
         @Override
@@ -103,21 +126,26 @@ final class LastRow {
 
         private final ColumnSink sink;
         private final boolean arePartial;
+        private final Counter counter;
 
-        WatchedColumns(ColumnSink sink, boolean arePartial) {
+        WatchedColumns(ColumnSink sink, boolean arePartial, Counter counter) {
             this.sink = sink;
             this.arePartial = arePartial;
+            this.counter = counter;
         }
 
         @Override
         public boolean accept(Object next) throws Exception {
-            return LastRow.this.accept(next, sink, arePartial);
+            return LastRow.this.accept(next, sink, arePartial, counter);
         }
 
         @Override
         public int acceptAll(ColumnRows next) throws Exception {
             try {
-                return sink.acceptAll(next);
+                long before = counter.rowWise;
+                int taken = sink.acceptAll(next.onPush(pushed -> counter.rowWise += pushed));
+                counter.vectorized += (taken < 0 ? ~taken : taken) - (counter.rowWise - before);
+                return taken;
             } catch (FailedRowException e) {
                 keep(next.row(e), arePartial);
                 throw e.reason();

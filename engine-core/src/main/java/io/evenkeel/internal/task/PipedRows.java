@@ -46,7 +46,7 @@ final class PipedRows {
             } else if (++calls > MOST_CALLS) {
                 LinkedRows chain = links == null ? new LinkedRows() : links;
                 links = chain;
-                rows = lastRow.watch(chain.cut(rows));
+                rows = lastRow.watchIntermediate(chain.cut(rows));
                 calls = 1;
             }
             rows = operator.open(rows, context);

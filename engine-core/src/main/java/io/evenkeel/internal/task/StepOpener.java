@@ -167,7 +167,8 @@ final class StepOpener implements Closeable {
             List<MergedRows.Part> parts = new ArrayList<>();
             places.forEach(place -> parts.add(() -> openPart(place)));
             Records<Object> rows = MergedRows.open(step.operator(), parts, task, services, spills);
-            return Optional.of(step.operator() instanceof MergeOperator.ReduceInPlace ? lastRow.watch(rows) : rows);
+            return Optional.of(
+                    step.operator() instanceof MergeOperator.ReduceInPlace ? lastRow.watchIntermediate(rows) : rows);
         }
 
         @Override

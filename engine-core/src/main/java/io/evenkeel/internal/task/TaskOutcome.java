@@ -14,13 +14,20 @@ public sealed interface TaskOutcome {
 
     TaskMetrics metrics();
 
+    RowCounts rows();
+
     /**
      * A map task committed this output.
      *
      * @param statistics what it counted, for the driver
      * @param added what the attempt added to accumulators, by their id
      */
-    record Mapped(MapStatus status, MapStatistics statistics, Map<AccumulatorId, Object> added, TaskMetrics metrics)
+    record Mapped(
+            MapStatus status,
+            MapStatistics statistics,
+            Map<AccumulatorId, Object> added,
+            TaskMetrics metrics,
+            RowCounts rows)
             implements TaskOutcome {
 
         /** Copies what was added. */
@@ -34,7 +41,8 @@ public sealed interface TaskOutcome {
      *
      * @param added what the attempt added to accumulators, by their id
      */
-    record Answered(EncodedRows answer, Map<AccumulatorId, Object> added, TaskMetrics metrics) implements TaskOutcome {
+    record Answered(EncodedRows answer, Map<AccumulatorId, Object> added, TaskMetrics metrics, RowCounts rows)
+            implements TaskOutcome {
 
         /** Copies what was added. */
         public Answered {
@@ -53,6 +61,11 @@ public sealed interface TaskOutcome {
         /** Asks what was thrown for everything: its methods are the program's, and belong to the attempt as its functions do. */
         public Failed(Throwable thrown, @Nullable String recordAtHand, TaskMetrics metrics) {
             this(Thrown.of(thrown), recordAtHand, metrics);
+        }
+
+        @Override
+        public RowCounts rows() {
+            return RowCounts.NONE;
         }
     }
 }

@@ -133,7 +133,8 @@ public final class TaskRun implements TaskContext {
                         status(shuffle, written.output()),
                         written.statistics(),
                         added(opened.accumulators()),
-                        metrics(meter));
+                        metrics(meter),
+                        lastRow.counts());
             }
             Object answer = ((StageOutput.ToAnswer) program.output()).action().run(rows, this);
             long encodes = System.nanoTime();
@@ -141,7 +142,7 @@ public final class TaskRun implements TaskContext {
             meter.addResultNanos(System.nanoTime() - encodes);
             counters.addResult(encoded.bytes().length);
             counters.notePeakExecutionBytes(memory.peakBytes());
-            return new TaskOutcome.Answered(encoded, added(opened.accumulators()), metrics(meter));
+            return new TaskOutcome.Answered(encoded, added(opened.accumulators()), metrics(meter), lastRow.counts());
         }
     }
 

@@ -23,6 +23,7 @@ final class EventLines {
     private final ByteArrayOutputStream out;
     private final KnownStages stages = new KnownStages();
     private final Map<TaskAttemptId, RunningTask> tasks = new HashMap<>();
+    private final Map<TaskAttemptId, EngineEvent.TaskRowsCounted> rows = new HashMap<>();
     private long nextTask;
     private boolean eventsMissing;
 
@@ -62,6 +63,8 @@ final class EventLines {
             taskStarted(millis, started);
         } else if (event instanceof EngineEvent.TaskEnded ended) {
             taskEnded(millis, ended);
+        } else if (event instanceof EngineEvent.TaskRowsCounted counted) {
+            rows.put(counted.task(), counted);
         } else if (event instanceof EngineEvent.TaskProgressed progressed) {
             taskProgressed(progressed);
         } else if (event instanceof EngineEvent.StageStarted started) {
@@ -88,6 +91,7 @@ final class EventLines {
         line(json -> StageLines.jobEnded(json, millis, job));
         if (eventsMissing && stages.isIdle()) {
             tasks.clear(); // their ends may be among what is missing
+            rows.clear();
         }
     }
 
@@ -140,7 +144,11 @@ final class EventLines {
         boolean isMapTask = stages.description(ended.task().stage())
                 .flatMap(stage -> stage.output())
                 .isPresent();
-        line(json -> TaskLines.ended(json, task, isMapTask, run.orElse(null), millis, ended));
+        Optional<EngineEvent.TaskRowsCounted> counted = Optional.ofNullable(rows.remove(ended.task()));
+        line(json -> {
+            TaskLines.ended(json, task, isMapTask, run.orElse(null), millis, ended);
+            counted.ifPresent(found -> TaskLines.rows(json, found));
+        });
     }
 
     /** An attempt whose start is among the missing events. */

@@ -56,6 +56,14 @@ final class TaskLines {
         metrics(json, ended.metrics());
     }
 
+    /** An addition to the end of an attempt, which Spark ignores. */
+    static void rows(JsonGenerator json, EngineEvent.TaskRowsCounted counted) {
+        json.writeObjectPropertyStart("Row Metrics");
+        json.writeNumberProperty("Vectorized Rows", counted.vectorizedRows());
+        json.writeNumberProperty("Row-wise Rows", counted.rowWiseRows());
+        json.writeEndObject();
+    }
+
     private static void stage(JsonGenerator json, TaskAttemptId attempt) {
         json.writeNumberProperty("Stage ID", attempt.stage().value());
         json.writeNumberProperty("Stage Attempt ID", attempt.stageAttempt().value());

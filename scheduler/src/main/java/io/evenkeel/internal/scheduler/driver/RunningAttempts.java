@@ -50,6 +50,7 @@ final class RunningAttempts {
             return;
         }
         running.remove(ended.attempt());
+        ended.outcome().rows().event(ended.attempt()).ifPresent(events::publish);
         events.publish(new EngineEvent.TaskEnded(
                 ended.attempt(),
                 ended.executor(),

@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.EncodedRows;
 import io.evenkeel.internal.rpc.MessageForm;
 import io.evenkeel.internal.rpc.MessageInput;
 import io.evenkeel.internal.rpc.MessageOutput;
+import io.evenkeel.internal.task.RowCounts;
 import io.evenkeel.stats.TaskMetrics;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ final class EndedForm implements MessageForm<ToDriver.Ended> {
     public void write(ToDriver.Ended ended, MessageOutput out) throws IOException {
         AttemptForm.write(ended.attempt(), out);
         FiguresForm.write(ended.metrics(), out);
+        FiguresForm.write(ended.rows(), out);
         out.writeRare(ended.made().isEmpty() ? null : new ArrayList<>(ended.made()));
         boolean isPlain = ended.end() instanceof ToDriver.Answered answered
                 && answered.added().isEmpty();
@@ -43,12 +45,13 @@ final class EndedForm implements MessageForm<ToDriver.Ended> {
     public ToDriver.Ended read(MessageInput in) throws IOException {
         TaskAttemptId attempt = AttemptForm.read(in);
         TaskMetrics metrics = FiguresForm.read(TaskMetrics.class, in);
+        RowCounts rows = FiguresForm.read(RowCounts.class, in);
         List<?> made = in.readRare(List.class);
         ToDriver.End end = in.readBoolean()
                 ? new ToDriver.Answered(
                         new EncodedRows(in.readUTF(), in.readInt(), Objects.requireNonNull(in.readBytesOrNull())),
                         Map.of())
                 : Objects.requireNonNull(in.readRare(ToDriver.End.class));
-        return new ToDriver.Ended(attempt, end, metrics, made == null ? List.of() : (List) made);
+        return new ToDriver.Ended(attempt, end, metrics, rows, made == null ? List.of() : (List) made);
     }
 }

@@ -158,12 +158,17 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
             report(
                     ended,
                     new TaskOutcome.Mapped(
-                            mapped.status(), mapped.statistics(), runner.decoded(mapped.added()), ended.metrics()),
+                            mapped.status(),
+                            mapped.statistics(),
+                            runner.decoded(mapped.added()),
+                            ended.metrics(),
+                            ended.rows()),
                     null);
         } else if (end instanceof ToDriver.Answered answered) {
             report(
                     ended,
-                    new TaskOutcome.Answered(answered.answer(), runner.decoded(answered.added()), ended.metrics()),
+                    new TaskOutcome.Answered(
+                            answered.answer(), runner.decoded(answered.added()), ended.metrics(), ended.rows()),
                     null);
         } else {
             ToDriver.Failed failed = (ToDriver.Failed) end;

@@ -157,7 +157,11 @@ final class TaskEndpoint implements Endpoint {
         }
         try {
             driver.sendInTurn(new ToDriver.Ended(
-                    ended.attempt(), end, outcome.metrics(), services.blocks().unpublished(ended.attempt())));
+                    ended.attempt(),
+                    end,
+                    outcome.metrics(),
+                    outcome.rows(),
+                    services.blocks().unpublished(ended.attempt())));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -11,6 +11,7 @@ import io.evenkeel.internal.scheduler.task.TaskFailure;
 import io.evenkeel.internal.shuffle.MapStatistics;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.storage.block.BlockId;
+import io.evenkeel.internal.task.RowCounts;
 import io.evenkeel.stats.TaskMetrics;
 import java.io.Serializable;
 import java.util.List;
@@ -36,7 +37,8 @@ sealed interface ToDriver extends Serializable {
      *
      * @param made the blocks that it made and that nobody else sees yet
      */
-    record Ended(TaskAttemptId attempt, End end, TaskMetrics metrics, List<BlockId> made) implements ToDriver {}
+    record Ended(TaskAttemptId attempt, End end, TaskMetrics metrics, RowCounts rows, List<BlockId> made)
+            implements ToDriver {}
 
     /** How an attempt ended. */
     sealed interface End extends Serializable {}

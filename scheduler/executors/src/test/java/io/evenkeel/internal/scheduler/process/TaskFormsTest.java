@@ -19,6 +19,7 @@ import io.evenkeel.internal.rpc.RpcEnvironment;
 import io.evenkeel.internal.rpc.Secret;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
 import io.evenkeel.internal.storage.block.BlockId;
+import io.evenkeel.internal.task.RowCounts;
 import io.evenkeel.stats.TaskMetrics;
 import io.evenkeel.stats.TaskTimes;
 import java.util.List;
@@ -83,11 +84,13 @@ class TaskFormsTest {
         EncodedRows answer = new EncodedRows("long", 1, new byte[] {1, 2});
         BlockId made = new BlockId.DatasetBlock(new NodeId(1), new PartitionIndex(2));
         for (ToDriver.Ended ended : List.of(
-                new ToDriver.Ended(ATTEMPT, new ToDriver.Answered(answer, Map.of()), METRICS, List.of()),
+                new ToDriver.Ended(
+                        ATTEMPT, new ToDriver.Answered(answer, Map.of()), METRICS, new RowCounts(1024, 7), List.of()),
                 new ToDriver.Ended(
                         ATTEMPT,
                         new ToDriver.Answered(answer, Map.of(new AccumulatorId(1, 3), answer)),
                         METRICS,
+                        RowCounts.NONE,
                         List.of(made)))) {
             assertThat(toDriver(ended)).usingRecursiveComparison().isEqualTo(ended);
         }

@@ -145,6 +145,7 @@ final class ReportedTasks implements AutoCloseable {
             counts.forget(report.attempt());
         }
         events.publish(new EngineEvent.TaskStarted(report.attempt(), report.executor(), false));
+        report.rows().event(report.attempt()).ifPresent(events::publish);
         events.publish(new EngineEvent.TaskEnded(
                 report.attempt(),
                 report.executor(),

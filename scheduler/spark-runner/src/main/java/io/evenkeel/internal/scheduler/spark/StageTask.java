@@ -146,7 +146,8 @@ record StageTask(
                     mapped.status(),
                     mapped.statistics(),
                     AddedAmounts.encode(mapped.added(), services.codecs()),
-                    mapped.metrics()));
+                    mapped.metrics(),
+                    mapped.rows()));
             return written;
         } else if (outcome instanceof TaskOutcome.Answered answered) {
             report(new TaskReport(
@@ -156,7 +157,8 @@ record StageTask(
                     null,
                     null,
                     AddedAmounts.encode(answered.added(), services.codecs()),
-                    answered.metrics()));
+                    answered.metrics(),
+                    answered.rows()));
             return keeps
                     ? new Made(output)
                     : List.of(new Tuple2<>(attempt.partition().value(), JavaBytes.write(answered.answer())))

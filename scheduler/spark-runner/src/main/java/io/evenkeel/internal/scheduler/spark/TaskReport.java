@@ -7,6 +7,7 @@ import io.evenkeel.internal.codec.EncodedRows;
 import io.evenkeel.internal.id.AccumulatorId;
 import io.evenkeel.internal.shuffle.MapStatistics;
 import io.evenkeel.internal.shuffle.MapStatus;
+import io.evenkeel.internal.task.RowCounts;
 import io.evenkeel.stats.TaskMetrics;
 import java.io.Serializable;
 import java.util.HashMap;
@@ -26,5 +27,6 @@ record TaskReport(
         @Nullable MapStatus status,
         @Nullable MapStatistics statistics,
         HashMap<AccumulatorId, EncodedRows> added,
-        TaskMetrics metrics)
+        TaskMetrics metrics,
+        RowCounts rows)
         implements Serializable {}
