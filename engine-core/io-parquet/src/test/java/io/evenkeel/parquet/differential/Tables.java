@@ -1,0 +1,108 @@
+package io.evenkeel.parquet.differential;
+
+import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.parquet.ParquetFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The input of all programs, in each format. Immutable. */
+record Tables(Path directory) {
+
+    /**
+     * A batch is vectorised from 512 rows on, and the first batch of a file has 1,024 rows. The first file of the large table
+     * has two vectorised batches, and its second file is read row by row.
+     */
+    enum Table {
+        LARGE(1560, 60),
+        SMALL(600);
+
+        @SuppressWarnings("ImmutableEnumChecker") // made by List.of
+        private final List<Integer> files;
+
+        Table(Integer... files) {
+            this.files = List.of(files);
+        }
+    }
+
+    public record Line(
+            int a,
+            long b,
+            double c,
+            String s,
+            String t,
+            @Nullable Integer n) {
+        static Line of(int i) {
+            return new Line(
+                    i, i * 7919L % 1009, i % 40 / 4.0, "s" + i % 13, "t" + i * 31 % 700, i % 9 == 4 ? null : i % 17);
+        }
+
+        String csv() {
+            return a + "," + b + "," + c + "," + s + "," + t + "," + Objects.toString(n, "");
+        }
+
+        String json() {
+            return "{\"a\":" + a + ",\"b\":" + b + ",\"c\":" + c + ",\"s\":\"" + s + "\",\"t\":\"" + t + "\",\"n\":" + n
+                    + "}";
+        }
+    }
+
+    static Tables write(Path directory) throws IOException {
+        try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
+            for (Table table : Table.values()) {
+                Path csv = Files.createDirectory(directory.resolve(table + ".csv"));
+                Path json = Files.createDirectory(directory.resolve(table + ".json"));
+                List<Dataset<Line>> parts = new ArrayList<>();
+                int from = 0;
+                for (int size : table.files) {
+                    List<Line> lines = IntStream.range(from, from + size)
+                            .mapToObj(Line::of)
+                            .toList();
+                    Files.writeString(
+                            csv.resolve(from + ".csv"),
+                            "a,b,c,s,t,n\n"
+                                    + String.join(
+                                            "\n", lines.stream().map(Line::csv).toList()) + "\n");
+                    Files.write(
+                            json.resolve(from + ".json"),
+                            lines.stream().map(Line::json).toList());
+                    parts.add(session.of(lines).coalesce(1));
+                    from += size;
+                }
+                ParquetFiles.write(
+                                parts.stream().reduce(Dataset::union).orElseThrow(),
+                                directory.resolve(table + ".parquet").toString())
+                        .saveRecords(Line.class);
+            }
+        }
+        return new Tables(directory);
+    }
+
+    @SuppressWarnings("unchecked") // rows are only passed to the program's own functions
+    Dataset<Object> read(Table table, Compiled code, EngineSession session) {
+        Class<Object> row = (Class<Object>) code.row();
+        String path = directory.resolve(table.toString()).toString();
+        return switch (code.program().input()) {
+            case CSV -> session.csv(path + ".csv").records(row);
+            case JSON -> session.json(path + ".json").records(row);
+            case PARQUET -> ParquetFiles.read(session, path + ".parquet").records(row);
+        };
+    }
+
+    /** The rows of a table, without reading a file. */
+    static List<Object> rows(Table table, Class<?> row) throws ReflectiveOperationException {
+        var constructor = row.getConstructors()[0];
+        List<Object> rows = new ArrayList<>();
+        for (int i = 0, size = table.files.stream().mapToInt(Integer::intValue).sum(); i < size; i++) {
+            Line line = Line.of(i);
+            rows.add(constructor.newInstance(line.a(), line.b(), line.c(), line.s(), line.t(), line.n()));
+        }
+        return rows;
+    }
+}
