@@ -231,7 +231,9 @@ public final class CsvReader {
      */
     public <R> Dataset<R> records(Class<R> type) {
         CallSite site = CallSites.of("records");
-        return rows(new RecordMaker<>(type, options.hasHeader()), CsvInput.of(path, options, where), site);
+        RecordMaker<R> maker = new RecordMaker<>(type, options.hasHeader());
+        Optional<Condition> typed = where.map(maker::typed);
+        return rows(maker, CsvInput.of(path, options, typed), typed, site);
     }
 
     /**
@@ -242,14 +244,16 @@ public final class CsvReader {
     public Dataset<List<String>> rows(String... columns) {
         CallSite site = CallSites.of("rows");
         CsvInput input = input(columns);
-        return rows(new ListMaker(columns.length == 0 ? input.columns() : List.of(columns), numbers), input, site);
+        return rows(
+                new ListMaker(columns.length == 0 ? input.columns() : List.of(columns), numbers), input, where, site);
     }
 
     /** The rows as maps from column to text, null where there is nothing; with a say in which columns. */
     public Dataset<Map<String, String>> maps(String... columns) {
         CallSite site = CallSites.of("maps");
         CsvInput input = input(columns);
-        return rows(new MapMaker(columns.length == 0 ? input.columns() : List.of(columns), numbers), input, site);
+        return rows(
+                new MapMaker(columns.length == 0 ? input.columns() : List.of(columns), numbers), input, where, site);
     }
 
     /** Where no columns are named, the rows have those of all files. */
@@ -258,8 +262,9 @@ public final class CsvReader {
         return columns.length == 0 ? input.withAllColumns() : input;
     }
 
-    private <R> Dataset<R> rows(RowMaker<R> maker, CsvInput input, CallSite site) {
-        RowMaker<R> wanted = where.<RowMaker<R>>map(condition -> new FilteredMaker<>(maker, condition))
+    private <R> Dataset<R> rows(RowMaker<R> maker, CsvInput input, Optional<Condition> selection, CallSite site) {
+        RowMaker<R> wanted = selection
+                .<RowMaker<R>>map(condition -> new FilteredMaker<>(maker, condition))
                 .orElse(maker);
         return session.source(CsvFileSource.of(input, wanted, badRows), site);
     }

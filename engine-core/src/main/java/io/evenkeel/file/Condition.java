@@ -16,8 +16,9 @@ import java.util.List;
  * }</pre>
  *
  * <p>As in SQL, a row whose value is null is left out by every comparison and by its opposite; {@link Column#isNull} finds it.
- * Numbers are compared by what they are worth, and NaN as in Java: it is neither equal to, less than nor greater than anything.
- * A decimal that is compared with a {@code double} or {@code float} is first rounded to that type.
+ * A column is compared as the rows have it: as the type of its record component, if there is one. Numbers are compared as by
+ * Java's operators: one that meets a {@code double} or {@code float} is converted to that type, and NaN is neither equal to, less
+ * than nor greater than anything. Enum components are in the order of their declaration.
  * A text is compared with dates, times, numbers and UUIDs as the value that it says. Not to be implemented by programs.
  */
 public interface Condition extends Serializable {

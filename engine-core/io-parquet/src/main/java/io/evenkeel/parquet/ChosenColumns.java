@@ -2,8 +2,10 @@ package io.evenkeel.parquet;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.PathColumn;
 import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.text.ConditionRewrites;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -135,6 +137,13 @@ record ChosenColumns<R>(List<Column> columns, boolean asMaps) implements RowShap
                         + (first == null ? "one file" : first.file().path()) + " and a "
                         + other.type().getSimpleName() + " in " + file.file().path()
                         + "; read these files by themselves, or leave the column out");
+    }
+
+    /** A column that is an integer or a float in this file may be widened to double. */
+    @Override
+    public Condition adapted(Condition condition, List<String> names) {
+        return ConditionRewrites.typed(
+                condition, name -> columns.contains(new Column(name, Double.class)) ? Double.class : Object.class);
     }
 
     @Override

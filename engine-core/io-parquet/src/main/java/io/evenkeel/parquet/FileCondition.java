@@ -3,6 +3,7 @@ package io.evenkeel.parquet;
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.ConditionNode;
 import io.evenkeel.internal.file.PathColumn;
+import io.evenkeel.internal.text.ConditionRewrites;
 import io.evenkeel.internal.text.Outcomes;
 import io.evenkeel.internal.text.ValueOrder;
 import io.evenkeel.internal.text.Values;
@@ -51,23 +52,21 @@ record FileCondition(Condition condition, List<String> columns, Map<String, Valu
         return fixed;
     }
 
+    /** Converts the constants to the classes of the stored values; those of a typed node already have the class of the row's. */
     private static Condition bound(Condition condition, Map<String, Class<?>> types) {
-        if (condition instanceof ConditionNode.Compared compared && types.containsKey(compared.column())) {
-            Class<?> type = types.getOrDefault(compared.column(), Void.class);
-            return new ConditionNode.Compared(
-                    compared.column(),
-                    compared.comparison(),
-                    ValueOrder.comparable(compared.value(), type, compared.column()));
-        } else if (condition instanceof ConditionNode.AllOf all) {
-            return new ConditionNode.AllOf(
-                    all.conditions().stream().map(each -> bound(each, types)).toList());
-        } else if (condition instanceof ConditionNode.AnyOf any) {
-            return new ConditionNode.AnyOf(
-                    any.conditions().stream().map(each -> bound(each, types)).toList());
-        } else if (condition instanceof ConditionNode.Not not) {
-            return new ConditionNode.Not(bound(not.condition(), types));
-        }
-        return condition;
+        return ConditionRewrites.mapLeaves(condition, leaf -> {
+            if (leaf instanceof ConditionNode.Typed typed && ValueOrder.isComparedAsString(typed.type())) {
+                return bound(typed.condition(), types);
+            }
+            if (leaf instanceof ConditionNode.Compared compared && types.containsKey(compared.column())) {
+                Class<?> type = types.getOrDefault(compared.column(), Void.class);
+                return new ConditionNode.Compared(
+                        compared.column(),
+                        compared.comparison(),
+                        ValueOrder.comparable(compared.value(), type, compared.column()));
+            }
+            return leaf;
+        });
     }
 
     /** What is known of a column that does not stand in the file. */

@@ -12,7 +12,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.parquet.schema.MessageType;
+import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /** Those rows of another shape for which a condition holds; its columns are read besides. Immutable. */
@@ -25,8 +27,8 @@ record FilteredShape<R>(RowShape<R> shape, Condition condition) implements RowSh
     void requireColumns(Footers files) {
         for (String column : Outcomes.columns(condition)) {
             boolean isMissing = !files.read().isEmpty()
-                    && files.read().stream().noneMatch(file -> file.names().contains(column))
-                    && files.skipped().stream().noneMatch(file -> file.names().contains(column));
+                    && files.read().stream().noneMatch(file -> has(file, column))
+                    && files.skipped().stream().noneMatch(file -> has(file, column));
             if (isMissing) {
                 Footer first = files.read().get(0);
                 throw new EngineException(
@@ -38,10 +40,29 @@ record FilteredShape<R>(RowShape<R> shape, Condition condition) implements RowSh
         }
     }
 
+    private boolean has(Footer file, String column) {
+        try {
+            return file.names()
+                    .containsAll(Outcomes.columns(
+                            shape.adapted(Condition.column(column).isNull(), file.names())));
+        } catch (IllegalArgumentException e) {
+            return true; // It has several, which is reported if the file is read.
+        }
+    }
+
+    /** The condition for the rows of one file. */
+    FileCondition conditionFor(MessageType file, List<PathColumn> path) {
+        List<String> names = Stream.concat(
+                        file.getFields().stream().map(Type::getName),
+                        path.stream().map(PathColumn::name))
+                .toList();
+        return FileCondition.of(shape.adapted(condition, names), file, path);
+    }
+
     @Override
     public GroupReading reading(MessageType file, List<PathColumn> path) {
         GroupReading rows = shape.reading(file, path);
-        FileCondition here = FileCondition.of(condition, file, path);
+        FileCondition here = conditionFor(file, path);
         List<ColumnReading> columns = new ArrayList<>(rows.columns());
         Map<String, Integer> places = new HashMap<>();
         for (String name : here.columns()) {

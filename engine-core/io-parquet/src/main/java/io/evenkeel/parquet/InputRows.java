@@ -66,7 +66,7 @@ record InputRows<R>(RowShape<R> shape, List<StoredFile> files, List<ParquetSourc
             all += file.rowGroups().size();
             for (int i = 0; i < file.rowGroups().size(); i++) {
                 BlockMetaData block = file.rowGroups().get(i);
-                if (where.isEmpty() || mayBeWanted(where.get(), file, block)) {
+                if (!(known instanceof FilteredShape<R> filtered) || mayBeWanted(filtered, file, block)) {
                     groups.add(new Sized(
                             new RowGroups(file.file(), i, i + 1, block.getRowCount()),
                             bytesOf(file.file(), block, projection)));
@@ -91,9 +91,9 @@ record InputRows<R>(RowShape<R> shape, List<StoredFile> files, List<ParquetSourc
                 findings.line() + wanted.findings(skippedGroups));
     }
 
-    private static boolean mayBeWanted(Condition where, Footer file, BlockMetaData group) {
+    private static boolean mayBeWanted(FilteredShape<?> rows, Footer file, BlockMetaData group) {
         try {
-            FileCondition condition = FileCondition.of(where, file.columns(), file.path());
+            FileCondition condition = rows.conditionFor(file.columns(), file.path());
             return !file.metadata().hasUsableStatistics(file.columns(), condition.columns())
                     || WantedRows.hasAny(condition, group);
         } catch (BadValueException e) {

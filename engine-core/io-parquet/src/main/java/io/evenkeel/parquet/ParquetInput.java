@@ -4,6 +4,7 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.InputListing;
+import io.evenkeel.internal.text.ConditionRewrites;
 import io.evenkeel.internal.text.TextSettings;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,9 @@ public final class ParquetInput {
      */
     public <R> Dataset<R> records(Class<R> type) {
         RowShape.OfRecords<R> shape = new RowShape.OfRecords<>(type);
-        return read(files -> SchemaChecks.checked(shape, files));
+        return read(
+                files -> SchemaChecks.checked(shape, files),
+                where.map(condition -> ConditionRewrites.forRecords(condition, type)));
     }
 
     /**
@@ -69,13 +72,13 @@ public final class ParquetInput {
      */
     public Dataset<List<Object>> rows(String... columns) {
         List<String> names = List.of(columns);
-        return read(files -> ChosenColumns.of(files, names, false));
+        return read(files -> ChosenColumns.of(files, names, false), where);
     }
 
     /** The rows as maps from column to value, as {@link #rows} has them; with a say in which columns. */
     public Dataset<Map<String, Object>> maps(String... columns) {
         List<String> names = List.of(columns);
-        return read(files -> ChosenColumns.of(files, names, true));
+        return read(files -> ChosenColumns.of(files, names, true), where);
     }
 
     /** The names of the columns of all files, in the order in which they occur. */
@@ -86,12 +89,12 @@ public final class ParquetInput {
                 .toList();
     }
 
-    private <R> Dataset<R> read(Function<Footers, RowShape<R>> shape) {
+    private <R> Dataset<R> read(Function<Footers, RowShape<R>> shape, Optional<Condition> selection) {
         TextSettings settings = TextSettings.from(session.configuration());
         return session.read(ParquetSource.of(
                 path,
                 shape,
-                where,
+                selection,
                 minPartitions,
                 settings.minSplitSize().bytes(),
                 settings.maxSplitSize().bytes()));

@@ -65,10 +65,7 @@ final class RowGroupRows implements Closeable {
             GroupReading reading = ParquetSource.reading(part.file(), file.columns(), file.metadata(), shape);
             file.readOnly(reading.projection());
             FileCondition condition = shape instanceof FilteredShape<?> filtered
-                    ? FileCondition.of(
-                            filtered.condition(),
-                            file.columns(),
-                            part.file().file().columns())
+                    ? filtered.conditionFor(file.columns(), part.file().file().columns())
                     : null;
             return new RowGroupRows(part, file, reading, condition);
         } catch (RuntimeException | Error e) {

@@ -2,7 +2,10 @@ package io.evenkeel.parquet;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.PathColumn;
+import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.text.ConditionRewrites;
 import java.io.Serializable;
 import java.util.List;
 import org.apache.parquet.schema.MessageType;
@@ -19,6 +22,11 @@ sealed interface RowShape<R> extends Serializable permits RowShape.OfRecords, Ch
      */
     GroupReading reading(MessageType columns, List<PathColumn> path);
 
+    /** A condition that names the columns of a file as the file does, and compares them as the rows have them. */
+    default Condition adapted(Condition condition, List<String> columns) {
+        return condition;
+    }
+
     /** Rows as records of a class. */
     record OfRecords<R>(Class<R> type) implements RowShape<R> {
 
@@ -27,6 +35,13 @@ sealed interface RowShape<R> extends Serializable permits RowShape.OfRecords, Ch
             if (!type.isRecord()) {
                 throw new EngineException(ErrorCode.INVALID_ARGUMENT, type.getName() + " is no record class");
             }
+        }
+
+        @Override
+        public Condition adapted(Condition condition, List<String> columns) {
+            RecordColumns components = RecordColumns.of(type);
+            return ConditionRewrites.renamed(
+                    condition, name -> components.resolve(name, columns).orElse(name));
         }
 
         @Override

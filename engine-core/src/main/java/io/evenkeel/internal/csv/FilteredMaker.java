@@ -3,10 +3,8 @@ package io.evenkeel.internal.csv;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.Condition;
-import io.evenkeel.internal.text.FieldType;
 import io.evenkeel.internal.text.Outcomes;
 import io.evenkeel.internal.text.UnclearValueException;
-import io.evenkeel.internal.text.ValueOrder;
 import io.evenkeel.internal.text.ValueSpelling;
 import io.evenkeel.internal.text.Values;
 import java.util.HashMap;
@@ -39,7 +37,12 @@ public record FilteredMaker<R>(RowMaker<R> maker, Condition where) implements Ro
                         where,
                         path,
                         fields,
-                        Columns.find(fields, file, name),
+                        Columns.find(
+                                fields.stream()
+                                        .map(column -> maker.columnOf(column, file))
+                                        .toList(),
+                                file,
+                                name),
                         file.dialect().values());
     }
 
@@ -95,14 +98,8 @@ public record FilteredMaker<R>(RowMaker<R> maker, Condition where) implements Ro
         }
 
         private Optional<Object> read(CsvParser parser, String column, Class<?> type, String text) {
-            Optional<Object> usual =
-                    spelling.isUsual(type) ? ValueOrder.TextReading.USUAL.read(type, text) : Optional.empty();
-            Optional<FieldType> known = FieldType.of(type);
-            if (usual.isPresent() || known.isEmpty()) {
-                return usual;
-            }
             try {
-                return spelling.parse(type, known.get(), text);
+                return spelling.read(type, text);
             } catch (UnclearValueException e) {
                 throw parser.unclear(column, text, e);
             }

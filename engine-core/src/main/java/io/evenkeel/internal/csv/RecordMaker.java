@@ -2,11 +2,14 @@ package io.evenkeel.internal.csv;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.file.Condition;
 import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.text.ConditionRewrites;
 import io.evenkeel.internal.text.FieldType;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Rows as records: each component is read from the column of its name, or where there is no header from the column in its
@@ -42,6 +45,26 @@ public record RecordMaker<R>(Class<R> type, boolean byName) implements RowMaker<
         int[] inRows = Columns.inRows(places, file);
         requireNullable(inRows, names, name);
         return new BoundRecord<>(type, names, inRows, file.dialect().values());
+    }
+
+    /** A condition that compares columns as the types of their components. */
+    public Condition typed(Condition condition) {
+        return byName
+                ? ConditionRewrites.forRecords(condition, type)
+                : ConditionRewrites.forRecords(
+                        condition,
+                        type,
+                        column -> IntStream.range(0, type.getRecordComponents().length)
+                                .filter(i -> column.equals("column" + (i + 1)))
+                                .findFirst());
+    }
+
+    @Override
+    public String columnOf(String name, CsvFile file) {
+        RecordColumns wanted = RecordColumns.of(type);
+        return wanted.resolve(name, file.header().names())
+                .or(() -> wanted.resolve(name, file.columns()))
+                .orElse(name);
     }
 
     /** What a file has itself counts more than what others have. */

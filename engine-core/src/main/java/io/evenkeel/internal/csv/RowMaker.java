@@ -17,6 +17,11 @@ public sealed interface RowMaker<R> extends Serializable permits FilteredMaker, 
      */
     Bound<R> bind(CsvFile file, String name);
 
+    /** The column of a file that a name in a condition stands for. */
+    default String columnOf(String name, CsvFile file) {
+        return name;
+    }
+
     /** The same for the files of one header. Confined to one thread. */
     abstract class Bound<R> {
 

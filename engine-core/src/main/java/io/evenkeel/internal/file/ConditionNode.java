@@ -81,6 +81,15 @@ public sealed interface ConditionNode extends Condition {
         }
     }
 
+    /** A comparison or null test that sees the value of its column as the rows have it: as an instance of a class. */
+    record Typed(Condition condition, Class<?> type) implements ConditionNode {
+
+        @Override
+        public String toString() {
+            return condition.toString();
+        }
+    }
+
     /** This does not hold. */
     record Not(Condition condition) implements ConditionNode {
 

@@ -8,6 +8,7 @@ import io.evenkeel.internal.file.DriverSplits;
 import io.evenkeel.internal.file.FileSource;
 import io.evenkeel.internal.packing.StoredFile;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.text.ConditionRewrites;
 import io.evenkeel.internal.text.TextInput;
 import io.evenkeel.internal.text.TextOptions;
 import io.evenkeel.internal.text.TextSplit;
@@ -49,7 +50,9 @@ public final class JsonFileSource<R> implements FileSource<R> {
         this.where = where.orElse(null);
         this.badRows = badRows;
         this.bufferBytes = bufferBytes;
-        TextInput files = TextInput.ofObjects(describe(), WantedFiles.of(input, where), options);
+        WantedFiles wanted = WantedFiles.of(input, where);
+        TextInput files = TextInput.ofObjects(describe(), wanted, options);
+        FieldChecks.requireConditionColumns(describe(), wanted, options, type);
         this.findings = files.findings();
         this.splits = files.splits();
     }
@@ -66,7 +69,13 @@ public final class JsonFileSource<R> implements FileSource<R> {
             throw new EngineException(ErrorCode.INVALID_ARGUMENT, type.getName() + " is no record class");
         }
         RecordReader.of(type);
-        return new JsonFileSource<>(input, options, type, where, badRows, BUFFER_BYTES);
+        return new JsonFileSource<>(
+                input,
+                options,
+                type,
+                where.map(condition -> ConditionRewrites.forRecords(condition, type)),
+                badRows,
+                BUFFER_BYTES);
     }
 
     /** Objects as maps. */

@@ -112,7 +112,8 @@ public final class JsonObjects<R> {
     private boolean isWanted(String text, WantedLines lines) throws BadValueException {
         try (JsonParser json = factory.createParser(ObjectReadContext.empty(), text)) {
             json.nextToken();
-            return lines.has(json);
+            // A line with more than one value is read, so that it is reported.
+            return lines.has(json) || json.nextToken() != null;
         }
     }
 

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
@@ -25,69 +24,98 @@ import tools.jackson.core.JsonToken;
 final class WantedLines {
 
     private static final int MAX_CACHED_NAMES = 10_000;
+    private static final int NONE = -1;
 
     private final Condition condition;
-    private final Map<String, String> boundNames = new HashMap<>();
-    private final Map<String, Values> path = new HashMap<>();
-    private final Set<String> fields = new HashSet<>();
+    private final Set<String> named;
 
     /** How fields map to record components; null for maps. */
     private final @Nullable RecordColumns components;
 
+    private final Map<String, Integer> componentCache = new HashMap<>();
+
+    /** The components that the condition names, and those of them that are parsed from the text of any JSON value. */
+    private final Set<Integer> namedComponents = new HashSet<>();
+
+    private final Set<Integer> parsedComponents = new HashSet<>();
+    private final Map<String, Values> path = new HashMap<>();
+    private boolean isDecidedByPath;
+
     WantedLines(Condition condition, Class<?> rowType) {
         this.condition = condition;
+        this.named = Outcomes.columns(condition);
         this.components = rowType.isRecord() ? RecordColumns.of(rowType) : null;
+        for (String name : named) {
+            int component = componentOf(name);
+            if (component != NONE) {
+                namedComponents.add(component);
+                Class<?> type = rowType.getRecordComponents()[component].getType();
+                if (type != String.class && type != Object.class) {
+                    parsedComponents.add(component);
+                }
+            }
+        }
     }
 
-    /** The column name of the component that a field binds to if no field has that exact name; else the field's own name. */
-    private String boundName(String field) {
+    private int componentOf(String field) {
         if (components == null) {
-            return field;
+            return NONE;
         }
-        OptionalInt index = components.loosely(field);
-        return index.isPresent() ? components.names().get(index.getAsInt()) : field;
+        Integer component = componentCache.get(field);
+        if (component == null) {
+            component = components.componentOf(field).orElse(NONE);
+            if (componentCache.size() < MAX_CACHED_NAMES) {
+                componentCache.put(field, component);
+            }
+        }
+        return component;
     }
 
     /** Called before the first line of each file. The values of its path count more than those of its fields. */
     void startFile(List<PathColumn> columns) {
         path.clear();
         columns.forEach(column -> path.put(column.name(), new Values.Stored(column)));
-        columns.forEach(column -> path.putIfAbsent(boundName(column.name()), new Values.Stored(column)));
-        fields.clear();
-        fields.addAll(Outcomes.columns(condition));
-        fields.removeAll(path.keySet());
+        isDecidedByPath = path.keySet().containsAll(named);
+        for (String name : named) {
+            for (PathColumn column : columns) {
+                if (componentOf(name) != NONE && componentOf(name) == componentOf(column.name())) {
+                    path.putIfAbsent(name, new Values.Stored(column));
+                }
+            }
+        }
     }
 
     /** Whether lines must be looked at: else all of a file that is read are wanted. */
     boolean dependOnFields() {
-        return !fields.isEmpty();
+        return !isDecidedByPath;
     }
 
-    /** Whether the object that the parser stands at is wanted; a field that it has not is null. */
+    /**
+     * Whether the object that the parser stands at is wanted. A name stands for the field of that name, else for the one that its
+     * component is read from, else for null.
+     */
     boolean has(JsonParser json) throws BadValueException {
-        Map<String, Values> known = new HashMap<>(path);
+        Map<String, Values> byName = new HashMap<>();
+        Map<Integer, Values> byComponent = new HashMap<>();
         while (json.nextToken() == JsonToken.PROPERTY_NAME) {
             String name = json.currentName();
             JsonToken next = AnyValue.whole(json.nextToken());
-            String bound = boundNames.size() < MAX_CACHED_NAMES
-                    ? boundNames.computeIfAbsent(name, this::boundName)
-                    : boundName(name);
-            boolean isExact = fields.contains(name);
-            boolean isFallback = fields.contains(bound) && !known.containsKey(bound);
-            if (isExact || isFallback) {
-                Values value = new Values.Stored(name, value(json, next, name), ValueOrder.TextReading.USUAL);
-                if (isExact) {
-                    known.put(name, value);
-                }
-                if (isFallback) {
-                    known.put(bound, value);
-                }
-            } else {
+            int component = componentOf(name);
+            if (path.containsKey(name) || (!named.contains(name) && !namedComponents.contains(component))) {
                 json.skipChildren();
+                continue;
+            }
+            Values value = new Values.Stored(name, value(json, next, name, component), ValueOrder.TextReading.USUAL);
+            byName.put(name, value);
+            if (component != NONE && (!byComponent.containsKey(component) || isComponentName(name))) {
+                byComponent.put(component, value);
             }
         }
+        byName.putAll(path);
         try {
-            return Outcomes.canBeTrue(condition, name -> known.getOrDefault(name, Values.NONE));
+            return Outcomes.canBeTrue(
+                    condition,
+                    name -> byName.getOrDefault(name, byComponent.getOrDefault(componentOf(name), Values.NONE)));
         } catch (EngineException e) {
             if (e.code() != ErrorCode.INVALID_ARGUMENT) {
                 throw e;
@@ -96,11 +124,19 @@ final class WantedLines {
         }
     }
 
-    private static @Nullable Object value(JsonParser json, JsonToken token, String field) throws BadValueException {
+    private boolean isComponentName(String field) {
+        return components != null && components.exactly(field).isPresent();
+    }
+
+    private @Nullable Object value(JsonParser json, JsonToken token, String field, int component)
+            throws BadValueException {
         if (token == JsonToken.START_OBJECT || token == JsonToken.START_ARRAY) {
             throw new BadValueException(
                     field, AnyValue.shown(json, token), "it is no single value, which a condition could compare");
         }
-        return AnyValue.READER.read(json, token, field);
+        // A component is parsed from the digits, of which a double would lose some.
+        return token.isNumeric() && parsedComponents.contains(component)
+                ? json.getString()
+                : AnyValue.READER.read(json, token, field);
     }
 }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -69,6 +70,22 @@ public final class RecordColumns {
     public OptionalInt exactly(String column) {
         Integer place = exact.get(column);
         return place == null ? OptionalInt.empty() : OptionalInt.of(place);
+    }
+
+    /** The component that a column is read into, unless a column with a closer name exists. */
+    public OptionalInt componentOf(String column) {
+        OptionalInt exactly = exactly(column);
+        return exactly.isPresent() ? exactly : loosely(column);
+    }
+
+    /** The column that a name stands for: the one of that name, else the one that the name's component is read from. */
+    public Optional<String> resolve(String name, List<String> columns) {
+        if (columns.contains(name)) {
+            return Optional.of(name);
+        }
+        OptionalInt component = componentOf(name);
+        int place = component.isPresent() ? findPresent(columns)[component.getAsInt()] : -1;
+        return place < 0 ? Optional.empty() : Optional.of(columns.get(place));
     }
 
     /** The one component whose name differs from that of a column in case, blanks and punctuation, but not in more. */

@@ -62,6 +62,8 @@ public final class Outcomes {
         } else if (condition instanceof ConditionNode.Missing missing) {
             Values values = known.of(missing.column());
             return (values.mayBeNull() ? TRUE : 0) | (values.mayBeThere() ? FALSE : 0);
+        } else if (condition instanceof ConditionNode.Typed typed) {
+            return of(typed.condition(), column -> known.of(column).as(typed.type()));
         } else if (condition instanceof ConditionNode.AllOf all) {
             return together(all.conditions(), known, TRUE, FALSE);
         } else if (condition instanceof ConditionNode.AnyOf any) {
@@ -113,6 +115,8 @@ public final class Outcomes {
             columns.add(compared.column());
         } else if (condition instanceof ConditionNode.Missing missing) {
             columns.add(missing.column());
+        } else if (condition instanceof ConditionNode.Typed typed) {
+            collect(typed.condition(), columns);
         } else if (condition instanceof ConditionNode.AllOf all) {
             all.conditions().forEach(each -> collect(each, columns));
         } else if (condition instanceof ConditionNode.AnyOf any) {

@@ -5,11 +5,14 @@ import io.evenkeel.error.ErrorCode;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** How values of columns lie to those that conditions name. Stateless. */
 public final class ValueOrder {
@@ -45,6 +48,30 @@ public final class ValueOrder {
         return parsed(given, type, type, column);
     }
 
+    /** Whether the values of a class are compared by their names, which are what files store. */
+    public static boolean isComparedAsString(Class<?> type) {
+        return type.isEnum() || type == Character.class;
+    }
+
+    /** Enum constants and characters as strings, and other values as they are. */
+    static Object withNames(Object value) {
+        return value instanceof Enum<?> constant
+                ? constant.name()
+                : value instanceof Character ? value.toString() : value;
+    }
+
+    /** A stored value as a class that it is read as, where that changes how it compares; null if it is no such value. */
+    static @Nullable Object converted(Object value, Class<?> type) {
+        if (type == Double.class && value instanceof Number number && !(value instanceof Double)) {
+            return number.doubleValue();
+        } else if (type == LocalDateTime.class && value instanceof Instant time) {
+            return LocalDateTime.ofInstant(time, ZoneOffset.UTC);
+        } else if (value instanceof String text && !isComparedAsString(type)) {
+            return TextReading.USUAL.read(type, text).orElse(null);
+        }
+        return value;
+    }
+
     private static Object parsed(Object given, Class<?> as, Class<?> type, String column) {
         Optional<FieldType> known = given instanceof String ? FieldType.of(as) : Optional.empty();
         return known.flatMap(field -> field.parse(String.valueOf(given)))
@@ -60,7 +87,13 @@ public final class ValueOrder {
     public interface TextReading {
 
         /** As programs write values that no person types. */
-        TextReading USUAL = (type, text) -> FieldType.of(type).flatMap(known -> known.parse(text));
+        TextReading USUAL = (type, text) -> {
+            try {
+                return ValueSpelling.USUAL.read(type, text);
+            } catch (UnclearValueException e) {
+                return Optional.empty();
+            }
+        };
 
         /** The value. */
         Optional<Object> read(Class<?> type, String text);
@@ -78,7 +111,8 @@ public final class ValueOrder {
         if (other instanceof Enum<?> || other instanceof Character || other instanceof String) {
             return text;
         }
-        return reading.read(other instanceof Number ? BigDecimal.class : other.getClass(), text)
+        Class<?> type = other instanceof Number number && !isFloating(number) ? BigDecimal.class : other.getClass();
+        return reading.read(type, text)
                 .or(() -> other instanceof Number ? reading.read(Double.class, text) : Optional.empty())
                 .orElseThrow(() -> new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
@@ -88,7 +122,7 @@ public final class ValueOrder {
 
     /** On which side of another value one lies, as {@link Values} has it. */
     static int side(Object value, Object compared) {
-        Object other = compared instanceof Enum<?> || compared instanceof Character ? compared.toString() : compared;
+        Object other = withNames(compared);
         if (isNaN(value) || isNaN(other)) {
             return Values.APART;
         }
@@ -124,32 +158,19 @@ public final class ValueOrder {
         if (isWhole(one) && isWhole(another)) {
             return Long.compare(one.longValue(), another.longValue());
         }
-        boolean isInfinite = Double.isInfinite(one.doubleValue()) || Double.isInfinite(another.doubleValue());
-        if (isInfinite && !(one instanceof BigDecimal) && !(another instanceof BigDecimal)) {
-            return Double.compare(one.doubleValue(), another.doubleValue());
+        if (!isFloating(one) && !isFloating(another)) {
+            return decimal(one).compareTo(decimal(another));
         }
-        if (isFloating(one) && Double.isInfinite(one.doubleValue())) {
-            return one.doubleValue() > 0 ? 1 : -1;
+        // Java's numeric promotion, extended to decimals. Rounding is monotonic, so pruning by minimum and maximum
+        // stays valid.
+        boolean isDouble = one instanceof Double || another instanceof Double;
+        double left = isDouble ? one.doubleValue() : one.floatValue();
+        double right = isDouble ? another.doubleValue() : another.floatValue();
+        if (left == right && Double.isInfinite(left)) {
+            // A decimal that overflows is still finite.
+            return (left > 0 ? 1 : -1) * Boolean.compare(isFloating(one), isFloating(another));
         }
-        if (isFloating(another) && Double.isInfinite(another.doubleValue())) {
-            return another.doubleValue() > 0 ? -1 : 1;
-        }
-        return decimal(roundedLike(one, another)).compareTo(decimal(roundedLike(another, one)));
-    }
-
-    /**
-     * Rounds a decimal to the floating-point type that it is compared with, so that 19.99 in a file equals the literal 19.99.
-     * Rounding is monotonic, so pruning by minimum and maximum stays valid.
-     */
-    private static Number roundedLike(Number number, Number other) {
-        if (!(number instanceof BigDecimal) || !isFloating(other)) {
-            return number;
-        }
-        double rounded = other instanceof Float ? number.floatValue() : number.doubleValue();
-        if (Double.isInfinite(rounded)) {
-            return number;
-        }
-        return rounded;
+        return left < right ? -1 : left > right ? 1 : 0;
     }
 
     private static boolean isWhole(Number number) {
@@ -166,7 +187,7 @@ public final class ValueOrder {
         } else if (number instanceof BigInteger whole) {
             return new BigDecimal(whole);
         }
-        return isFloating(number) ? new BigDecimal(number.doubleValue()) : BigDecimal.valueOf(number.longValue());
+        return BigDecimal.valueOf(number.longValue());
     }
 
     /** By characters and not by halves of surrogate pairs, so that it is the order of the bytes in UTF-8. */

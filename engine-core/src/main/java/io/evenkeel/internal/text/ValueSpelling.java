@@ -74,6 +74,20 @@ public record ValueSpelling(
         return value.isPresent() ? value : number(known, CurrencySign.remove(text, currency));
     }
 
+    /**
+     * The value of a class that a string is, in Java's notation or this one; empty if it is none.
+     *
+     * @throws UnclearValueException if it can be two
+     */
+    public Optional<Object> read(Class<?> type, String text) throws UnclearValueException {
+        Optional<FieldType> known = FieldType.of(type);
+        if (known.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Object> usual = isUsual(type) ? known.get().parse(text) : Optional.empty();
+        return usual.isPresent() ? usual : parse(type, known.get(), text);
+    }
+
     /** Where a whole number is wanted, one that can be read in two ways may be whole in one of them only. */
     private Optional<Object> number(FieldType known, String text) throws UnclearValueException {
         try {

@@ -2,6 +2,7 @@ package io.evenkeel.internal.text;
 
 import io.evenkeel.internal.file.PathColumn;
 import java.util.IdentityHashMap;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What is known of the values that a column has in some rows, or has in one. */
@@ -33,6 +34,9 @@ public sealed interface Values {
     /** Whether there may be values. */
     boolean mayBeThere();
 
+    /** The same values as rows have them that read the column as a class. */
+    Values as(Class<?> type);
+
     /** The value of one row. */
     static Values of(@Nullable Object value) {
         return value == null ? NONE : new Range(value, value, false, true);
@@ -46,6 +50,22 @@ public sealed interface Values {
      */
     record Range(@Nullable Object least, @Nullable Object greatest, boolean mayBeNull, boolean mayBeThere)
             implements Values {
+
+        @Override
+        @SuppressWarnings("ReferenceEquality") // one object as both bounds stands for a single value
+        public Values as(Class<?> type) {
+            if (least != null && least == greatest) {
+                Object value = ValueOrder.converted(least, type);
+                return value == least ? this : new Range(value, value, mayBeNull, mayBeThere);
+            }
+            return new Range(bound(least, type), bound(greatest, type), mayBeNull, mayBeThere);
+        }
+
+        /** Strings are not in the order of the values that they are parsed to. */
+        private static @Nullable Object bound(@Nullable Object value, Class<?> type) {
+            boolean isParsed = value instanceof String && !ValueOrder.isComparedAsString(type);
+            return value == null || isParsed ? null : ValueOrder.converted(value, type);
+        }
 
         @Override
         public int sides(Object other) {
@@ -80,6 +100,8 @@ public sealed interface Values {
         private final @Nullable Object value;
         private final ValueOrder.TextReading reading;
         private @Nullable IdentityHashMap<Object, Integer> known;
+        private @Nullable Class<?> convertedTo;
+        private Values converted = this;
 
         /**
          * A value of a column.
@@ -104,6 +126,26 @@ public sealed interface Values {
                 return NULL;
             }
             return known == null ? side(value, other) : known.computeIfAbsent(other, same -> side(value, same));
+        }
+
+        @Override
+        public Values as(Class<?> type) {
+            if (type != convertedTo) {
+                converted = value instanceof String text ? parsed(text, type) : this;
+                convertedTo = type;
+            }
+            return converted;
+        }
+
+        /** A string that is no value of the class stays as it is: the row is rejected if it is selected. */
+        private Values parsed(String text, Class<?> type) {
+            Optional<Object> parsed = reading.read(type, text);
+            if (parsed.isEmpty()) {
+                return text.isBlank() ? NONE : this;
+            }
+            return ValueOrder.isComparedAsString(type)
+                    ? new Stored(column, ValueOrder.withNames(parsed.get()), reading)
+                    : Values.of(parsed.get());
         }
 
         private int side(Object here, Object other) {

@@ -1,0 +1,124 @@
+package io.evenkeel.internal.text;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.file.Condition;
+import io.evenkeel.internal.file.ConditionNode;
+import io.evenkeel.internal.record.RecordColumns;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** Adapts conditions to the rows that are read, so that they select the rows of the equivalent filter. Stateless. */
+public final class ConditionRewrites {
+
+    private ConditionRewrites() {}
+
+    /** Replaces each comparison, null test and typed node of a condition. */
+    public static Condition mapLeaves(Condition condition, UnaryOperator<Condition> change) {
+        if (condition instanceof ConditionNode.AllOf all) {
+            return new ConditionNode.AllOf(all.conditions().stream()
+                    .map(each -> mapLeaves(each, change))
+                    .toList());
+        } else if (condition instanceof ConditionNode.AnyOf any) {
+            return new ConditionNode.AnyOf(any.conditions().stream()
+                    .map(each -> mapLeaves(each, change))
+                    .toList());
+        } else if (condition instanceof ConditionNode.Not not) {
+            return new ConditionNode.Not(mapLeaves(not.condition(), change));
+        }
+        return change.apply(condition);
+    }
+
+    /** The same condition on other column names. */
+    public static Condition renamed(Condition condition, UnaryOperator<String> names) {
+        return mapLeaves(condition, leaf -> {
+            if (leaf instanceof ConditionNode.Typed typed) {
+                return new ConditionNode.Typed(renamed(typed.condition(), names), typed.type());
+            } else if (leaf instanceof ConditionNode.Compared compared) {
+                return new ConditionNode.Compared(
+                        names.apply(compared.column()), compared.comparison(), compared.value());
+            }
+            return leaf instanceof ConditionNode.Missing missing
+                    ? new ConditionNode.Missing(names.apply(missing.column()))
+                    : leaf;
+        });
+    }
+
+    /** Compares the columns that a record class reads as the types of their components. */
+    public static Condition forRecords(Condition condition, Class<?> record) {
+        return forRecords(condition, record, RecordColumns.of(record)::componentOf);
+    }
+
+    /** The same, given the index of the component that each column is read into. */
+    public static Condition forRecords(Condition condition, Class<?> record, Function<String, OptionalInt> components) {
+        return typed(condition, column -> {
+            OptionalInt index = components.apply(column);
+            return index.isPresent()
+                    ? valueClass(record.getRecordComponents()[index.getAsInt()].getGenericType())
+                    : Object.class;
+        });
+    }
+
+    private static Class<?> valueClass(Type type) {
+        if (type instanceof ParameterizedType generic && generic.getRawType() == Optional.class) {
+            return valueClass(generic.getActualTypeArguments()[0]);
+        }
+        return type instanceof Class<?> plain
+                ? MethodType.methodType(plain).wrap().returnType()
+                : Object.class;
+    }
+
+    /**
+     * Compares columns as the classes that rows have them as.
+     *
+     * @param types the boxed class of each column; {@code Object} if its values are compared as they are stored
+     */
+    public static Condition typed(Condition condition, Function<String, Class<?>> types) {
+        return mapLeaves(condition, leaf -> {
+            Class<?> type = types.apply(Outcomes.columns(leaf).iterator().next());
+            if (type == String.class || FieldType.of(type).isEmpty()) {
+                return leaf;
+            }
+            return leaf instanceof ConditionNode.Compared compared
+                    ? typed(compared, type)
+                    : new ConditionNode.Typed(leaf, type);
+        });
+    }
+
+    private static Condition typed(ConditionNode.Compared compared, Class<?> type) {
+        if (ValueOrder.isComparedAsString(type)) {
+            boolean isOrdered = type.isEnum()
+                    && type.isInstance(compared.value())
+                    && compared.comparison() != ConditionNode.Comparison.EQUAL;
+            return new ConditionNode.Typed(isOrdered ? inDeclarationOrder(compared, type) : compared, type);
+        }
+        try {
+            Object constant = ValueOrder.comparable(compared.value(), type, compared.column());
+            return new ConditionNode.Typed(
+                    new ConditionNode.Compared(compared.column(), compared.comparison(), constant), type);
+        } catch (EngineException e) {
+            // The stored value may still be comparable with it, as the text of a date is with "2026-12".
+            return compared;
+        }
+    }
+
+    /** Files store the names of enum constants, whose order is another one: lists those that satisfy the comparison. */
+    private static Condition inDeclarationOrder(ConditionNode.Compared compared, Class<?> type) {
+        Condition.Column column = Condition.column(compared.column());
+        List<?> constants = List.of(type.getEnumConstants());
+        Condition byOrdinal = new ConditionNode.Compared(
+                compared.column(), compared.comparison(), constants.indexOf(compared.value()));
+        Object[] matching = constants.stream()
+                .filter(constant -> Outcomes.canBeTrue(byOrdinal, name -> Values.of(constants.indexOf(constant))))
+                .toArray();
+        // An empty list would be false for null, where a comparison is unknown.
+        return matching.length > 0
+                ? column.in(matching)
+                : column.equalTo(compared.value()).and(column.notEqualTo(compared.value()));
+    }
+}
