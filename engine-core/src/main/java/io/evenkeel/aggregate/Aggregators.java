@@ -5,6 +5,7 @@ import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableToDoubleFunction;
 import io.evenkeel.function.SerializableToLongFunction;
+import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.column.ElementAt;
 import io.evenkeel.internal.combine.AllNumbers;
 import io.evenkeel.internal.combine.CoMoments;
@@ -188,9 +189,9 @@ public final class Aggregators {
     /** All values, in the order they came to hand. */
     public static <V> Aggregator<V, List<V>> collectToList() {
         return Aggregator.<V, List<V>, List<V>>of(
-                value -> new ArrayList<>(Collections.singletonList(value)),
+                value -> new ArrayList<>(Collections.singletonList(ValueCopier.copy(value))),
                 (values, value) -> {
-                    values.add(value);
+                    values.add(ValueCopier.copy(value));
                     return values;
                 },
                 (values, more) -> {

@@ -6,6 +6,7 @@ import io.evenkeel.function.SerializableConsumer;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.function.SerializableToDoubleFunction;
+import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.combine.Combiner;
 import io.evenkeel.internal.combine.CombinerInputs;
 import io.evenkeel.internal.combine.Combiners;
@@ -71,10 +72,10 @@ final class Actions {
             PriorityQueue<T[]> kept = new PriorityQueue<>((left, right) -> order.compare(right[0], left[0]));
             rows.forEachRemaining(row -> {
                 if (kept.size() < most) {
-                    kept.add(boxed(lasting(row)));
+                    kept.add(boxed(ValueCopier.copy(lasting(row))));
                 } else if (most > 0 && order.compare(row, kept.element()[0]) < 0) {
                     kept.remove();
-                    kept.add(boxed(lasting(row)));
+                    kept.add(boxed(ValueCopier.copy(lasting(row))));
                 }
                 return true;
             });

@@ -12,6 +12,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.function.SerializableToDoubleFunction;
 import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.operator.PartitionAction;
 import io.evenkeel.internal.operator.RowPlaces;
 import io.evenkeel.internal.plan.CallSite;
@@ -326,7 +327,7 @@ public abstract sealed class DatasetActions<T> permits Dataset {
     public T fold(T zero, SerializableBiFunction<T, T, T> function) {
         CallSite site = checked("fold", function);
         Optional<T> reduced = DriverFunctions.reduce(site, joined(answers(site, Actions.reduce(function))), function);
-        return reduced.isEmpty() ? zero : DriverFunctions.apply(site, function, zero, reduced.get());
+        return reduced.isEmpty() ? zero : DriverFunctions.apply(site, function, ValueCopier.copy(zero), reduced.get());
     }
 
     /**

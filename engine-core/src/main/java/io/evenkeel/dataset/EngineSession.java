@@ -396,6 +396,10 @@ public final class EngineSession implements AutoCloseable {
         return codecs;
     }
 
+    int slots() {
+        return runner.slots();
+    }
+
     /**
      * Runs jobs as those of a pool: jobs that run at the same time in other threads have pools of their own, and each gets its share
      * of the slots. It takes {@code evenkeel.scheduler.mode=FAIR}.

@@ -53,6 +53,11 @@ final class PlanRewriting implements SkewRewriting {
     }
 
     @Override
+    public int slots() {
+        return session.slots();
+    }
+
+    @Override
     public Determinism determinism(Dataset<?> rows) {
         return rows.node.determinism();
     }

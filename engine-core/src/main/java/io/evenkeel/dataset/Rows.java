@@ -2,6 +2,7 @@ package io.evenkeel.dataset;
 
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableSupplier;
+import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.record.Detachable;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,9 +26,10 @@ final class Rows {
         if (!rows.hasNext()) {
             return Collections.emptyIterator();
         }
-        T reduced = lasting(rows.next());
+        T reduced = ValueCopier.copy(lasting(rows.next()));
         while (rows.hasNext()) {
-            reduced = function.apply(reduced, lasting(rows.next()));
+            T row = lasting(rows.next());
+            reduced = ValueCopier.copyIfSame(function.apply(reduced, row), row);
         }
         return Collections.singletonList(reduced).iterator();
     }
@@ -38,7 +40,8 @@ final class Rows {
             throws Exception {
         A aggregated = zero.get();
         while (rows.hasNext()) {
-            aggregated = add.apply(aggregated, lasting(rows.next()));
+            T row = lasting(rows.next());
+            aggregated = ValueCopier.copyIfSame(add.apply(aggregated, row), row);
         }
         return Collections.singletonList(aggregated).iterator();
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.dataset;
 
+import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.operator.DrawingOperator;
 import io.evenkeel.internal.operator.RowDraws;
 import io.evenkeel.internal.operator.RowPlaces;
@@ -57,6 +58,6 @@ record TakeSampleOperator<T>(boolean withReplacement, int rows, long seed, RowPl
 
     @SuppressWarnings({"unchecked", "NullAway"}) // a copy is of the row's type, as users see it; rows may be null
     private static <T> T lasting(T row) {
-        return (T) Detachable.detach(row);
+        return (T) ValueCopier.copy(Detachable.detach(row));
     }
 }

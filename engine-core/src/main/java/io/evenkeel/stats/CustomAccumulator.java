@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableBiFunction;
+import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.error.Thrown;
 import io.evenkeel.internal.id.AccumulatorId;
 import java.io.IOException;
@@ -35,8 +36,8 @@ public final class CustomAccumulator<A, R> extends Accumulator {
     /**
      * @param id unique in a session
      * @param name for people
-     * @param zero the value of nothing added; never changed, and serialisable
-     * @param add gives the value with another thing added; may not change a value it did not make
+     * @param zero the value of nothing added; serialisable; functions get a copy of it
+     * @param add gives the value with another thing added; may change and return its first argument
      * @param merge gives the value of two; must be associative and commutative
      */
     public CustomAccumulator(
@@ -45,8 +46,8 @@ public final class CustomAccumulator<A, R> extends Accumulator {
     }
 
     /**
-     * @param zero the value of nothing added; never changed, and serialisable
-     * @param add gives the value with another thing added; may not change a value it did not make
+     * @param zero the value of nothing added; serialisable; functions get a copy of it
+     * @param add gives the value with another thing added; may change and return its first argument
      * @param merge gives the value of two; must be associative and commutative
      */
     public CustomAccumulator(
@@ -83,7 +84,7 @@ public final class CustomAccumulator<A, R> extends Accumulator {
     @GuardedBy("this")
     private R current() {
         R present = value;
-        return present == null ? zero : present;
+        return present == null ? ValueCopier.copy(zero) : present;
     }
 
     @Override

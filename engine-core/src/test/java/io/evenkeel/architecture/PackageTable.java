@@ -30,7 +30,7 @@ final class PackageTable {
         "record: error function",
         "config: error",
         "rule: config " + BASE,
-        "stats: error function id",
+        "stats: codec error function id",
         "command:",
         "compression:",
         // resources of an executor
@@ -45,7 +45,7 @@ final class PackageTable {
         // structures that grow with data
         "sort: compression storage memory codec config stats " + BASE,
         "combine: rule flat column sort storage memory codec config stats " + BASE,
-        "aggregate: combine column " + BASE,
+        "aggregate: codec combine column " + BASE,
         // between two stages
         "shuffle: sketch combine sort storage memory codec config stats " + BASE,
         "shuffle.format: compression shuffle storage memory codec config stats " + BASE,

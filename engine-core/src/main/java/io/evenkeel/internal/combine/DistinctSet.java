@@ -1,6 +1,7 @@
 package io.evenkeel.internal.combine;
 
 import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.codec.ValueCopier;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class DistinctSet {
         if (value instanceof Integer || value instanceof Long) {
             addNumber(set, value instanceof Integer ? INTEGERS : LONGS, ((Number) value).longValue());
         } else {
-            others(set).add(new DistinctValue(value));
+            others(set).add(new DistinctValue(value == null ? null : ValueCopier.copy(value)));
         }
         return set;
     }

@@ -4,6 +4,7 @@ import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.column.RowValues;
 import io.evenkeel.internal.memory.MemoryConsumer;
 import io.evenkeel.internal.memory.MemoryLease;
@@ -125,7 +126,7 @@ final class ObjectAggregationMap<K, V, C> {
             updated(group);
         } else {
             combined.create(group, value);
-            insert(key, hash);
+            insert(ValueCopier.copy(key), hash); // the key function may reuse the object
         }
         return true;
     }

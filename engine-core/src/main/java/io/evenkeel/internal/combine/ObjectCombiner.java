@@ -3,12 +3,14 @@ package io.evenkeel.internal.combine;
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableSupplier;
+import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.column.AddedReads;
 import io.evenkeel.internal.column.FunctionReads;
 import io.evenkeel.internal.column.PartsRead;
 
 /**
- * A combiner made of three functions. Immutable.
+ * A combiner made of three functions. A value that a function returns as the result is copied: it may be a cached row or a
+ * reused buffer, and the next call may modify the result. Immutable.
  *
  * @param create the result of a key's first value
  * @param add the result of one value more
@@ -41,12 +43,12 @@ public record ObjectCombiner<V, C>(
 
     @Override
     public C create(V value) throws Exception {
-        return create.apply(value);
+        return ValueCopier.copyIfSame(create.apply(value), value);
     }
 
     @Override
     public C add(C combined, V value) throws Exception {
-        return add.apply(combined, value);
+        return ValueCopier.copyIfSame(add.apply(combined, value), value);
     }
 
     @Override

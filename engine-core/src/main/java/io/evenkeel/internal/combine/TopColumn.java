@@ -1,5 +1,6 @@
 package io.evenkeel.internal.combine;
 
+import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.column.LateValues;
 import io.evenkeel.internal.column.RowValues;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ final class TopColumn<V> extends CombinedColumn<V, List<V>> {
         if (rank < count) {
             makeRoom(kept, first + rank, first + Math.min(size, count - 1));
             sizes[group] = (byte) Math.min(size + 1, count);
-            kept.set(first + rank, value);
+            kept.set(first + rank, ValueCopier.copy(value));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.combine;
 
 import io.evenkeel.function.SerializableComparator;
+import io.evenkeel.internal.codec.ValueCopier;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,7 +39,7 @@ public record TopCombiner<V>(int count, SerializableComparator<? super V> order)
                 high = middle;
             }
         }
-        kept.add(low, value);
+        kept.add(low, ValueCopier.copy(value));
         return kept;
     }
 

@@ -29,6 +29,9 @@ public interface SkewRewriting {
 
     CodecRegistry codecs();
 
+    /** How many tasks run at a time. */
+    int slots();
+
     /** What a dataset promises when it is computed a second time. */
     Determinism determinism(Dataset<?> rows);
 

@@ -6,6 +6,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.StructuralEquality;
+import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.combine.SameValue;
 import io.evenkeel.record.Groups;
 import io.evenkeel.record.Pair;
@@ -149,11 +150,11 @@ public final class Projections {
         }
     }
 
-    /** A first value combined with each. */
+    /** Combines a copy of the zero value with each value. */
     public record Fold<V>(V zero, SerializableBiFunction<V, V, V> function) implements SerializableFunction<V, V> {
         @Override
         public V apply(V value) throws Exception {
-            return function.apply(zero, value);
+            return function.apply(ValueCopier.copy(zero), value);
         }
     }
 

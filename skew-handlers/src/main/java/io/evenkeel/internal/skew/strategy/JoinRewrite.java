@@ -1,5 +1,6 @@
 package io.evenkeel.internal.skew.strategy;
 
+import io.evenkeel.config.ByteSize;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.dataset.SkewStep;
 import io.evenkeel.dataset.SkewStep.Side;
@@ -65,7 +66,9 @@ final class JoinRewrite<K, V, W> {
     /** What is legal of: a broadcast, then splitting. */
     private void auto() {
         if (Legality.mayCopy(type, Side.LEFT) || Legality.mayCopy(type, Side.RIGHT)) {
-            take(new SkewStep.BroadcastSide(Optional.empty(), Optional.empty()));
+            ByteSize threshold =
+                    StrategySettings.from(rewriting.configuration()).automaticThreshold();
+            take(new SkewStep.BroadcastSide(Optional.empty(), Optional.of(threshold)));
             take(Defaults.SPLIT);
         }
     }

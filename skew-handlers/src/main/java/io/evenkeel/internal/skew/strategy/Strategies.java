@@ -39,7 +39,7 @@ public final class Strategies implements SkewStrategies {
                 && larger >= settings.largeFiles().bytes()
                 && smaller <= larger / LEAST_RATIO;
         return pays && Legality.mayCopy(type, small)
-                ? Optional.of(Skew.broadcast(small, settings.broadcastThreshold()))
+                ? Optional.of(Skew.broadcast(small, settings.automaticThreshold()))
                 : Optional.empty();
     }
 

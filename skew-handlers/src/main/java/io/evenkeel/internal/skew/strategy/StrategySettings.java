@@ -61,6 +61,15 @@ public record StrategySettings(
             new ByteSize(Long.MAX_VALUE),
             "They are dropped only if the files of the other side have at least this size.");
 
+    /** The driver holds a side several times over: as results, as a hash table, and serialized. */
+    private static final int HEAP_PER_BROADCAST_BYTE = 16;
+
+    /** The size limit of a broadcast that the program did not ask for: the threshold, or less on a small heap. */
+    ByteSize automaticThreshold() {
+        return new ByteSize(
+                Math.min(broadcastThreshold.bytes(), Runtime.getRuntime().maxMemory() / HEAP_PER_BROADCAST_BYTE));
+    }
+
     public static StrategySettings from(Configuration configuration) {
         return new StrategySettings(
                 configuration.get(BROADCAST_THRESHOLD),

@@ -1,0 +1,112 @@
+package io.evenkeel.internal.codec;
+
+import com.esotericsoftware.kryo.kryo5.objenesis.instantiator.ObjectInstantiator;
+import com.esotericsoftware.kryo.kryo5.objenesis.strategy.StdInstantiatorStrategy;
+import io.evenkeel.internal.record.Detachable;
+import java.io.Serializable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How {@link ValueCopier} copies the objects of one class. Immutable.
+ *
+ * @param fields the instance fields, for {@link Kind#FIELDS}
+ */
+record CopyStrategy(Kind kind, List<Field> fields, @Nullable ObjectInstantiator<?> instantiator) {
+
+    enum Kind {
+        /** Immutable, or not data: lambdas, resources, engine handles, and library classes that can't be serialized. */
+        SHARED,
+        PRIMITIVE_ARRAY,
+        OBJECT_ARRAY,
+        RECORD,
+        /** An application class, copied field by field without calling a constructor. */
+        FIELDS,
+        /** A class whose fields are not accessible, copied through its methods or by Java serialization. */
+        LIBRARY
+    }
+
+    static final Class<?> ARRAY_VIEW = Arrays.asList().getClass();
+
+    private static final ClassValue<CopyStrategy> STRATEGIES = new ClassValue<>() {
+        @Override
+        protected CopyStrategy computeValue(Class<?> type) {
+            return choose(type);
+        }
+    };
+
+    private CopyStrategy(Kind kind) {
+        this(kind, List.of(), null);
+    }
+
+    static CopyStrategy of(Class<?> type) {
+        return STRATEGIES.get(type);
+    }
+
+    Object newInstance() {
+        return Objects.requireNonNull(instantiator).newInstance();
+    }
+
+    private static CopyStrategy choose(Class<?> type) {
+        if (type.isArray()) {
+            return new CopyStrategy(type.getComponentType().isPrimitive() ? Kind.PRIMITIVE_ARRAY : Kind.OBJECT_ARRAY);
+        }
+        if (isImmutable(type) || isHandle(type)) {
+            return new CopyStrategy(Kind.SHARED);
+        }
+        List<Field> fields = instanceFields(type);
+        if (!fields.stream().allMatch(CopyStrategy::isAccessible)) {
+            boolean isCopyable = type == Optional.class || Serializable.class.isAssignableFrom(type);
+            return new CopyStrategy(isCopyable ? Kind.LIBRARY : Kind.SHARED);
+        }
+        if (fields.stream().allMatch(field -> Modifier.isFinal(field.getModifiers()) && isImmutable(field.getType()))) {
+            return new CopyStrategy(Kind.SHARED);
+        }
+        return type.isRecord()
+                ? new CopyStrategy(Kind.RECORD)
+                : new CopyStrategy(Kind.FIELDS, fields, new StdInstantiatorStrategy().newInstantiatorOf(type));
+    }
+
+    private static boolean isImmutable(Class<?> type) {
+        return type.isPrimitive()
+                || ConstantClasses.isValue(type)
+                || Enum.class.isAssignableFrom(type)
+                || type == Class.class
+                || (type.getPackageName().equals("java.time") && !type.isInterface() && !type.isArray());
+    }
+
+    private static boolean isHandle(Class<?> type) {
+        return type.isHidden()
+                || AutoCloseable.class.isAssignableFrom(type)
+                || Detachable.class.isAssignableFrom(type)
+                || type.getPackageName().equals("io.evenkeel.broadcast")
+                || isAccumulator(type);
+    }
+
+    private static boolean isAccumulator(Class<?> type) {
+        return type.getPackageName().equals("io.evenkeel.stats")
+                && type.getSimpleName().endsWith("Accumulator");
+    }
+
+    private static List<Field> instanceFields(Class<?> type) {
+        List<Field> fields = new ArrayList<>();
+        for (Class<?> at = type; at != null; at = at.getSuperclass()) {
+            Arrays.stream(at.getDeclaredFields())
+                    .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                    .forEach(fields::add);
+        }
+        return List.copyOf(fields);
+    }
+
+    /** Fields of the JDK count as inaccessible even where its modules are opened: some hold native addresses. */
+    private static boolean isAccessible(Field field) {
+        ClassLoader loader = field.getDeclaringClass().getClassLoader();
+        return loader != null && loader != ClassLoader.getPlatformClassLoader() && field.trySetAccessible();
+    }
+}

@@ -1,0 +1,86 @@
+package io.evenkeel.internal.codec;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.NotSerializableException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.ObjectStreamClass;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Copies an object by Java serialization within one JVM. Parts that are not serializable go to {@link ValueCopier}. Stateless. */
+final class SerializedCopy {
+
+    private SerializedCopy() {}
+
+    /** Stands in the stream for a part that is not serializable. */
+    private record Placeholder(int index) implements Serializable {}
+
+    /** The copy, or the value itself if its class refuses to be serialized. */
+    static Object of(Object value) {
+        Map<String, Class<?>> classes = new HashMap<>();
+        List<Object> parts = new ArrayList<>();
+        try {
+            return read(write(value, classes, parts), classes, parts);
+        } catch (NotSerializableException e) {
+            return value;
+        } catch (IOException | ClassNotFoundException e) {
+            throw new IllegalStateException("can't copy a " + value.getClass().getName(), e);
+        }
+    }
+
+    private static byte[] write(Object value, Map<String, Class<?>> classes, List<Object> parts) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ObjectOutputStream out = new ObjectOutputStream(bytes) {
+            {
+                enableReplaceObject(true);
+            }
+
+            @Override
+            protected void annotateClass(Class<?> type) {
+                classes.put(type.getName(), type);
+            }
+
+            @Override
+            protected Object replaceObject(Object part) {
+                if (part instanceof Serializable) {
+                    return part;
+                }
+                parts.add(part);
+                return new Placeholder(parts.size() - 1);
+            }
+        }) {
+            out.writeObject(value);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static Object read(byte[] bytes, Map<String, Class<?>> classes, List<Object> parts)
+            throws IOException, ClassNotFoundException {
+        try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(bytes)) {
+            {
+                enableResolveObject(true);
+            }
+
+            @Override
+            protected Class<?> resolveClass(ObjectStreamClass description) throws IOException, ClassNotFoundException {
+                Class<?> written = classes.get(description.getName());
+                return written != null ? written : super.resolveClass(description);
+            }
+
+            @Override
+            protected Object resolveObject(Object part) {
+                return part instanceof Placeholder placeholder
+                        ? ValueCopier.copy(parts.get(placeholder.index()))
+                        : part;
+            }
+        }) {
+            return in.readObject();
+        }
+    }
+}

@@ -1,0 +1,212 @@
+package io.evenkeel.internal.codec;
+
+import io.evenkeel.record.Pair;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes deep copies of values that the engine retains, or hands to a function that may modify them. Immutable values are
+ * returned as they are, and so are objects that are not data; see {@link CopyStrategy}. Unlike a codec it needs no registry
+ * and keeps transient fields. An instance makes one copy and is confined to one thread.
+ */
+public final class ValueCopier {
+
+    /** The copies of mutable objects so far, which preserves cycles and shared references. */
+    private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>(4);
+
+    private ValueCopier() {}
+
+    /** A value with the same content that shares no mutable state with this one. */
+    @SuppressWarnings("unchecked") // a copy has the class of its original
+    public static <T extends @Nullable Object> T copy(T value) {
+        if (value == null || isScalar(value)) {
+            return value;
+        }
+        CopyStrategy strategy = CopyStrategy.of(value.getClass());
+        return switch (strategy.kind()) {
+            case SHARED -> value;
+            case PRIMITIVE_ARRAY -> (T) copyPrimitives(value);
+            default -> (T) new ValueCopier().copyWith(strategy, value);
+        };
+    }
+
+    /** What a function returned for an argument; a copy if it is that argument, which the caller does not own. */
+    @SuppressWarnings("ReferenceEquality") // the question is whether it is the same object
+    public static <T extends @Nullable Object> T copyIfSame(T result, @Nullable Object argument) {
+        // The type test comes first: comparing the reference of a box keeps the JIT compiler from eliminating the box.
+        return isScalar(argument) || result != argument ? result : copy(result);
+    }
+
+    /** Whether {@link #copy} returns every object of the value's class as it is. */
+    public static boolean isShared(@Nullable Object value) {
+        return value == null || CopyStrategy.of(value.getClass()).kind() == CopyStrategy.Kind.SHARED;
+    }
+
+    private static boolean isScalar(@Nullable Object value) {
+        return value instanceof Long || value instanceof Integer || value instanceof Double || value instanceof String;
+    }
+
+    private @Nullable Object copyPart(@Nullable Object value) {
+        if (value == null || isScalar(value)) {
+            return value;
+        }
+        CopyStrategy strategy = CopyStrategy.of(value.getClass());
+        Object known = strategy.kind() == CopyStrategy.Kind.SHARED ? value : copies.get(value);
+        return known != null ? known : copyWith(strategy, value);
+    }
+
+    private Object copyWith(CopyStrategy strategy, Object value) {
+        return switch (strategy.kind()) {
+            case SHARED -> value;
+            case PRIMITIVE_ARRAY -> remember(value, copyPrimitives(value));
+            case OBJECT_ARRAY -> copyArray((Object[]) value);
+            case RECORD -> copyRecord(value);
+            case FIELDS -> copyFields(strategy, value);
+            case LIBRARY -> copyLibraryValue(value);
+        };
+    }
+
+    private <T> T remember(Object original, T copy) {
+        copies.put(original, copy);
+        return copy;
+    }
+
+    private static Object copyPrimitives(Object array) {
+        int length = Array.getLength(array);
+        Object copy = Array.newInstance(array.getClass().getComponentType(), length);
+        System.arraycopy(array, 0, copy, 0, length);
+        return copy;
+    }
+
+    private Object copyArray(Object[] array) {
+        @Nullable Object[] copy = remember(array, array.clone());
+        copyInPlace(copy);
+        return copy;
+    }
+
+    /** Replaces the elements by copies; returns whether any of them is a new object. */
+    private boolean copyInPlace(@Nullable Object[] elements) {
+        boolean changed = false;
+        for (int i = 0; i < elements.length; i++) {
+            Object copy = copyPart(elements[i]);
+            changed |= copy != elements[i];
+            elements[i] = copy;
+        }
+        return changed;
+    }
+
+    @SuppressWarnings("NullAway") // a pair may hold nulls
+    private Object copyRecord(Object record) {
+        if (record instanceof Pair<?, ?> pair) {
+            Object key = copyPart(pair.key());
+            Object value = copyPart(pair.value());
+            return key == pair.key() && value == pair.value() ? pair : new Pair<>(key, value);
+        }
+        RecordShape shape = RecordShape.of(record.getClass());
+        @Nullable Object[] components = new Object[shape.components().size()];
+        Arrays.setAll(components, i -> shape.components().get(i).valueOf(record));
+        if (!copyInPlace(components)) {
+            return record;
+        }
+        try {
+            return shape.constructor().asFixedArity().invokeWithArguments(components);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException("can't copy a " + record.getClass().getName(), e);
+        }
+    }
+
+    private Object copyFields(CopyStrategy strategy, Object value) {
+        Object copy = remember(value, strategy.newInstance());
+        try {
+            for (Field field : strategy.fields()) {
+                Object content = field.get(value);
+                field.set(copy, field.getType().isPrimitive() ? content : copyPart(content));
+            }
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("can't copy a " + value.getClass().getName(), e);
+        }
+        return copy;
+    }
+
+    @SuppressWarnings({"unchecked", "JdkObsolete"}) // elements are only moved; the copy has the original's class
+    private Object copyLibraryValue(Object value) {
+        Class<?> type = value.getClass();
+        if (type == ArrayList.class) {
+            return fill(value, new ArrayList<>(((List<?>) value).size()));
+        } else if (type == LinkedList.class) {
+            return fill(value, new LinkedList<>());
+        } else if (type == ArrayDeque.class) {
+            return fill(value, new ArrayDeque<>());
+        } else if (type == HashSet.class) {
+            return fill(value, new HashSet<>());
+        } else if (type == LinkedHashSet.class) {
+            return fill(value, new LinkedHashSet<>());
+        } else if (type == TreeSet.class) {
+            return fill(value, new TreeSet<>(((TreeSet<Object>) value).comparator()));
+        } else if (type == HashMap.class) {
+            return fill(value, new HashMap<>());
+        } else if (type == LinkedHashMap.class) {
+            Map<Object, Object> empty = (Map<Object, Object>) ((LinkedHashMap<?, ?>) value).clone();
+            empty.clear(); // only a clone has the original's access order
+            return fill(value, empty);
+        } else if (type == TreeMap.class) {
+            return fill(value, new TreeMap<>(((TreeMap<Object, Object>) value).comparator()));
+        } else if (type == BitSet.class) {
+            return remember(value, ((BitSet) value).clone());
+        } else if (value instanceof StringBuilder builder) {
+            return remember(value, new StringBuilder(builder));
+        } else if (value instanceof Optional<?> optional) {
+            return optional.map(this::copyPart);
+        } else if (type == CopyStrategy.ARRAY_VIEW) {
+            return Arrays.asList((Object[]) copyArray(((List<?>) value).toArray()));
+        }
+        return ConstantClasses.isHolder(type) ? copyUnmodifiable(value) : remember(value, SerializedCopy.of(value));
+    }
+
+    private Object fill(Object original, Collection<Object> copy) {
+        remember(original, copy);
+        ((Collection<?>) original).forEach(element -> copy.add(copyPart(element)));
+        return copy;
+    }
+
+    private Object fill(Object original, Map<Object, Object> copy) {
+        remember(original, copy);
+        ((Map<?, ?>) original).forEach((key, value) -> copy.put(copyPart(key), copyPart(value)));
+        return copy;
+    }
+
+    private Object copyUnmodifiable(Object holder) {
+        if (holder instanceof Map<?, ?> map) {
+            Map<Object, Object> copy = new LinkedHashMap<>();
+            map.forEach((key, value) -> copy.put(copyPart(key), copyPart(value)));
+            return Map.copyOf(copy);
+        }
+        @Nullable Object[] elements = ((Collection<?>) holder).toArray();
+        if (!copyInPlace(elements)) {
+            return holder;
+        }
+        return holder instanceof Set
+                ? Set.of(elements)
+                : Arrays.stream(elements).toList();
+    }
+}
