@@ -38,21 +38,22 @@ final class PackageTable {
         "sketch: codec config " + BASE,
         "memory: config " + BASE,
         "storage: memory config stats " + BASE,
+        "lambda: codec " + BASE,
         "flat: sort codec " + BASE,
-        "column: rule flat codec memory config " + BASE,
-        "storage.block: column flat storage memory codec config stats " + BASE,
+        "column: lambda rule flat codec memory config " + BASE,
+        "storage.block: lambda column flat storage memory codec config stats " + BASE,
         "broadcast: compression memory codec config " + BASE,
         // structures that grow with data
         "sort: compression storage memory codec config stats " + BASE,
-        "combine: rule flat column sort storage memory codec config stats " + BASE,
-        "aggregate: codec combine column " + BASE,
+        "combine: lambda rule flat column sort storage memory codec config stats " + BASE,
+        "aggregate: lambda codec combine column " + BASE,
         // between two stages
         "shuffle: sketch combine sort storage memory codec config stats " + BASE,
         "shuffle.format: compression shuffle storage memory codec config stats " + BASE,
         "shuffle.segment: shuffle.format shuffle storage memory codec config stats " + BASE,
         "read: shuffle.format shuffle combine sort storage memory codec config stats " + BASE,
         // within a stage
-        "operator: column codec config stats " + BASE,
+        "operator: lambda column codec config stats " + BASE,
         "store: " + BASE,
         "packing: compression store " + BASE,
         "file: packing compression store operator storage codec config stats " + BASE,
@@ -65,13 +66,13 @@ final class PackageTable {
         "event: shuffle storage codec config stats " + BASE,
         "event.log: compression event storage config stats " + BASE,
         // what is to be done, and the part of it that an executor does
-        "plan: rule operator combine shuffle storage event codec config stats " + BASE,
+        "plan: lambda rule operator combine shuffle storage event codec config stats " + BASE,
         "plan.adapt: plan operator sketch combine shuffle storage event codec config stats " + BASE,
-        "task: rule flat column broadcast plan.adapt plan operator sketch combine read shuffle.format shuffle sort storage.block"
+        "task: lambda rule flat column broadcast plan.adapt plan operator sketch combine read shuffle.format shuffle sort storage.block"
                 + " storage memory codec config event stats "
                 + BASE,
         // the front door
-        "dataset: rule aggregate broadcast checkpoint task plan jdbc csv json text packing file store operator sketch"
+        "dataset: lambda rule aggregate broadcast checkpoint task plan jdbc csv json text packing file store operator sketch"
                 + " combine column shuffle codec memory storage config event.log event stats "
                 + BASE,
         // formats with libraries of their own
@@ -87,7 +88,7 @@ final class PackageTable {
         "skew.**: skew.** compression command plan.adapt plan task csv json text packing file operator broadcast"
                 + " shuffle sketch combine memory codec event.log event config stats "
                 + BASE,
-        "skew.strategy: column dataset broadcast plan operator sketch memory codec config stats " + BASE,
+        "skew.strategy: lambda column dataset broadcast plan operator sketch memory codec config stats " + BASE,
         // in Apache Spark's own jobs
         "spark: skew.spark",
         // the scheduler
@@ -114,7 +115,7 @@ final class PackageTable {
                 + BASE,
         "packages: command",
         // programs
-        "perf.**: perf.** aggregate command examples.** parquet skew.** scheduler.task scheduler.dag dataset task"
+        "perf.**: perf.** column aggregate command examples.** parquet skew.** scheduler.task scheduler.dag dataset task"
                 + " plan.adapt plan jdbc csv json text file operator combine flat read shuffle.format shuffle sort sketch"
                 + " broadcast storage.block storage memory codec config event stats "
                 + BASE,

@@ -14,6 +14,7 @@ import io.evenkeel.internal.broadcast.DriverBroadcasts;
 import io.evenkeel.internal.broadcast.ExecutorBroadcasts;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
+import io.evenkeel.internal.column.ColumnRules;
 import io.evenkeel.internal.combine.Combiner;
 import io.evenkeel.internal.combine.LongCombiner;
 import io.evenkeel.internal.memory.MemoryManager;
@@ -115,6 +116,7 @@ final class MapTask implements AutoCloseable {
                 ShuffleSettings.from(configuration),
                 RawQuota.from(configuration, 1, 1),
                 SortSettings.from(configuration),
+                ColumnRules.DEFAULT,
                 new ShuffleWriterSelector(writers, ShuffleSettings.from(configuration)),
                 new MapOutputFiles(ignored -> files, ShuffleSettings.from(configuration)),
                 attempt -> true);

@@ -6,6 +6,7 @@ import io.evenkeel.internal.column.RowForm.Elements;
 import io.evenkeel.internal.column.RowForm.Made;
 import io.evenkeel.internal.column.RowForm.Perhaps;
 import io.evenkeel.internal.column.RowForm.Unread;
+import io.evenkeel.internal.lambda.Primitives;
 import java.lang.invoke.MethodType;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +30,10 @@ public abstract class ColumnCode {
     }
 
     /** @param wanted the columns that are looked at, null for all; what others have is empty, or 0 */
-    static ColumnCode of(RowForm form, @Nullable BitSet wanted) {
+    static ColumnCode of(RowForm form, @Nullable BitSet wanted, ColumnRules rules) {
         RecordCode made = new RecordCode(ColumnCode.class);
         made.method("make", MethodType.methodType(Object.class, Object[].class, int.class), code -> {
-            new Writing(made, code, wanted).load(form, Object.class);
+            new Writing(made, code, wanted, rules.poisons()).load(form, Object.class);
             code.visitInsn(Opcodes.ARETURN);
         });
         return (ColumnCode) made.instance();
@@ -40,7 +41,7 @@ public abstract class ColumnCode {
 
     /** Code that is being written: the columns are variable 1, and the place is variable 2. */
     private record Writing(
-            RecordCode made, MethodVisitor code, @Nullable BitSet wanted) {
+            RecordCode made, MethodVisitor code, @Nullable BitSet wanted, boolean poisons) {
 
         /** Loads what a form says, as a type that its argument takes. */
         void load(RowForm form, Class<?> argument) {
@@ -100,7 +101,7 @@ public abstract class ColumnCode {
                 value(column.number(), RecordCode.known(type));
             }
             if (isBoxed && (wanted == null || wanted.get(column.number()))) {
-                String box = Type.getInternalName(Widening.box(type));
+                String box = Type.getInternalName(Primitives.box(type));
                 String make = '(' + Type.getDescriptor(type) + ")L" + box + ';';
                 code.visitMethodInsn(Opcodes.INVOKESTATIC, box, "valueOf", make, false);
             }
@@ -134,6 +135,18 @@ public abstract class ColumnCode {
         }
 
         private void nothing(Class<?> type) {
+            if (poisons && (type.isPrimitive() || type == String.class)) {
+                code.visitLdcInsn(
+                        switch (Type.getType(type).getSort()) {
+                            case Type.OBJECT -> ColumnRules.POISON_STRING;
+                            case Type.BOOLEAN -> Integer.valueOf(1);
+                            case Type.LONG -> Long.valueOf(ColumnRules.POISON_NUMBER);
+                            case Type.FLOAT -> Float.valueOf(ColumnRules.POISON_NUMBER);
+                            case Type.DOUBLE -> Double.valueOf(ColumnRules.POISON_NUMBER);
+                            default -> Integer.valueOf(ColumnRules.POISON_NUMBER);
+                        });
+                return;
+            }
             code.visitInsn(
                     switch (Type.getType(type).getSort()) {
                         case Type.OBJECT, Type.ARRAY -> Opcodes.ACONST_NULL;

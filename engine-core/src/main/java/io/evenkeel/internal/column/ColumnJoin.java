@@ -3,6 +3,7 @@ package io.evenkeel.internal.column;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.column.RowForm.Made;
 import io.evenkeel.internal.column.RowForm.Perhaps;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.record.Pair;
 import java.util.BitSet;
 import java.util.List;

@@ -76,6 +76,27 @@ public final class ColumnRows {
         return new ColumnRows(batch.withBytes(0, batch.known()), from, others, given, null, pushed);
     }
 
+    /** Returns these rows, which come straight from a scan, cache or shuffle, as a sink gets them under other rules. */
+    public ColumnRows under(ColumnRules rules, ColumnSink sink) {
+        if (rules.equals(ColumnRules.DEFAULT) || !steps.isEmpty() || rows == null) {
+            return this;
+        }
+        RecordLoops loops = rows.on(rows.form(), rules);
+        Object[] columns = batch.columns().clone();
+        BitSet read = rules.poisons() ? sink.componentsRead(loops.reads()) : null;
+        if (read != null) {
+            Class<?>[] types = new Class<?>[columns.length];
+            loops.form().addTypes(types);
+            for (int i = 0; i < columns.length; i++) {
+                if (types[i] != null && !read.get(i)) {
+                    columns[i] = PickedRows.poison(types[i], batch.size());
+                }
+            }
+        }
+        ColumnBatch ruled = new ColumnBatch(loops, columns, batch.size(), batch.bytes(), batch.known());
+        return new ColumnRows(ruled, from, steps, loops, made);
+    }
+
     /** The batch that they are, if they are all of one that was made to be kept: behind a step nobody knew that it would be. */
     Optional<ColumnBatch> whole() {
         return from == 0 && batch.bytes() > 0 ? Optional.of(batch) : Optional.empty();

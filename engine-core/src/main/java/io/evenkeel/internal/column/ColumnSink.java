@@ -1,5 +1,6 @@
 package io.evenkeel.internal.column;
 
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Sink;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;

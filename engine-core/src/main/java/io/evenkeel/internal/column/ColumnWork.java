@@ -5,9 +5,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link RowWork} that is done on rows as they lie in columns. Functions are called in the order of rows, and as often as there
- * are rows where anybody could tell: of those that only compute, a key is made once for each number that it has. Confined to the
- * task's thread.
+ * Does {@link RowWork} on a batch, one function at a time. All its functions are pure, so the order of calls is not
+ * observable, and a key can be computed once per combination of its inputs. Confined to the task's thread.
  */
 public final class ColumnWork {
 
@@ -26,7 +25,7 @@ public final class ColumnWork {
     }
 
     /**
-     * Work on rows such as these, with their steps. There is none where a function holds something that may change.
+     * Work on rows such as these, with their steps. Empty unless all functions are pure and hold only constants.
      *
      * @param wantsNumbers whether keys may be told apart by numbers, which pays if they come again
      */
@@ -45,7 +44,7 @@ public final class ColumnWork {
     }
 
     private static Optional<KeyNumbers> numbers(ColumnRows rows, RowWork work) {
-        if (rows.isMapped()) {
+        if (rows.isMapped() || !rows.reads().rules().eliminatesCalls()) {
             return Optional.empty();
         }
         Reads key = rows.records().reads().of(work.key());

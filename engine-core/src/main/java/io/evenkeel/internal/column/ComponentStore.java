@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.column.RowForm.Column;
 import io.evenkeel.internal.column.RowForm.Made;
 import io.evenkeel.internal.column.RowForm.Perhaps;
+import io.evenkeel.internal.lambda.Primitives;
 import java.lang.invoke.MethodType;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Label;
@@ -96,7 +97,7 @@ public abstract class ComponentStore {
             if (type == declared) {
                 return;
             } else if (type.isPrimitive()) {
-                is(part, Widening.box(type), other);
+                is(part, Primitives.box(type), other);
                 return;
             }
             Label end = new Label();
@@ -171,7 +172,7 @@ public abstract class ComponentStore {
         }
 
         private void unbox(Class<?> type) {
-            String box = Type.getInternalName(Widening.box(type));
+            String box = Type.getInternalName(Primitives.box(type));
             code.visitTypeInsn(Opcodes.CHECKCAST, box);
             code.visitMethodInsn(
                     Opcodes.INVOKEVIRTUAL, box, type.getName() + "Value", "()" + Type.getDescriptor(type), false);

@@ -38,9 +38,7 @@ final class ComputedStep {
 
     /** For rows such as these; nothing where anybody could tell that functions are called in another order. */
     static Optional<ComputedStep> of(ColumnRows rows, SerializableFunction<Object, Object> function) {
-        if (rows.isMapped()
-                || !rows.steps().stream()
-                        .allMatch(step -> step.of() != null && step.of().reads().isPure(step.code()))) {
+        if (rows.isMapped() || !rows.steps().stream().allMatch(step -> step.of() != null && step.isPure())) {
             return Optional.empty();
         }
         return rows.records()

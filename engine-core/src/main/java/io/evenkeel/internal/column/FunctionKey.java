@@ -2,10 +2,9 @@ package io.evenkeel.internal.column;
 
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.lambda.SerializedLambdas;
 import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
-import java.lang.reflect.InaccessibleObjectException;
-import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,7 +27,7 @@ public record FunctionKey(ClassLoader loader, Object code, List<Object> held) {
     public static Optional<FunctionKey> of(Object function) {
         Class<?> type = function.getClass();
         if (type.isHidden()) {
-            return lambda(function).flatMap(lambda -> key(type, lambda));
+            return SerializedLambdas.of(function).flatMap(lambda -> key(type, lambda));
         }
         return type.isRecord() ? ofRecord(function, type) : Optional.empty();
     }
@@ -67,7 +66,7 @@ public record FunctionKey(ClassLoader loader, Object code, List<Object> held) {
     }
 
     /** What a record holds, by name; without nulls, and nothing if its module keeps it closed. */
-    static Map<String, Object> components(Object record) {
+    private static Map<String, Object> components(Object record) {
         Map<String, Object> held = new LinkedHashMap<>();
         RecordComponent[] names = record.getClass().getRecordComponents();
         try {
@@ -106,18 +105,5 @@ public record FunctionKey(ClassLoader loader, Object code, List<Object> held) {
     private static boolean holdAll(Collection<?> values, List<Object> held) {
         held.add(values.size());
         return values.stream().allMatch(value -> hold(value, held));
-    }
-
-    /** The form that a serialisable lambda is written in. */
-    static Optional<SerializedLambda> lambda(Object function) {
-        try {
-            Method writeReplace = function.getClass().getDeclaredMethod("writeReplace");
-            writeReplace.setAccessible(true);
-            return writeReplace.invoke(function) instanceof SerializedLambda lambda
-                    ? Optional.of(lambda)
-                    : Optional.empty();
-        } catch (ReflectiveOperationException | InaccessibleObjectException | SecurityException e) {
-            return Optional.empty();
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.column;
 
 import io.evenkeel.internal.column.RowForm.Made;
+import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.RowSizes;
 import java.lang.reflect.Array;
@@ -23,7 +24,7 @@ final class OpenColumns extends OpenBatch {
                 loops,
                 sizes,
                 Arrays.stream(types(loops))
-                        .map(type -> new Dictionary(Widening.box(type), sizes))
+                        .map(type -> new Dictionary(Primitives.box(type), sizes))
                         .toList(),
                 capacity);
     }

@@ -2,6 +2,7 @@ package io.evenkeel.internal.column;
 
 import io.evenkeel.internal.flat.WordKind;
 import java.lang.reflect.Array;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -114,6 +115,26 @@ final class PickedRows {
         columns.andNot(looked);
         columns.stream().forEach(number -> blanks.put(number, blank(types[number], places)));
         return blanks;
+    }
+
+    /** Returns a column for tests to put in the place of a pruned one. */
+    static Object poison(Class<?> type, int places) {
+        if (type == String.class) {
+            Object[] values = Dictionary.array(type, places);
+            Arrays.fill(values, ColumnRules.POISON_STRING);
+            return ValueColumn.of(type, null, values);
+        }
+        Object column = blank(type, places);
+        for (int i = 0; type.isPrimitive() && i < places; i++) {
+            if (column instanceof boolean[] flags) {
+                flags[i] = true;
+            } else if (column instanceof char[] characters) {
+                characters[i] = (char) ColumnRules.POISON_NUMBER;
+            } else {
+                Array.setByte(column, i, ColumnRules.POISON_NUMBER);
+            }
+        }
+        return column;
     }
 
     /** A column that has nothing, or 0, at so many places. */

@@ -37,7 +37,7 @@ abstract class RecordLoops {
 
     /** Those for rows that are made otherwise. */
     @GuardedBy("itself")
-    private final Map<RowForm, RecordLoops> others = new LastUsed<>(MOST_WORKS);
+    private final Map<List<Object>, RecordLoops> others = new LastUsed<>(MOST_WORKS);
 
     @GuardedBy("itself")
     private final Map<List<Object>, StepLoops> steps = new LastUsed<>(MOST_WORKS);
@@ -66,31 +66,37 @@ abstract class RecordLoops {
 
     private static Optional<RecordLoops> define(Class<?> type) {
         return RecordShape.isPlain(type) && !RecordShape.of(type).components().isEmpty()
-                ? Optional.of(define(Made.of(RecordShape.of(type))))
+                ? Optional.of(define(Made.of(RecordShape.of(type)), ColumnRules.DEFAULT))
                 : Optional.empty();
     }
 
-    private static RecordLoops define(RowForm form) {
-        return TemplateClass.instance(MethodHandles.lookup(), Template.class, List.of(form, ColumnCode.of(form, null)));
+    private static RecordLoops define(RowForm form, ColumnRules rules) {
+        return TemplateClass.instance(
+                MethodHandles.lookup(), Template.class, List.of(form, ColumnCode.of(form, null, rules), rules));
     }
 
     /** The loops for rows of another form that are made of the same columns, and perhaps of others beside them. */
     RecordLoops on(RowForm other) {
-        if (other.equals(form())) {
+        return on(other, reads().rules());
+    }
+
+    /** Returns the loops for a layout of these columns under other optimizer rules. */
+    RecordLoops on(RowForm other, ColumnRules rules) {
+        if (other.equals(form()) && rules.equals(reads().rules())) {
             return this;
         }
         synchronized (others) {
-            return others.computeIfAbsent(other, RecordLoops::define);
+            return others.computeIfAbsent(List.of(other, rules), unknown -> define(other, rules));
         }
     }
 
     /** The same for what a function makes of each row, if that is all in the columns; nothing if it has to be called. */
     Optional<RecordLoops> after(SerializableFunction<Object, Object> function) {
-        return Projection.of(function, form()).map(this::on);
+        return Optional.ofNullable(reads().of(function).part()).map(this::on);
     }
 
     /**
-     * How that is done on records of the class; there is no way where its functions hold something that may change.
+     * How that is done on records of the class; empty unless all its functions are pure and hold only constants.
      *
      * @param isMapped whether the rows are what the last step gave, and not in the columns
      * @param areKeysNumbered whether keys are told apart without being made
@@ -122,7 +128,7 @@ abstract class RecordLoops {
     ColumnCode maker(BitSet components) {
         BitSet wanted = (BitSet) components.clone();
         synchronized (makers) {
-            return makers.computeIfAbsent(wanted, unknown -> ColumnCode.of(form(), wanted));
+            return makers.computeIfAbsent(wanted, unknown -> ColumnCode.of(form(), wanted, reads().rules()));
         }
     }
 
@@ -172,7 +178,8 @@ abstract class RecordLoops {
         private static final RowForm FORM = TemplateClass.constant(MethodHandles.lookup(), 0, RowForm.class);
         private static final ColumnCode CODE = TemplateClass.constant(MethodHandles.lookup(), 1, ColumnCode.class);
 
-        private static final ComponentReads READS = new ComponentReads(FORM);
+        private static final ComponentReads READS =
+                new ComponentReads(FORM, TemplateClass.constant(MethodHandles.lookup(), 2, ColumnRules.class));
 
         @Override
         ComponentReads reads() {

@@ -1,19 +1,50 @@
 package io.evenkeel.internal.column;
 
 import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.lambda.InputShape;
+import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.record.Pair;
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.Type;
 
 /**
  * How rows are made of columns that lie side by side: records within records, down to values that stand in a column each. Several
  * parts may be made of one column. Immutable.
  */
-sealed interface RowForm {
+sealed interface RowForm extends InputShape {
+
+    @Override
+    default @Nullable RowForm part(String accessor) {
+        return null;
+    }
+
+    @Override
+    default boolean isNullable() {
+        return false;
+    }
+
+    /** Adds the columns that hold these parts of a row. */
+    default void addColumns(PartsRead read, BitSet all) {
+        if (read.isAll() || this instanceof Column) {
+            addColumns(all);
+            return;
+        } else if (this instanceof Perhaps perhaps) {
+            all.set(perhaps.number());
+            perhaps.form().addColumns(read, all);
+            return;
+        }
+        read.parts().forEach((accessor, ofPart) -> {
+            RowForm part = part(accessor);
+            if (part == null) {
+                addColumns(all);
+            } else {
+                part.addColumns(ofPart, all);
+            }
+        });
+    }
 
     /** The columns that it is made of, by their numbers. */
     default BitSet columns() {
@@ -33,6 +64,16 @@ sealed interface RowForm {
 
     /** A value that stands in a column; a number is put into a box where an object is wanted. */
     record Column(int number, Class<?> type) implements RowForm {
+
+        @Override
+        public Class<?> valueType() {
+            return type;
+        }
+
+        @Override
+        public boolean isNullable() {
+            return !type.isPrimitive();
+        }
 
         @Override
         public void addColumns(BitSet all) {
@@ -67,15 +108,6 @@ sealed interface RowForm {
             return new Made(shape, columns);
         }
 
-        /** The same record for who looks at some components only. */
-        Made of(BitSet components) {
-            List<RowForm> some = new ArrayList<>(parts);
-            for (int i = 0; i < some.size(); i++) {
-                some.set(i, components.get(i) ? some.get(i) : new Unread());
-            }
-            return new Made(shape, some);
-        }
-
         static Made pair(RowForm key, RowForm value) {
             return new Made(RecordShape.of(Pair.class), List.of(key, value));
         }
@@ -95,23 +127,15 @@ sealed interface RowForm {
             return new Made(shape, parts.stream().map(part -> part.moved(by)).toList());
         }
 
-        /** What a field of the record has; null for one of another class. */
-        @Nullable
-        RowForm field(String owner, String name) {
-            RecordComponent[] components = shape.type().getRecordComponents();
-            for (int i = 0; i < components.length; i++) {
-                if (components[i].getName().equals(name) && owner.equals(Type.getInternalName(shape.type()))) {
-                    return parts.get(i);
-                }
-            }
-            return null;
+        @Override
+        public Class<?> valueType() {
+            return shape.type();
         }
 
-        /** What an accessor gives that does nothing but give its component; null if there is no such one. */
-        @Nullable
-        RowForm part(String accessor) {
-            Integer component = Accessors.of(shape.type()).get(accessor);
-            return component == null ? null : parts.get(component);
+        @Override
+        public @Nullable RowForm part(String accessor) {
+            int component = PartsRead.accessors(shape.type()).indexOf(accessor);
+            return component < 0 ? null : parts.get(component);
         }
     }
 
@@ -130,6 +154,21 @@ sealed interface RowForm {
         @Override
         public void addTypes(Class<?>[] all) {
             parts.forEach(part -> part.addTypes(all));
+        }
+
+        @Override
+        public Class<?> valueType() {
+            return type;
+        }
+
+        @Override
+        public @Nullable RowForm part(String accessor) {
+            for (int i = 0; i < parts.size(); i++) {
+                if (PartsRead.element(i).equals(accessor)) {
+                    return parts.get(i);
+                }
+            }
+            return null;
         }
 
         @Override
@@ -154,6 +193,21 @@ sealed interface RowForm {
         }
 
         @Override
+        public Class<?> valueType() {
+            return Primitives.box(form.valueType());
+        }
+
+        @Override
+        public boolean isNullable() {
+            return true;
+        }
+
+        @Override
+        public @Nullable RowForm part(String accessor) {
+            return form.part(accessor);
+        }
+
+        @Override
         public Perhaps moved(int by) {
             return new Perhaps(number + by, form.moved(by));
         }
@@ -167,6 +221,16 @@ sealed interface RowForm {
 
         @Override
         public void addTypes(Class<?>[] all) {}
+
+        @Override
+        public Class<?> valueType() {
+            return Object.class;
+        }
+
+        @Override
+        public boolean isNullable() {
+            return true;
+        }
 
         @Override
         public Unread moved(int by) {

@@ -33,7 +33,7 @@ public final class RowPart {
         RecordLoops records = rows.records();
         return rows.isMapped()
                 ? Optional.empty()
-                : Projection.of(function, records.form())
+                : Optional.ofNullable(records.reads().of(function).part())
                         .map(form -> new RowPart(records, form, function, null))
                         .or(() -> records.computed(function, rows.columns().length)
                                 .map(more -> new RowPart(records, more.rows().form(), function, more)));

@@ -3,6 +3,7 @@ package io.evenkeel.internal.column;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.flat.KeyTable;
+import io.evenkeel.internal.lambda.Primitives;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -180,7 +181,7 @@ public final class RowValues {
     /** Makes flat rows of the keys; false unless all are numbers such as these have. */
     public boolean flattenKeys(FlatRows into) {
         Class<?> type = numberKeys();
-        if (type == null || into.shredding().type() != Widening.unbox(type)) {
+        if (type == null || into.shredding().type() != Primitives.unbox(type)) {
             return false;
         }
         System.arraycopy(keyNumbers, 0, into.column(0).open(size), 0, size);

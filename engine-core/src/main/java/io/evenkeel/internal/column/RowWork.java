@@ -3,6 +3,10 @@ package io.evenkeel.internal.column;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.column.ComponentReads.Reads;
+import io.evenkeel.internal.lambda.Analysis;
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
+import io.evenkeel.internal.lambda.PartsRead;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -60,6 +64,10 @@ public record RowWork(
         ColumnCode maker() {
             BitSet read = of == null ? null : of.reads().components(code());
             return of == null ? null : read == null ? of.maker() : of.maker(read);
+        }
+
+        boolean isPure() {
+            return LambdaAnalyzer.analyze(code(), of == null ? null : of.form()).isPure();
         }
 
         /** The one of the two that there is. */
@@ -147,6 +155,24 @@ public record RowWork(
         }
         all.or(some.components());
         return true;
+    }
+
+    /**
+     * Returns whether all functions are pure. An impure one must see each row pass through the whole pipeline before the
+     * next starts: it may reuse the object that it returns, or share state with a later function.
+     *
+     * @param rows the layout of the rows after the steps; null if it is unknown
+     */
+    boolean isPure(@Nullable RowForm rows) {
+        Analysis values = LambdaAnalyzer.analyze(value, rows);
+        RowForm ofValues = rows == null ? null : Projection.of(values, rows).orElse(null);
+        return values.isPure()
+                && LambdaAnalyzer.analyze(key, rows).isPure()
+                && steps.stream().allMatch(Step::isPure)
+                && inputs.stream()
+                        .map(Input::function)
+                        .allMatch(input -> input == null
+                                || LambdaAnalyzer.analyze(input, ofValues).isPure());
     }
 
     /** What tells it from others; nothing where a function holds something that may change, or where there are too many. */

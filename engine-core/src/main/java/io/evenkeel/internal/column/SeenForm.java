@@ -4,6 +4,7 @@ import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.column.RowForm.Column;
 import io.evenkeel.internal.column.RowForm.Made;
 import io.evenkeel.internal.column.RowForm.Perhaps;
+import io.evenkeel.internal.lambda.Primitives;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ final class SeenForm {
                     : new Column(0, declared);
         }
         Class<?> type = ((Column) form).type();
-        return type == declared || Widening.box(type) == value.getClass() ? form : new Column(0, declared);
+        return type == declared || Primitives.box(type) == value.getClass() ? form : new Column(0, declared);
     }
 
     /** What may be missing; objects may be so in any column. */
@@ -74,7 +75,7 @@ final class SeenForm {
                     shape.components().stream().<RowForm>map(any -> NOTHING).toList();
             return parts(shape, unknown, value, depth);
         }
-        Class<?> number = Widening.unbox(type);
+        Class<?> number = Primitives.unbox(type);
         return new Column(0, number.isPrimitive() ? number : Dictionary.takes(type) ? type : declared);
     }
 

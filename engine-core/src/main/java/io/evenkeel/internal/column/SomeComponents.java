@@ -2,6 +2,7 @@ package io.evenkeel.internal.column;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.lambda.ComponentSelection;
 import java.lang.reflect.Array;
 import java.util.BitSet;
 import org.objectweb.asm.Type;
@@ -13,7 +14,8 @@ import org.objectweb.asm.Type;
  * @param record the class of the records as class files write it
  * @param read the components that are looked at
  */
-public record SomeComponents(String record, BitSet read) implements SerializableFunction<Object, Object> {
+public record SomeComponents(String record, BitSet read)
+        implements SerializableFunction<Object, Object>, ComponentSelection {
 
     /** Copies the set. */
     public SomeComponents {
@@ -46,8 +48,8 @@ public record SomeComponents(String record, BitSet read) implements Serializable
         return loops.maker(read).make(columns, 0);
     }
 
-    /** Whether it is told of records of a class. */
-    boolean isOf(Class<?> type) {
+    @Override
+    public boolean isOf(Class<?> type) {
         return record.equals(Type.getInternalName(type));
     }
 

@@ -2,6 +2,8 @@ package io.evenkeel.internal.column;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Sink;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -3,6 +3,7 @@ package io.evenkeel.internal.column;
 import io.evenkeel.internal.column.ComponentReads.Reads;
 import io.evenkeel.internal.column.RowWork.Input;
 import io.evenkeel.internal.column.RowWork.Kind;
+import io.evenkeel.internal.lambda.SomeParts;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -32,12 +33,15 @@ record WorkPlan(@Nullable WorkLoops loops, CopiedParts copied, List<Further> fur
     record Called(boolean key, boolean value, List<Boolean> inputs) {}
 
     /**
-     * The way to do it; none if there is more than loops have a place for.
+     * The way to do it; empty if a function is not pure, or if there is more than the loops can hold.
      *
      * @param isMapped whether the rows are what the last step gave, and not in the columns
      * @param areKeysNumbered whether keys are told apart without being made
      */
     static Optional<WorkPlan> of(RecordLoops records, RowWork work, boolean isMapped, boolean areKeysNumbered) {
+        if (!work.isPure(isMapped ? null : records.form())) {
+            return Optional.empty();
+        }
         ComponentReads reads = records.reads();
         Reads key = isMapped ? Reads.ALL : reads.of(work.key());
         Reads values = isMapped ? Reads.ALL : reads.of(work.value());

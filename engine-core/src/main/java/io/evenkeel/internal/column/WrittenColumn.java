@@ -1,5 +1,6 @@
 package io.evenkeel.internal.column;
 
+import io.evenkeel.internal.lambda.Primitives;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,7 @@ public final class WrittenColumn {
         this.slices = slices;
         this.maker = maker;
         this.type = type;
-        this.box = Widening.box(type);
+        this.box = Primitives.box(type);
         this.numbers = box == Integer.class || box == Long.class || box == Double.class ? numbers : Numbers.NONE;
         this.mayHavePoint = box == Double.class && numbers == Numbers.WITH_POINT;
         this.values = new SliceValues(slices, this.numbers == Numbers.NONE ? maker : this::boxed, type, columns);

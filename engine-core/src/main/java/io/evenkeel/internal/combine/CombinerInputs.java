@@ -2,11 +2,11 @@ package io.evenkeel.internal.combine;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableToDoubleFunction;
-import io.evenkeel.internal.column.PartsRead;
 import io.evenkeel.internal.column.RowWork;
 import io.evenkeel.internal.column.RowWork.Input;
 import io.evenkeel.internal.column.RowWork.Kind;
-import io.evenkeel.internal.column.SomeParts;
+import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.SomeParts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

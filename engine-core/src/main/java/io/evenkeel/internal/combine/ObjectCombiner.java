@@ -4,9 +4,8 @@ import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.internal.codec.ValueCopier;
-import io.evenkeel.internal.column.AddedReads;
-import io.evenkeel.internal.column.FunctionReads;
-import io.evenkeel.internal.column.PartsRead;
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.PartsRead;
 
 /**
  * A combiner made of three functions. A value that a function returns as the result is copied: it may be a cached row or a
@@ -37,8 +36,8 @@ public record ObjectCombiner<V, C>(
     /** What it looks at of values. */
     PartsRead partsRead() {
         return create instanceof FromZero<V, C> first
-                ? AddedReads.of(add, first.zero())
-                : FunctionReads.of(create).read(PartsRead.ALL).and(AddedReads.of(add));
+                ? FunctionReads.ofAdd(add, first.zero())
+                : FunctionReads.of(create).read(PartsRead.ALL).and(FunctionReads.ofAdd(add));
     }
 
     @Override

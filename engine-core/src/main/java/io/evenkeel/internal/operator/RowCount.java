@@ -4,7 +4,7 @@ import io.evenkeel.internal.column.ChosenPlaces;
 import io.evenkeel.internal.column.ColumnRows;
 import io.evenkeel.internal.column.ColumnSink;
 import io.evenkeel.internal.column.ComponentReads;
-import io.evenkeel.internal.column.PartsRead;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Sink;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;

@@ -14,6 +14,7 @@ public final class OptimizerSettingGroup implements SettingGroup {
 
     @Override
     public List<Setting<?>> settings() {
-        return List.of(OptimizerSettings.ENABLED, OptimizerSettings.EXCLUDED_RULES);
+        return List.of(
+                OptimizerSettings.ENABLED, OptimizerSettings.EXCLUDED_RULES, OptimizerSettings.POISON_PRUNED_COLUMNS);
     }
 }

@@ -23,6 +23,11 @@ public record OptimizerSettings(boolean enabled, Set<RuleName> excludedRules) im
             "The optimizer rules that are turned off.",
             OptimizerSettings::parseRules);
 
+    public static final Setting<Boolean> POISON_PRUNED_COLUMNS = Setting.flag(
+            "evenkeel.optimizer.poisonPrunedColumns",
+            false,
+            "For tests: fills pruned number and string columns with conspicuous values instead of 0 and null.");
+
     public OptimizerSettings {
         excludedRules = Set.copyOf(excludedRules);
     }

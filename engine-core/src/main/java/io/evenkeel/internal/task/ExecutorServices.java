@@ -6,6 +6,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.internal.broadcast.ExecutorBroadcasts;
 import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.column.ColumnRules;
 import io.evenkeel.internal.memory.MemoryLayout;
 import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.MemorySettings;
@@ -57,6 +58,7 @@ public record ExecutorServices(
         ShuffleSettings shuffleSettings,
         RawQuota raw,
         SortSettings sortSettings,
+        ColumnRules columnRules,
         ShuffleWriterSelector writers,
         ChunkSource chunks,
         CommitAuthority commits) {
@@ -107,6 +109,7 @@ public record ExecutorServices(
                     ShuffleSettings.from(configuration),
                     RawQuota.from(configuration, size.executors(), size.slots()),
                     SortSettings.from(configuration),
+                    ColumnRules.from(configuration),
                     writers,
                     links.chunks(),
                     links.commits());
@@ -135,6 +138,7 @@ public record ExecutorServices(
                 shuffleSettings,
                 raw,
                 sortSettings,
+                columnRules,
                 writers,
                 brought,
                 commits);

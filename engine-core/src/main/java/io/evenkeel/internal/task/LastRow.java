@@ -1,10 +1,11 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.column.ColumnRows;
+import io.evenkeel.internal.column.ColumnRules;
 import io.evenkeel.internal.column.ColumnSink;
 import io.evenkeel.internal.column.ComponentReads;
 import io.evenkeel.internal.column.FailedRowException;
-import io.evenkeel.internal.column.PartsRead;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RowText;
 import io.evenkeel.internal.record.Sink;
@@ -27,6 +28,13 @@ final class LastRow {
     private @Nullable Object row;
     private boolean isPartial;
     private final Counter input = new Counter();
+
+    private final ColumnRules rules;
+
+    /** @param rules apply to the batches of every watched stream, since all of a task's input passes here */
+    LastRow(ColumnRules rules) {
+        this.rules = rules;
+    }
 
     /** Watches a stream of rows. */
     Records<Object> watch(Records<Object> rows) {
@@ -100,7 +108,7 @@ final class LastRow {
 
         @Override
         public boolean forEachRemaining(Sink<? super Object> sink) throws Exception {
-            return sink instanceof ColumnSink columns
+            return (rules.vectorizes() && sink instanceof ColumnSink columns)
                     ? rows.forEachRemaining(new WatchedColumns(columns, arePartial, counter))
                     : rows.forEachRemaining(next -> LastRow.this.accept(next, sink, arePartial, counter));
         }
@@ -143,7 +151,7 @@ final class LastRow {
         public int acceptAll(ColumnRows next) throws Exception {
             try {
                 long before = counter.rowWise;
-                int taken = sink.acceptAll(next.onPush(pushed -> counter.rowWise += pushed));
+                int taken = sink.acceptAll(next.under(rules, sink).onPush(pushed -> counter.rowWise += pushed));
                 counter.vectorized += (taken < 0 ? ~taken : taken) - (counter.rowWise - before);
                 return taken;
             } catch (FailedRowException e) {
@@ -154,12 +162,12 @@ final class LastRow {
 
         @Override
         public @Nullable BitSet componentsRead(ComponentReads reads) {
-            return sink.componentsRead(reads);
+            return rules.prunes() ? sink.componentsRead(reads) : null;
         }
 
         @Override
         public PartsRead partsRead() {
-            return sink.partsRead();
+            return rules.prunes() ? sink.partsRead() : PartsRead.ALL;
         }
 
         @Override

@@ -2,12 +2,12 @@ package io.evenkeel.internal.task;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.column.ComponentReads;
-import io.evenkeel.internal.column.FunctionReads;
-import io.evenkeel.internal.column.PartsRead;
 import io.evenkeel.internal.column.SomeComponents;
 import io.evenkeel.internal.combine.Combiner;
 import io.evenkeel.internal.combine.CombinerInputs;
 import io.evenkeel.internal.combine.SameValue;
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.operator.FilterOperator;
 import io.evenkeel.internal.operator.FlatMapOperator;
 import io.evenkeel.internal.operator.MapOperator;

@@ -57,7 +57,7 @@ public final class TaskRun implements TaskContext {
     private final TaskDescription description;
     private final ExecutorServices services;
     private final TaskCounters counters = new TaskCounters();
-    private final LastRow lastRow = new LastRow();
+    private final LastRow lastRow;
     private final AtomicInteger nextFile = new AtomicInteger();
     /** Set by other threads; the task sees it when it looks next. */
     private volatile @Nullable String cancelReason;
@@ -71,6 +71,7 @@ public final class TaskRun implements TaskContext {
     public TaskRun(TaskDescription description, ExecutorServices services) {
         this.description = description;
         this.services = services;
+        this.lastRow = new LastRow(services.columnRules());
     }
 
     /**

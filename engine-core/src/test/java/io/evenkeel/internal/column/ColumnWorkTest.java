@@ -308,7 +308,7 @@ class ColumnWorkTest {
         }
         assertThat(seen).isEmpty();
         ColumnRows own = mapped(rows, of(row -> new Pair<>(row, row.word())));
-        assertThat(mapped(own, pair -> ((Row) ((Pair<?, ?>) pair).key()).hashCode())
+        assertThat(mapped(own, pair -> System.identityHashCode(((Pair<?, ?>) pair).key()))
                         .isMapped())
                 .isTrue();
     }

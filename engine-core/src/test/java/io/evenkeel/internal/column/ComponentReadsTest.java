@@ -103,6 +103,7 @@ class ComponentReadsTest {
                 function(row -> String.valueOf(row.large()).substring(0, 1)),
                 function(row -> LocalDate.ofEpochDay(row.number()).getMonthValue()),
                 function(row -> List.of(row.number())),
+                function(row -> new int[] {row.number()}),
                 function(row -> isEven(row.number(), 2)),
                 function(row -> Set.of(7, 8).contains(row.boxed())))) {
             assertThat(reads.of(function).isPure()).isTrue();
@@ -112,7 +113,6 @@ class ComponentReadsTest {
                 function(row -> row.number() + state[0]),
                 function(row -> calls++ + row.number()),
                 function(row -> counted(row.number())),
-                function(row -> new int[] {row.number()}),
                 function(row -> row.number() + Math.random()),
                 function(row -> LocalDate.now(ZoneOffset.UTC).getDayOfYear() + row.number()),
                 function(row -> new ArrayList<>(List.of(row.number()))))) {
@@ -167,12 +167,8 @@ class ComponentReadsTest {
                 function(ComponentReadsTest::text),
                 function(row -> again(row, 3)),
                 function(row -> row.equals(other)),
-                function(row -> List.of(row)),
-                function(row -> {
-                    row = other;
-                    return row.number();
-                }))) {
-            assertThat(reads.of(function)).isSameAs(ComponentReads.Reads.ALL);
+                function(row -> List.of(row)))) {
+            assertThat(reads.components(function)).isNull();
         }
     }
 

@@ -3,6 +3,7 @@ package io.evenkeel.internal.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.internal.column.ColumnRules;
 import io.evenkeel.internal.operator.FilterOperator;
 import io.evenkeel.internal.operator.FlatMapOperator;
 import io.evenkeel.internal.operator.MapMultiOperator;
@@ -61,7 +62,7 @@ class PipedRowsTest {
 
     private static Records<Object> opened(Records<Object> source, List<Operator<Object, Object>> chain)
             throws Exception {
-        PipedRows rows = new PipedRows(source, new LastRow());
+        PipedRows rows = new PipedRows(source, new LastRow(ColumnRules.DEFAULT));
         for (Operator<Object, Object> operator : chain) {
             rows.put(operator, new RecordedTask(0, 0));
         }
@@ -155,7 +156,7 @@ class PipedRowsTest {
     @Test
     void aFailureInALaterLinkClosesAll() throws Exception {
         int[] closed = {0};
-        LastRow atHand = new LastRow();
+        LastRow atHand = new LastRow(ColumnRules.DEFAULT);
         PipedRows rows = new PipedRows(new IteratorRecords<>(ROWS.iterator(), () -> closed[0]++), atHand);
         for (int i : IntStream.range(0, 250).toArray()) {
             rows.put(

@@ -14,6 +14,7 @@ import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.broadcast.DriverBroadcasts;
 import io.evenkeel.internal.broadcast.ExecutorBroadcasts;
+import io.evenkeel.internal.column.ColumnRules;
 import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.StorageEvictor;
 import io.evenkeel.internal.memory.TaskMemory;
@@ -95,6 +96,7 @@ final class ReduceScene implements AutoCloseable {
                 shuffle,
                 RawQuota.none(),
                 sort,
+                ColumnRules.DEFAULT,
                 new ShuffleWriterSelector(List.of(new PlainShuffleWriterFactory("sort")), shuffle),
                 new MapOutputFiles(executor -> files, shuffle),
                 attempt -> true);

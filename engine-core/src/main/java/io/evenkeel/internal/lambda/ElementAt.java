@@ -1,4 +1,4 @@
-package io.evenkeel.internal.column;
+package io.evenkeel.internal.lambda;
 
 import io.evenkeel.function.SerializableFunction;
 

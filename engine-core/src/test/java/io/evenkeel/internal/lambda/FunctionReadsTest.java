@@ -1,4 +1,4 @@
-package io.evenkeel.internal.column;
+package io.evenkeel.internal.lambda;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,11 +18,9 @@ class FunctionReadsTest {
 
     record Row(String word, int number, @Nullable Row inner) {}
 
-    private static final String ROW = "io/evenkeel/internal/column/FunctionReadsTest$Row.";
+    private static final String ROW = Row.class.getName() + ".";
 
-    private static final String WORD = "word()Ljava/lang/String;";
-
-    private static final String NUMBER = "number()I";
+    private static final String NUMBER = "number";
 
     private interface OfPair extends SerializableFunction<Pair<Row, Row>, @Nullable Object> {}
 
@@ -38,8 +36,7 @@ class FunctionReadsTest {
             texts.add((name.isEmpty() ? "it" : name) + (read.isAll() ? "" : "?"));
         }
         read.parts().forEach((accessor, part) -> {
-            String own = accessor.startsWith(ROW) ? accessor.substring(ROW.length()) : accessor;
-            String shown = own.equals(WORD) ? "word" : own.equals(NUMBER) ? "number" : own;
+            String shown = accessor.startsWith(ROW) ? accessor.substring(ROW.length()) : accessor;
             add(name.isEmpty() ? shown : name + "." + shown, part, texts);
         });
     }
@@ -97,7 +94,7 @@ class FunctionReadsTest {
                 .isEqualTo("key.number key.word value.number");
         assertThat(read(both -> same(both.right()).number())).isEqualTo("value.number");
         assertThat(read(both -> either(both))).isEqualTo("key.word value.number");
-        assertThat(read(both -> either(new Pair<>(both.right(), both.left())))).isEqualTo("key value");
+        assertThat(read(both -> either(new Pair<>(both.right(), both.left())))).isEqualTo("key.number value.word");
         assertThat(read(both -> String.valueOf(both.left()))).isEqualTo("key");
     }
 
@@ -122,7 +119,7 @@ class FunctionReadsTest {
                     }
                     return row.number();
                 }))
-                .isEqualTo("key value");
+                .isEqualTo("key.number value.number");
         SerializablePredicate<Pair<Row, Row>> condition =
                 both -> both.left().number() > 3 && both.right().number() < 7;
         assertThat(read(condition, PartsRead.ALL)).isEqualTo("key.number value.number");
@@ -137,20 +134,20 @@ class FunctionReadsTest {
         OfPair turned = both -> new Pair<>(both.right(), both.left());
         assertThat(read(turned, PartsRead.of("key", number))).isEqualTo("key? value.number");
         OfPair made = both -> Pair.of(both.right().word(), both.left());
-        assertThat(read(made, PartsRead.of("value", number))).isEqualTo("key.number value.word");
-        assertThat(read(made, PartsRead.NOTHING)).isEqualTo("key? value.word");
+        assertThat(read(made, PartsRead.of("value", number))).isEqualTo("key.number value?");
+        assertThat(read(made, PartsRead.NOTHING)).isEqualTo("key? value?");
     }
 
     @Test
     void allIsLookedAtWhereItGoesOn() {
         List<Object> seen = new ArrayList<>();
         assertThat(read(both -> both)).isEqualTo("it");
-        assertThat(read(both -> both.toString())).startsWith("io/evenkeel/record/Pair.toString");
+        assertThat(read(both -> both.toString())).isEqualTo("key value");
         assertThat(FunctionReads.of((OfPair) Pair::hashCode).read(PartsRead.ALL).key())
                 .isSameAs(PartsRead.ALL);
         assertThat(read(both -> List.of(both.left()))).isEqualTo("key");
         assertThat(read(both -> "" + both.left())).isEqualTo("key");
-        assertThat(read(both -> Objects.requireNonNull(both.left()).number())).isEqualTo("key");
+        assertThat(read(both -> Objects.requireNonNull(both.left()).number())).isEqualTo("key.number");
         assertThat(read(both -> seen.add(both))).isEqualTo("it");
         assertThat(read(both -> {
                     both = new Pair<>(both.right(), both.left());
@@ -161,9 +158,6 @@ class FunctionReadsTest {
         SerializableFunction<Row, Object> other = Row::number;
         boolean isOne = seen.isEmpty();
         assertThat(read(both -> (isOne ? one : other).apply(both.left()))).isEqualTo("key.number key.word");
-        assertThat(new ComponentReads(Row.class)
-                        .components((SerializableFunction<Row, Object>) row -> (isOne ? one : other).apply(row)))
-                .isNull();
     }
 
     private interface OfGroup extends SerializableFunction<Iterable<Row>, @Nullable Object> {}
@@ -183,16 +177,17 @@ class FunctionReadsTest {
                 }))
                 .contains("each.number", "each.word")
                 .doesNotContain("it", "inner");
-        assertThat(readOfGroup(group -> group.iterator().hasNext())).isEqualTo("it?");
-        for (OfGroup function : List.<OfGroup>of(
-                group -> group.iterator().next(),
-                group -> {
+        assertThat(readOfGroup(group -> {
                     Row largest = null;
                     for (Row row : group) {
                         largest = largest == null || row.number() > largest.number() ? row : largest;
                     }
                     return largest == null ? "" : largest.word();
-                },
+                }))
+                .isEqualTo("each.number each.word");
+        assertThat(readOfGroup(group -> group.iterator().hasNext())).isEqualTo("each?");
+        for (OfGroup function : List.<OfGroup>of(
+                group -> group.iterator().next(),
                 group -> {
                     List<Row> all = new ArrayList<>();
                     group.forEach(all::add);

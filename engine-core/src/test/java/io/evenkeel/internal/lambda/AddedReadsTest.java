@@ -1,4 +1,4 @@
-package io.evenkeel.internal.column;
+package io.evenkeel.internal.lambda;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,8 +14,7 @@ class AddedReadsTest {
 
     record Row(String word, int number) {}
 
-    private static final PartsRead NUMBER =
-            PartsRead.of("io/evenkeel/internal/column/AddedReadsTest$Row.number()I", PartsRead.ALL);
+    private static final PartsRead NUMBER = PartsRead.of(PartsRead.accessor(Row.class, "number"), PartsRead.ALL);
 
     static class Open {
         long sum;
@@ -45,7 +44,7 @@ class AddedReadsTest {
     }
 
     private static <A> PartsRead read(SerializableSupplier<A> zero, SerializableBiFunction<A, Row, A> add) {
-        return AddedReads.of(add, zero);
+        return FunctionReads.ofAdd(add, zero);
     }
 
     private static Open any() {
@@ -83,12 +82,14 @@ class AddedReadsTest {
         assertThat(read(AddedReadsTest::any, Open::add))
                 .as("a method that only makes one")
                 .isEqualTo(NUMBER);
-        assertThat(read(() -> any(), Open::add)).isEqualTo(PartsRead.ALL);
-        assertThat(AddedReadsTest.<Open>read(Below::new, Open::add)).isEqualTo(PartsRead.ALL);
+        assertThat(read(() -> any(), Open::add)).isEqualTo(NUMBER);
+        assertThat(AddedReadsTest.<Open>read(Below::new, Open::add)).isEqualTo(NUMBER);
+        assertThat(read(() -> Math.random() < 2 ? any() : new Below(), Open::add))
+                .isEqualTo(PartsRead.ALL);
         assertThat(read(Open::new, Open::addToAnother)).isEqualTo(PartsRead.ALL);
         assertThat(read(Open::new, (open, row) -> {
                     open.add(row);
-                    return any();
+                    return new Below();
                 }))
                 .isEqualTo(PartsRead.ALL);
     }

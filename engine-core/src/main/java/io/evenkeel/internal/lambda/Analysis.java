@@ -1,0 +1,40 @@
+package io.evenkeel.internal.lambda;
+
+import io.evenkeel.internal.lambda.Value.Computed;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is proven about one function. Immutable.
+ *
+ * @param consumed the parts of the input that the function inspects, computes with, or passes to unknown code
+ * @param result what it returns; parts of the input in it are read only as far as the caller reads them
+ * @param impurity why the function is not proven deterministic and free of side effects; null if it is
+ * @param mayThrow whether a call may end in an exception
+ */
+public record Analysis(
+        PartsRead consumed, Value result, @Nullable String impurity, boolean mayThrow) {
+
+    /** Larger read sets become "everything", since they can double with each operator of a plan. */
+    private static final int MAX_READ_SIZE = 1_000;
+
+    /** Returns the analysis of a function about which nothing is proven. */
+    static Analysis opaque(String reason) {
+        return new Analysis(PartsRead.ALL, Computed.UNKNOWN, reason, true);
+    }
+
+    /** Returns whether calls may be memoised, reordered or repeated. */
+    public boolean isPure() {
+        return impurity == null;
+    }
+
+    /** Returns whether a call whose result is unused or known may be skipped. */
+    public boolean isRemovable() {
+        return isPure() && !mayThrow;
+    }
+
+    /** Returns the parts of the input that are needed if the given parts of the result are. */
+    public PartsRead read(PartsRead ofResult) {
+        PartsRead read = consumed.and(result.reads(ofResult));
+        return read.isLargerThan(MAX_READ_SIZE) ? PartsRead.ALL : read;
+    }
+}

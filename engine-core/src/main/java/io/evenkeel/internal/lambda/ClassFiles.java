@@ -1,0 +1,80 @@
+package io.evenkeel.internal.lambda;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.invoke.MethodType;
+import java.net.URL;
+import java.security.CodeSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** Loads the classes that bytecode names, and the bytecode of user classes. Thread-safe. */
+final class ClassFiles {
+
+    private static final ClassValue<Map<String, MethodNode>> METHODS = new ClassValue<>() {
+        @Override
+        protected Map<String, MethodNode> computeValue(Class<?> type) {
+            return read(type);
+        }
+    };
+
+    private ClassFiles() {}
+
+    /** Returns the class that code in {@code context} means by a type, without initialising it. */
+    static Class<?> load(Type type, Class<?> context) {
+        return MethodType.fromMethodDescriptorString("()" + type.getDescriptor(), context.getClassLoader())
+                .returnType();
+    }
+
+    static Class<?> load(String internalName, Class<?> context) {
+        return load(Type.getObjectType(internalName), context);
+    }
+
+    static MethodType methodType(String descriptor, Class<?> context) {
+        return MethodType.fromMethodDescriptorString(descriptor, context.getClassLoader());
+    }
+
+    static boolean isJdk(Class<?> type) {
+        return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
+    }
+
+    /** Returns the code of a method or constructor; empty for the JDK, for native code, or if no class file is found. */
+    static Optional<MethodNode> code(Class<?> owner, String name, String descriptor) {
+        return Optional.ofNullable(METHODS.get(owner).get(name + descriptor));
+    }
+
+    private static Map<String, MethodNode> read(Class<?> type) {
+        URL file =
+                isJdk(type) || type.isHidden() ? null : type.getResource('/' + Type.getInternalName(type) + ".class");
+        if (file == null || !isSourceOf(type, file)) {
+            return Map.of();
+        }
+        ClassNode node = new ClassNode();
+        try (InputStream bytes = type.getResourceAsStream('/' + Type.getInternalName(type) + ".class")) {
+            new ClassReader(bytes).accept(node, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+        } catch (IOException | IllegalArgumentException e) {
+            return Map.of(); // unreadable, or newer than ASM
+        }
+        Map<String, MethodNode> methods = new HashMap<>();
+        for (MethodNode method : node.methods) {
+            if (method.instructions.size() > 0) {
+                method.instructions.get(0); // builds the lazy index, so that threads can share the list
+                methods.put(method.name + method.desc, method);
+            }
+        }
+        return Map.copyOf(methods);
+    }
+
+    /** A loader that finds classes and resources in different orders can return another version of the class file. */
+    private static boolean isSourceOf(Class<?> type, URL file) {
+        CodeSource source = type.getProtectionDomain().getCodeSource();
+        return source == null
+                || source.getLocation() == null
+                || file.toString().contains(source.getLocation().getPath());
+    }
+}

@@ -1,0 +1,13 @@
+package io.evenkeel.internal.lambda;
+
+import java.util.BitSet;
+
+/** An identity function that the optimizer inserts to declare which components of a record are read downstream. */
+public interface ComponentSelection {
+
+    /** Returns whether the selection applies to records of this class. */
+    boolean isOf(Class<?> type);
+
+    /** Returns the indexes of the components that are read. */
+    BitSet read();
+}

@@ -1,0 +1,44 @@
+package io.evenkeel.internal.lambda;
+
+import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.lambda.Value.Computed;
+import io.evenkeel.internal.lambda.Value.Input;
+import io.evenkeel.internal.lambda.Value.Special;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+
+/** The engine's own functions that mean more to the analysis than their bytecode shows. Stateless. */
+final class EngineFunctions {
+
+    private EngineFunctions() {}
+
+    /** Returns the result of such a function; empty if its bytecode is to be followed. */
+    static Optional<Value> apply(Object function, Value argument, Findings findings, ValueOperations values) {
+        if (function instanceof SomeParts some) {
+            findings.read(argument, some.read());
+            return Optional.of(Computed.UNKNOWN);
+        }
+        if (!(argument instanceof Input input) || findings.isNullable(input)) {
+            return Optional.empty();
+        }
+        if (function instanceof ElementAt element) {
+            Input part = input.part(PartsRead.element(element.place()), Object.class);
+            return findings.shapeOf(part) == null ? Optional.empty() : Optional.of(findings.typed(part));
+        }
+        if (function instanceof ComponentSelection selection && selection.isOf(input.type())) {
+            List<String> accessors = PartsRead.accessors(input.type());
+            List<Value> parts = new ArrayList<>();
+            BitSet selected = selection.read();
+            for (RecordShape.Component component : RecordShape.of(input.type()).components()) {
+                parts.add(
+                        selected.get(parts.size())
+                                ? findings.typed(input.part(accessors.get(parts.size()), component.type()))
+                                : Special.UNREAD);
+            }
+            return Optional.of(values.struct(input.type(), parts));
+        }
+        return Optional.empty();
+    }
+}

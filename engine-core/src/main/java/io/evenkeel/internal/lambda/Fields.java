@@ -1,0 +1,146 @@
+package io.evenkeel.internal.lambda;
+
+import io.evenkeel.internal.lambda.Value.Captured;
+import io.evenkeel.internal.lambda.Value.Choice;
+import io.evenkeel.internal.lambda.Value.Computed;
+import io.evenkeel.internal.lambda.Value.Input;
+import io.evenkeel.internal.lambda.Value.Instance;
+import io.evenkeel.internal.lambda.Value.Special;
+import io.evenkeel.internal.lambda.Value.Struct;
+import java.io.Externalizable;
+import java.io.Serializable;
+import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
+import java.lang.reflect.Modifier;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** Interprets reads of fields. Only final fields and those of locally allocated objects are pure. Confined to one thread. */
+final class Fields {
+
+    private static final Set<String> SERIALIZATION_HOOKS = Set.of("readObject", "readResolve", "writeReplace");
+
+    private final Findings findings;
+    private final ValueOperations values;
+
+    Fields(Findings findings, ValueOperations values) {
+        this.findings = findings;
+        this.values = values;
+    }
+
+    /** Returns the abstract value of something that the function holds as the declared type. */
+    static Value captured(@Nullable Object object, Class<?> declared) {
+        if (declared.isPrimitive()) {
+            return new Computed(declared);
+        }
+        return object == null ? Special.NULL : new Captured(object);
+    }
+
+    Value get(Value owner, FieldInsnNode access, Class<?> context) {
+        findings.dereference(owner);
+        if (owner instanceof Choice choice) {
+            return values.each(choice, alternative -> get(alternative, access, context));
+        }
+        Class<?> type = ClassFiles.load(Type.getType(access.desc), context);
+        Field field = resolve(ClassFiles.load(access.owner, context), access.name, type);
+        if (field != null && field.getDeclaringClass().isRecord()) {
+            String accessor = PartsRead.accessor(field.getDeclaringClass(), field.getName());
+            if (owner instanceof Input input) {
+                return findings.typed(input.part(accessor, type));
+            } else if (owner instanceof Struct struct) {
+                Value part =
+                        struct.parts().get(PartsRead.accessors(struct.type()).indexOf(accessor));
+                return part == Special.UNREAD ? new Computed(type) : part;
+            }
+        }
+        boolean isFinal = field != null && Modifier.isFinal(field.getModifiers());
+        if (!isFinal && !(owner instanceof Instance instance && instance.isLocal())) {
+            findings.impure("reads the mutable field " + access.name);
+        }
+        if (field != null && isFinal && owner instanceof Captured holder && survivesSerialization(holder, field)) {
+            try {
+                field.setAccessible(true);
+                return captured(field.get(holder.object()), type);
+            } catch (IllegalAccessException | InaccessibleObjectException e) {
+                return new Computed(type);
+            }
+        }
+        return values.compute(type, owner);
+    }
+
+    Value getStatic(FieldInsnNode access, Class<?> context) {
+        Class<?> type = ClassFiles.load(Type.getType(access.desc), context);
+        Field field = resolve(ClassFiles.load(access.owner, context), access.name, type);
+        findings.mayThrow(); // the class may fail to initialise
+        if (field == null || !Modifier.isFinal(field.getModifiers())) {
+            findings.impure("reads the mutable static field " + access.name);
+        } else if (field.isSynthetic() && field.getName().startsWith("$SwitchMap$")) {
+            return new Instance(type, true); // javac's table for a switch on an enum, which nothing changes
+        } else if (isImmutableCollection(field)) {
+            return JdkCalls.IMMUTABLE_COLLECTION;
+        }
+        return new Computed(type);
+    }
+
+    /** The driver and the executors analyse different copies of a function, which must have the same behaviour. */
+    private static boolean survivesSerialization(Captured holder, Field field) {
+        if (Modifier.isTransient(field.getModifiers())
+                || holder.object() instanceof Externalizable
+                || !Serializable.class.isAssignableFrom(field.getDeclaringClass())) {
+            return false;
+        }
+        for (Class<?> type = holder.type(); type != null && !ClassFiles.isJdk(type); type = type.getSuperclass()) {
+            if (MethodResolver.declared(type).values().stream()
+                    .anyMatch(method -> SERIALIZATION_HOOKS.contains(method.getName()))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns whether every assignment to a constant directly follows {@code Set.of} or the like. */
+    private static boolean isImmutableCollection(Field field) {
+        if (!field.getType().isInterface()) {
+            return false;
+        }
+        boolean isAssigned = false;
+        Optional<MethodNode> initializer = ClassFiles.code(field.getDeclaringClass(), "<clinit>", "()V");
+        for (AbstractInsnNode next :
+                initializer.map(code -> code.instructions.toArray()).orElse(new AbstractInsnNode[0])) {
+            if (next instanceof FieldInsnNode store
+                    && store.getOpcode() == Opcodes.PUTSTATIC
+                    && store.name.equals(field.getName())
+                    && store.owner.equals(Type.getInternalName(field.getDeclaringClass()))) {
+                if (!(next.getPrevious() instanceof MethodInsnNode call
+                        && JdkCalls.isCollectionFactory(call.owner, call.name))) {
+                    return false;
+                }
+                isAssigned = true;
+            }
+        }
+        return isAssigned;
+    }
+
+    /** Resolves a field as JVMS 5.4.3.2 does. */
+    private static @Nullable Field resolve(Class<?> owner, String name, Class<?> type) {
+        for (Field field : owner.getDeclaredFields()) {
+            if (field.getName().equals(name) && field.getType() == type) {
+                return field;
+            }
+        }
+        for (Class<?> parent : owner.getInterfaces()) {
+            Field field = resolve(parent, name, type);
+            if (field != null) {
+                return field;
+            }
+        }
+        return owner.getSuperclass() == null ? null : resolve(owner.getSuperclass(), name, type);
+    }
+}

@@ -1,0 +1,17 @@
+package io.evenkeel.internal.lambda;
+
+import org.jspecify.annotations.Nullable;
+
+/** What the caller knows about the rows that a function receives, or about a part of them. */
+public interface InputShape {
+
+    /** Returns the class of the values; a primitive type if they are stored unboxed. */
+    Class<?> valueType();
+
+    /** Returns whether a value may be null. */
+    boolean isNullable();
+
+    /** Returns the shape of a part by its {@linkplain PartsRead#accessor accessor}, or null if it is unknown. */
+    @Nullable
+    InputShape part(String accessor);
+}

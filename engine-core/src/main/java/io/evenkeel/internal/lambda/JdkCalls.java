@@ -1,0 +1,237 @@
+package io.evenkeel.internal.lambda;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.evenkeel.internal.codec.ConstantClasses;
+import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.lambda.Value.Captured;
+import io.evenkeel.internal.lambda.Value.Choice;
+import io.evenkeel.internal.lambda.Value.Computed;
+import io.evenkeel.internal.lambda.Value.Cursor;
+import io.evenkeel.internal.lambda.Value.Input;
+import io.evenkeel.internal.lambda.Value.Instance;
+import io.evenkeel.internal.lambda.Value.Special;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.math.MathContext;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+
+/**
+ * Models calls into the JDK, whose bytecode is not followed. A listed method is pure only if its arguments are
+ * immutable JDK values, since it could otherwise call back into user code, as {@code String.valueOf} does. Confined to
+ * one thread.
+ */
+final class JdkCalls {
+
+    /** Stands for the result of {@code List.of}, {@code Set.of} or {@code Map.of}. */
+    static final Value IMMUTABLE_COLLECTION = new Computed(ImmutableCollection.class);
+
+    private interface ImmutableCollection {}
+
+    /** Immutable classes beyond {@link ConstantClasses}. */
+    private static final Set<Class<?>> IMMUTABLE = Set.of(
+            ZonedDateTime.class,
+            OffsetDateTime.class,
+            ZoneId.class,
+            ZoneOffset.class,
+            DateTimeFormatter.class,
+            MathContext.class,
+            Pattern.class);
+
+    private static final Set<Class<?>> FUNCTION_LIBRARIES = Set.of(Math.class, StrictMath.class, Objects.class);
+
+    /** Mutable classes whose methods change nothing but their receiver. */
+    private static final Set<Class<?>> BUILDERS = Set.of(StringBuilder.class, Matcher.class, ArrayList.class);
+
+    /** Methods of the classes above that depend on the clock, on chance, on system properties or on identity. */
+    private static final Set<String> IMPURE = Set.of(
+            "now",
+            "random",
+            "randomUUID",
+            "getBoolean",
+            "getInteger",
+            "getLong",
+            "intern",
+            "systemDefault",
+            "toIdentityString",
+            "toURL");
+
+    private static final Set<String> ENUM_METHODS = Set.of("name", "ordinal", "toString", "equals", "compareTo");
+
+    private static final Set<String> LOOKUPS =
+            Set.of("contains", "containsKey", "get", "getOrDefault", "size", "isEmpty");
+
+    private static final Set<String> COLLECTIONS = Set.of("java/util/List", "java/util/Set", "java/util/Map");
+
+    private final Findings findings;
+    private final ValueOperations values;
+
+    JdkCalls(Findings findings, ValueOperations values) {
+        this.findings = findings;
+        this.values = values;
+    }
+
+    static boolean isCollectionFactory(String owner, String name) {
+        return COLLECTIONS.contains(owner) && (name.equals("of") || name.equals("ofEntries"));
+    }
+
+    /** Returns whether values of a type never change and have no user code that the JDK could call. */
+    static boolean isImmutable(Class<?> type) {
+        return type.isPrimitive()
+                || ConstantClasses.isValue(type)
+                || IMMUTABLE.contains(type)
+                || type == Locale.class
+                || (type.isEnum() && (ClassFiles.isJdk(type) || isPlainEnum(type)));
+    }
+
+    private static boolean isPlainEnum(Class<?> type) {
+        return Modifier.isFinal(type.getModifiers())
+                && type.getInterfaces().length == 0
+                && !MethodResolver.declared(type).containsKey("toString()Ljava/lang/String;");
+    }
+
+    /** Returns whether JDK code can use a value without side effects. Local containers hold only such values. */
+    static boolean isInert(Value value) {
+        if (value instanceof Choice choice) {
+            return choice.alternatives().stream().allMatch(JdkCalls::isInert);
+        }
+        return value == Special.NULL || isImmutable(value.type()) || isLocalContainer(value);
+    }
+
+    static boolean isLocalContainer(Value value) {
+        return value instanceof Instance instance
+                && instance.isLocal()
+                && (instance.type().isArray() || BUILDERS.contains(instance.type()));
+    }
+
+    /** Interprets a call whose target is this JDK method. */
+    Value call(Method method, List<Value> arguments) {
+        Class<?> owner = method.getDeclaringClass();
+        Class<?> result = method.getReturnType();
+        String name = method.getName();
+        if (arguments.size() == 1) {
+            Value only = arguments.get(0);
+            Class<?> primitive = Primitives.unbox(owner);
+            if (primitive.isPrimitive() && name.equals("valueOf") && method.getParameterTypes()[0] == primitive) {
+                return values.convert(values.convert(only, primitive), owner);
+            } else if (primitive.isPrimitive() && name.equals(result.getName() + "Value")) {
+                return values.convert(values.convert(values.cast(only, owner), primitive), result);
+            } else if (owner == Objects.class && name.equals("requireNonNull")) {
+                findings.dereference(only);
+                return only;
+            }
+        }
+        if (owner == Enum.class && ENUM_METHODS.contains(name)) {
+            return pure(result, arguments);
+        } else if (isCollectionFactory(Type.getInternalName(owner), name) && areInert(arguments)) {
+            arguments.forEach(findings::consume);
+            findings.mayThrow();
+            return IMMUTABLE_COLLECTION;
+        } else if (isPure(method, arguments)) {
+            Value computed = pure(result, arguments);
+            boolean isNew = result.isArray() || BUILDERS.contains(result);
+            return isNew ? new Instance(result, true) : computed;
+        }
+        return Modifier.isStatic(method.getModifiers())
+                ? unknown(method, arguments)
+                : onUnknownReceiver(method, arguments);
+    }
+
+    private static boolean isPure(Method method, List<Value> arguments) {
+        if (IMPURE.contains(method.getName())
+                || method.getDeclaringClass() == Object.class
+                || method.getDeclaringClass() == Enum.class) {
+            return false;
+        }
+        boolean isStatic = Modifier.isStatic(method.getModifiers());
+        Class<?> owner = method.getDeclaringClass();
+        if (!isStatic && method.getName().equals("equals") && isImmutable(owner)) {
+            return true; // these compare only with instances of their own class
+        }
+        boolean isListed = isStatic
+                ? FUNCTION_LIBRARIES.contains(owner) || (isImmutable(owner) && owner != Locale.class)
+                : isInert(arguments.get(0));
+        return isListed && areInert(arguments);
+    }
+
+    /** Interprets a call of a method that the receiver's class may override. */
+    Value onUnknownReceiver(Method method, List<Value> arguments) {
+        Value receiver = arguments.get(0);
+        Class<?> owner = method.getDeclaringClass();
+        String name = method.getName();
+        boolean isImmutableCollection = receiver.equals(IMMUTABLE_COLLECTION)
+                || (receiver instanceof Captured && ConstantClasses.isHolder(receiver.type()));
+        if (isImmutableCollection && LOOKUPS.contains(name) && areInert(arguments.subList(1, arguments.size()))) {
+            return pure(method.getReturnType(), arguments);
+        }
+        // A row that is itself iterable has no part "each", so its consumer reads all of it.
+        if (receiver instanceof Input input && owner == Iterable.class && name.equals("iterator")) {
+            findings.inspect(input.part(PartsRead.EACH, Object.class));
+            unknown(method, List.of());
+            return new Cursor(input);
+        } else if (receiver instanceof Cursor cursor && (name.equals("hasNext") || name.equals("next"))) {
+            return name.equals("next")
+                    ? cursor.iterable().part(PartsRead.EACH, Object.class)
+                    : new Computed(boolean.class);
+        }
+        return unknown(method, arguments);
+    }
+
+    /** Interprets a JDK constructor, whose first argument is the new object. */
+    void initialize(Class<?> owner, List<Value> arguments) {
+        if (owner == Object.class || owner == Record.class) {
+            return;
+        }
+        boolean isListed = arguments.get(0).type() == owner
+                && (isImmutable(owner) || BUILDERS.contains(owner) || Throwable.class.isAssignableFrom(owner));
+        if (isListed && areInert(arguments.subList(1, arguments.size()))) {
+            pure(void.class, arguments);
+        } else {
+            findings.unknown("creates a " + owner.getSimpleName(), arguments, void.class);
+        }
+    }
+
+    /** Interprets string concatenation and the generated methods of records; other dynamic calls are unknown. */
+    Value dynamic(InvokeDynamicInsnNode call, Class<?> context, Class<?> result, List<Value> arguments) {
+        String factory = call.bsm.getOwner();
+        if (factory.equals("java/lang/invoke/StringConcatFactory")) {
+            return areInert(arguments)
+                    ? pure(result, arguments)
+                    : findings.unknown("converts an object to a string", arguments, result);
+        }
+        boolean isOfPlainRecord = factory.equals("java/lang/runtime/ObjectMethods")
+                && context.isRecord()
+                && RecordShape.of(context).components().stream().allMatch(component -> isImmutable(component.type()));
+        return isOfPlainRecord
+                ? pure(result, arguments)
+                : findings.unknown("makes the dynamic call " + call.name, arguments, result);
+    }
+
+    private static boolean areInert(List<Value> arguments) {
+        return arguments.stream().allMatch(JdkCalls::isInert);
+    }
+
+    @CanIgnoreReturnValue
+    private Value pure(Class<?> result, List<Value> arguments) {
+        findings.mayThrow();
+        return values.compute(result, arguments.toArray(Value[]::new));
+    }
+
+    @CanIgnoreReturnValue
+    private Value unknown(Method method, List<Value> arguments) {
+        String name = method.getDeclaringClass().getSimpleName() + '.' + method.getName();
+        return findings.unknown("calls " + name, arguments, method.getReturnType());
+    }
+}

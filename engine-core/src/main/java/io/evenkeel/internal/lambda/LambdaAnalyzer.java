@@ -1,0 +1,97 @@
+package io.evenkeel.internal.lambda;
+
+import io.evenkeel.function.SerializableBiConsumer;
+import io.evenkeel.function.SerializableBiFunction;
+import io.evenkeel.function.SerializableConsumer;
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.function.SerializableSupplier;
+import io.evenkeel.function.SerializableToDoubleFunction;
+import io.evenkeel.function.SerializableToLongFunction;
+import io.evenkeel.internal.lambda.Value.Captured;
+import io.evenkeel.internal.lambda.Value.Input;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Analyses a user function by abstract interpretation of its bytecode. Stateless.
+ *
+ * <p>The analysis starts at the interface method that the engine calls, and follows a call only if {@link
+ * MethodResolver} proves its target. Any other call reads all of its arguments and makes the function impure. The work
+ * is bounded, and a failure of the analysis makes the whole function opaque: it reads everything, is impure and may
+ * throw. No user code runs, and no user class is initialised.
+ */
+public final class LambdaAnalyzer {
+
+    /** The interfaces through which the engine calls functions, with their method. */
+    private static final Map<Class<?>, String> ENTRY_POINTS = Map.of(
+            SerializableFunction.class, "apply",
+            SerializablePredicate.class, "test",
+            SerializableToLongFunction.class, "applyAsLong",
+            SerializableToDoubleFunction.class, "applyAsDouble",
+            SerializableConsumer.class, "accept",
+            SerializableBiFunction.class, "apply",
+            SerializableBiConsumer.class, "accept",
+            SerializableSupplier.class, "get",
+            Comparator.class, "compare");
+
+    private LambdaAnalyzer() {}
+
+    /** Returns whether a function is proven deterministic and free of side effects, for any input. */
+    public static boolean isPure(Object function) {
+        return analyze(function, null).isPure();
+    }
+
+    /** Returns whether a function is pure and cannot throw, for any input. */
+    public static boolean isRemovable(Object function) {
+        return analyze(function, null).isRemovable();
+    }
+
+    /** Returns why a function is not proven pure, as a phrase such as "calls Math.random". */
+    public static Optional<String> whyOpaque(Object function) {
+        return Optional.ofNullable(analyze(function, null).impurity());
+    }
+
+    /**
+     * Analyses a function, each of whose arguments is a row.
+     *
+     * @param rows what is known about the rows; null if nothing is
+     */
+    public static Analysis analyze(Object function, @Nullable InputShape rows) {
+        List<Class<?>> implemented = ENTRY_POINTS.keySet().stream()
+                .filter(type -> type.isInstance(function))
+                .toList();
+        if (implemented.size() != 1) {
+            return Analysis.opaque("does not implement exactly one function interface");
+        }
+        Class<?> type = implemented.get(0);
+        List<Value> arguments = new ArrayList<>();
+        for (int i = entryPoint(type).getParameterCount(); i > 0; i--) {
+            arguments.add(Input.ROW);
+        }
+        return analyze(function, type, arguments, rows);
+    }
+
+    static Analysis analyze(Object function, Class<?> type, List<Value> arguments, @Nullable InputShape rows) {
+        try {
+            Findings findings = new Findings(rows);
+            List<Value> all = new ArrayList<>(List.of(new Captured(function)));
+            arguments.forEach(argument -> all.add(argument instanceof Input input ? findings.typed(input) : argument));
+            return findings.finish(new Calls(findings).virtual(entryPoint(type), all));
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            return Analysis.opaque("could not be analysed (" + e.getMessage() + ")");
+        }
+    }
+
+    private static Method entryPoint(Class<?> type) {
+        return MethodResolver.declared(type).values().stream()
+                .filter(method -> method.getName().equals(ENTRY_POINTS.get(type)))
+                .findFirst()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,313 @@
+package io.evenkeel.internal.lambda;
+
+import io.evenkeel.internal.lambda.Value.Computed;
+import io.evenkeel.internal.lambda.Value.Instance;
+import io.evenkeel.internal.lambda.Value.Special;
+import io.evenkeel.internal.lambda.Value.Unconstructed;
+import java.lang.invoke.MethodType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ConstantDynamic;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.IntInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
+import org.objectweb.asm.tree.analysis.Analyzer;
+import org.objectweb.asm.tree.analysis.AnalyzerException;
+import org.objectweb.asm.tree.analysis.Frame;
+import org.objectweb.asm.tree.analysis.Interpreter;
+
+/**
+ * Gives each instruction of one method its meaning on abstract values. ASM's {@link Analyzer} drives it through
+ * branches, loops and exception handlers until nothing changes. Confined to one thread.
+ */
+final class MethodInterpreter extends Interpreter<Value> {
+
+    /** The operand types in the order in which arithmetic opcodes cycle through them. */
+    private static final List<Class<?>> NUMBERS = List.of(int.class, long.class, float.class, double.class);
+
+    /** The results of the opcodes from {@code I2L} to {@code I2S}. */
+    private static final List<Class<?>> CONVERSIONS = List.of(
+            long.class,
+            float.class,
+            double.class,
+            int.class,
+            float.class,
+            double.class,
+            int.class,
+            long.class,
+            double.class,
+            int.class,
+            long.class,
+            float.class,
+            byte.class,
+            char.class,
+            short.class);
+
+    /** The results of the opcodes from {@code IALOAD} to {@code SALOAD}. */
+    private static final List<Class<?>> ELEMENTS =
+            List.of(int.class, long.class, float.class, double.class, Object.class, int.class, char.class, short.class);
+
+    /** The operands of {@code NEWARRAY} from {@code T_BOOLEAN} on. */
+    private static final List<Class<?>> ARRAYS = List.of(
+            boolean[].class,
+            char[].class,
+            float[].class,
+            double[].class,
+            byte[].class,
+            short[].class,
+            int[].class,
+            long[].class);
+
+    private final Calls calls;
+    private final Findings findings;
+    private final ValueOperations values;
+    private final Fields fields;
+    private final Class<?> owner;
+    private final Class<?> returnType;
+    private final Map<Integer, Value> parameters = new HashMap<>();
+
+    /** What each return instruction returns, as of its last visit. */
+    private final Map<AbstractInsnNode, Value> returned = new LinkedHashMap<>();
+
+    MethodInterpreter(Calls calls, Class<?> owner, Class<?> returnType, List<Value> arguments) {
+        super(Opcodes.ASM9);
+        this.calls = calls;
+        this.findings = calls.findings;
+        this.values = calls.values;
+        this.fields = new Fields(findings, values);
+        this.owner = owner;
+        this.returnType = returnType;
+        int local = 0;
+        for (Value argument : arguments) {
+            parameters.put(local, argument);
+            local += argument.getSize();
+        }
+    }
+
+    /** Interprets the method and returns its result. */
+    Value run(MethodNode code) {
+        try {
+            new Analyzer<>(this) {
+                @Override
+                protected Frame<Value> newFrame(int locals, int stack) {
+                    return new ConstructingFrame(locals, stack);
+                }
+
+                @Override
+                protected Frame<Value> newFrame(Frame<? extends Value> frame) {
+                    return new ConstructingFrame(frame.getLocals(), frame.getMaxStackSize()).init(frame);
+                }
+            }.analyze(Type.getInternalName(owner), code);
+        } catch (AnalyzerException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+        }
+        return returned.values().stream().reduce(values::merge).orElse(new Computed(returnType));
+    }
+
+    /** A frame that charges the budget, and replaces every copy of a new object once its constructor has run. */
+    private final class ConstructingFrame extends Frame<Value> {
+
+        ConstructingFrame(int locals, int stack) {
+            super(locals, stack);
+        }
+
+        @Override
+        public void execute(AbstractInsnNode next, Interpreter<Value> interpreter) throws AnalyzerException {
+            calls.step();
+            if (!(next instanceof MethodInsnNode call && call.name.equals("<init>"))) {
+                super.execute(next, interpreter);
+                return;
+            }
+            MethodType type = ClassFiles.methodType(call.desc, owner);
+            List<Value> arguments = new ArrayList<>();
+            for (int i = type.parameterCount() - 1; i >= 0; i--) {
+                arguments.add(0, declared(pop(), type.parameterType(i)));
+            }
+            Value object = pop();
+            if (object instanceof Unconstructed) {
+                replace(object, calls.construct(object.type(), type, arguments));
+            } else {
+                arguments.add(0, object);
+                calls.initialize(ClassFiles.load(call.owner, owner), type, arguments);
+            }
+        }
+
+        private void replace(Value before, Value after) {
+            for (int i = 0; i < getLocals(); i++) {
+                setLocal(i, getLocal(i).equals(before) ? after : getLocal(i));
+            }
+            for (int i = 0; i < getStackSize(); i++) {
+                setStack(i, getStack(i).equals(before) ? after : getStack(i));
+            }
+        }
+    }
+
+    /** A byte, short or char becomes an int without any instruction. References stay as they are. */
+    private Value declared(Value value, Class<?> type) {
+        return type.isPrimitive() ? values.convert(value, type) : value;
+    }
+
+    @Override
+    public @Nullable Value newValue(@Nullable Type type) {
+        if (type == null) {
+            return Special.UNSET;
+        }
+        return type.getSort() == Type.VOID ? null : type.getSort() == Type.OBJECT ? Computed.UNKNOWN : computed(type);
+    }
+
+    private Value computed(Type type) {
+        return new Computed(ClassFiles.load(type, owner));
+    }
+
+    @Override
+    public Value newParameterValue(boolean isInstanceMethod, int local, Type type) {
+        return Objects.requireNonNull(parameters.get(local));
+    }
+
+    @Override
+    public Value newOperation(AbstractInsnNode next) {
+        return switch (next.getOpcode()) {
+            case Opcodes.ACONST_NULL -> Special.NULL;
+            case Opcodes.LCONST_0, Opcodes.LCONST_1 -> new Computed(long.class);
+            case Opcodes.FCONST_0, Opcodes.FCONST_1, Opcodes.FCONST_2 -> new Computed(float.class);
+            case Opcodes.DCONST_0, Opcodes.DCONST_1 -> new Computed(double.class);
+            case Opcodes.LDC -> constant(((LdcInsnNode) next).cst);
+            case Opcodes.GETSTATIC -> fields.getStatic((FieldInsnNode) next, owner);
+            case Opcodes.NEW -> new Unconstructed(ClassFiles.load(((TypeInsnNode) next).desc, owner), next);
+            case Opcodes.JSR -> throw new IllegalStateException("it has subroutines");
+            default -> new Computed(int.class);
+        };
+    }
+
+    private Value constant(Object constant) {
+        if (constant instanceof ConstantDynamic dynamic) {
+            findings.unknown("loads a dynamic constant", List.of(), void.class);
+            return computed(Type.getType(dynamic.getDescriptor()));
+        }
+        return constant instanceof Type || constant instanceof Handle
+                ? Computed.UNKNOWN
+                : new Computed(Primitives.unbox(constant.getClass()));
+    }
+
+    @Override
+    public Value copyOperation(AbstractInsnNode next, Value value) {
+        return value;
+    }
+
+    @Override
+    public Value unaryOperation(AbstractInsnNode next, Value value) {
+        int opcode = next.getOpcode();
+        if (opcode >= Opcodes.I2L && opcode <= Opcodes.I2S) {
+            return values.convert(value, CONVERSIONS.get(opcode - Opcodes.I2L));
+        } else if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.ARETURN) {
+            return value;
+        }
+        return switch (opcode) {
+            case Opcodes.CHECKCAST -> values.cast(value, ClassFiles.load(((TypeInsnNode) next).desc, owner));
+            case Opcodes.GETFIELD -> fields.get(value, (FieldInsnNode) next, owner);
+            case Opcodes.IFNULL, Opcodes.IFNONNULL, Opcodes.INSTANCEOF -> {
+                findings.inspect(value);
+                yield new Computed(int.class);
+            }
+            case Opcodes.NEWARRAY -> array(ARRAYS.get(((IntInsnNode) next).operand - Opcodes.T_BOOLEAN), value);
+            case Opcodes.ANEWARRAY ->
+                array(ClassFiles.load(((TypeInsnNode) next).desc, owner).arrayType(), value);
+            case Opcodes.ARRAYLENGTH, Opcodes.ATHROW -> {
+                findings.mayThrow();
+                yield values.compute(int.class, value);
+            }
+            case Opcodes.PUTSTATIC -> effect("writes the static field " + ((FieldInsnNode) next).name, value);
+            case Opcodes.MONITORENTER, Opcodes.MONITOREXIT -> effect("takes a lock", value);
+            default -> values.compute(Primitives.onStack(value.type()), value); // negation, increment, branches
+        };
+    }
+
+    private Value array(Class<?> type, Value length) {
+        findings.consume(length);
+        findings.mayThrow();
+        return new Instance(type, true);
+    }
+
+    private Value effect(String reason, Value... operands) {
+        return findings.unknown(reason, List.of(operands), void.class);
+    }
+
+    @Override
+    public Value binaryOperation(AbstractInsnNode next, Value left, Value right) {
+        int opcode = next.getOpcode();
+        if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
+            findings.mayThrow();
+            if (!JdkCalls.isLocalContainer(left)) {
+                findings.impure("reads an array that it did not create");
+            }
+            boolean isTyped = opcode == Opcodes.AALOAD && left.type().isArray();
+            Class<?> element = isTyped ? left.type().getComponentType() : ELEMENTS.get(opcode - Opcodes.IALOAD);
+            return values.compute(element, left, right);
+        } else if (opcode == Opcodes.PUTFIELD && !(left instanceof Instance instance && instance.isLocal())) {
+            return effect("writes the field " + ((FieldInsnNode) next).name, left, right);
+        } else if ((opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IF_ACMPNE) && !isEnum(left) && !isEnum(right)) {
+            findings.impure("compares objects by identity");
+        } else if (opcode == Opcodes.IDIV
+                || opcode == Opcodes.LDIV
+                || opcode == Opcodes.IREM
+                || opcode == Opcodes.LREM) {
+            findings.mayThrow();
+        }
+        if (opcode >= Opcodes.IADD && opcode <= Opcodes.DREM) {
+            return values.compute(NUMBERS.get((opcode - Opcodes.IADD) % NUMBERS.size()), left, right);
+        }
+        boolean isBitwise = opcode >= Opcodes.ISHL && opcode <= Opcodes.LXOR;
+        return values.compute(isBitwise ? NUMBERS.get((opcode - Opcodes.ISHL) % 2) : int.class, left, right);
+    }
+
+    private static boolean isEnum(Value value) {
+        return Enum.class.isAssignableFrom(value.type());
+    }
+
+    @Override
+    public Value ternaryOperation(AbstractInsnNode next, Value array, Value index, Value element) {
+        findings.mayThrow();
+        return JdkCalls.isLocalContainer(array) && JdkCalls.isInert(element)
+                ? values.compute(void.class, index, element)
+                : effect("writes to an array", array, index, element);
+    }
+
+    @Override
+    public Value naryOperation(AbstractInsnNode next, List<? extends Value> operands) {
+        List<Value> arguments = new ArrayList<>(operands);
+        if (next instanceof InvokeDynamicInsnNode call) {
+            return calls.dynamic(call, owner, ClassFiles.load(Type.getReturnType(call.desc), owner), arguments);
+        } else if (next instanceof MethodInsnNode call) {
+            MethodType type = ClassFiles.methodType(call.desc, owner);
+            int first = arguments.size() - type.parameterCount();
+            for (int i = 0; i < type.parameterCount(); i++) {
+                arguments.set(first + i, declared(arguments.get(first + i), type.parameterType(i)));
+            }
+            return calls.invoke(call.getOpcode(), ClassFiles.load(call.owner, owner), call.name, type, arguments);
+        }
+        return findings.unknown("creates a multidimensional array", arguments, Object.class);
+    }
+
+    @Override
+    public void returnOperation(AbstractInsnNode next, Value value, Value expected) {
+        returned.put(next, declared(value, returnType));
+    }
+
+    @Override
+    public Value merge(Value one, Value other) {
+        return values.merge(one, other);
+    }
+}

@@ -1,0 +1,177 @@
+package io.evenkeel.internal.lambda;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** An abstract value: what the analysis knows about a local variable, a stack entry or a result. Immutable. */
+public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
+
+    /** Returns a type that the value is proven to have unless it is null. */
+    Class<?> type();
+
+    /** Returns the parts of the input that a consumer reads by reading the given parts of this value. */
+    default PartsRead reads(PartsRead ofThis) {
+        return PartsRead.NOTHING;
+    }
+
+    /** Returns the number of nodes in this value, which the analysis bounds. */
+    default int weight() {
+        return 1;
+    }
+
+    @Override
+    default int getSize() {
+        return type() == long.class || type() == double.class ? 2 : 1;
+    }
+
+    /**
+     * The function's input, or an unchanged part of it.
+     *
+     * @param path the {@linkplain PartsRead#accessor accessors} that lead to the part
+     * @param isBoxed whether the function boxed a primitive part, so that the value is not null
+     */
+    record Input(List<String> path, Class<?> type, boolean isBoxed) implements Value {
+
+        static final Input ROW = new Input(List.of(), Object.class, false);
+
+        public Input {
+            path = List.copyOf(path);
+        }
+
+        Input part(String accessor, Class<?> partType) {
+            List<String> longer = new ArrayList<>(path);
+            longer.add(accessor);
+            return new Input(longer, partType, false);
+        }
+
+        @Override
+        public PartsRead reads(PartsRead ofThis) {
+            PartsRead read = ofThis;
+            for (int i = path.size() - 1; i >= 0; i--) {
+                read = PartsRead.of(path.get(i), read);
+            }
+            return read;
+        }
+    }
+
+    /** A primitive part of the input after one widening conversion, boxed or not. The part already counts as read. */
+    record Widened(Input source, Class<?> type) implements Value {}
+
+    /** A record built by a canonical constructor that only assigns the components. */
+    record Struct(Class<?> type, List<Value> parts) implements Value {
+
+        public Struct {
+            parts = List.copyOf(parts);
+        }
+
+        @Override
+        public PartsRead reads(PartsRead ofThis) {
+            List<String> accessors = PartsRead.accessors(type);
+            boolean isAll =
+                    ofThis.isAll() || !accessors.containsAll(ofThis.parts().keySet());
+            PartsRead read = PartsRead.NOTHING;
+            for (int i = 0; i < parts.size(); i++) {
+                PartsRead ofPart = isAll ? PartsRead.ALL : ofThis.parts().get(accessors.get(i));
+                if (ofPart != null) {
+                    read = read.and(parts.get(i).reads(ofPart));
+                }
+            }
+            return read;
+        }
+
+        @Override
+        public int weight() {
+            return 1 + parts.stream().mapToInt(Value::weight).sum();
+        }
+    }
+
+    /** One of several references, depending on a branch. */
+    record Choice(Set<Value> alternatives) implements Value {
+
+        @Override
+        public Class<?> type() {
+            List<Class<?>> types = alternatives.stream()
+                    .filter(value -> value != Special.NULL)
+                    .<Class<?>>map(Value::type)
+                    .distinct()
+                    .toList();
+            return types.size() == 1 ? types.get(0) : Object.class;
+        }
+
+        @Override
+        public PartsRead reads(PartsRead ofThis) {
+            return alternatives.stream().map(value -> value.reads(ofThis)).reduce(PartsRead.NOTHING, PartsRead::and);
+        }
+
+        @Override
+        public int weight() {
+            return 1 + alternatives.stream().mapToInt(Value::weight).sum();
+        }
+    }
+
+    /** An iterator over a part of the input. */
+    record Cursor(Input iterable) implements Value {
+
+        @Override
+        public Class<?> type() {
+            return Object.class;
+        }
+
+        @Override
+        public PartsRead reads(PartsRead ofThis) {
+            return ofThis.equals(PartsRead.NOTHING) ? ofThis : iterable.reads(PartsRead.ALL);
+        }
+    }
+
+    /** The function object or an object that it holds. Compared by identity, so that no user code runs. */
+    record Captured(Object object) implements Value {
+
+        @Override
+        public Class<?> type() {
+            return object.getClass();
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Captured captured && captured.object == object;
+        }
+
+        @Override
+        public int hashCode() {
+            return System.identityHashCode(object);
+        }
+    }
+
+    /**
+     * An object of exactly this class. Whatever was stored in it already counts as read.
+     *
+     * @param isLocal whether this call allocated it, so that changing it is no side effect
+     */
+    record Instance(Class<?> type, boolean isLocal) implements Value {}
+
+    /** An object between its allocation and its constructor. */
+    record Unconstructed(Class<?> type, Object allocation) implements Value {}
+
+    /** Any other value. Whatever it was computed from already counts as read. */
+    record Computed(Class<?> type) implements Value {
+
+        /** A reference about which nothing is known. */
+        static final Computed UNKNOWN = new Computed(Object.class);
+    }
+
+    /** Values without content. */
+    enum Special implements Value {
+        NULL,
+        /** A record component that a {@link ComponentSelection} dropped. */
+        UNREAD,
+        /** A local variable that the verifier forbids to load. */
+        UNSET;
+
+        @Override
+        public Class<?> type() {
+            return Object.class;
+        }
+    }
+}

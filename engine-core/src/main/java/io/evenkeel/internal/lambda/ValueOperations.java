@@ -1,0 +1,146 @@
+package io.evenkeel.internal.lambda;
+
+import io.evenkeel.internal.lambda.Value.Choice;
+import io.evenkeel.internal.lambda.Value.Computed;
+import io.evenkeel.internal.lambda.Value.Input;
+import io.evenkeel.internal.lambda.Value.Instance;
+import io.evenkeel.internal.lambda.Value.Special;
+import io.evenkeel.internal.lambda.Value.Struct;
+import io.evenkeel.internal.lambda.Value.Widened;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Casts, converts, builds and merges abstract values, and records what that reads. Confined to one thread. */
+final class ValueOperations {
+
+    /** Larger values are consumed and forgotten, which bounds the height of the lattice. */
+    private static final int MAX_WEIGHT = 256;
+
+    private static final int MAX_ALTERNATIVES = 8;
+
+    private final Findings findings;
+
+    ValueOperations(Findings findings) {
+        this.findings = findings;
+    }
+
+    /** Returns the result of arithmetic on the operands. */
+    Value compute(Class<?> type, Value... operands) {
+        for (Value operand : operands) {
+            findings.consume(operand);
+        }
+        return new Computed(type);
+    }
+
+    Value cast(Value value, Class<?> type) {
+        if (value instanceof Special || type.isAssignableFrom(value.type())) {
+            return value;
+        } else if (value instanceof Choice choice) {
+            return each(choice, alternative -> cast(alternative, type));
+        }
+        findings.inspect(value);
+        findings.mayThrow();
+        if (value instanceof Input input && !input.isBoxed()) {
+            return new Input(input.path(), type, false);
+        }
+        return compute(type, value);
+    }
+
+    /** Converts a value to a declared type by casting, boxing, unboxing or widening it. */
+    Value convert(Value value, Class<?> type) {
+        Class<?> from = value.type();
+        if (type == void.class || from == void.class) {
+            return new Computed(type);
+        } else if (!type.isPrimitive()) {
+            return cast(from.isPrimitive() ? box(value) : value, type);
+        } else if (!from.isPrimitive()) {
+            return convert(unbox(value, type), type);
+        } else if (from == type) {
+            return value;
+        }
+        Input source =
+                value instanceof Widened widened ? widened.source() : value instanceof Input input ? input : null;
+        findings.consume(value);
+        return source != null && Primitives.widens(from, type) ? new Widened(source, type) : new Computed(type);
+    }
+
+    private static Value box(Value value) {
+        Class<?> box = Primitives.box(value.type());
+        if (value instanceof Input input) {
+            return new Input(input.path(), box, true);
+        }
+        return value instanceof Widened widened ? new Widened(widened.source(), box) : new Instance(box, false);
+    }
+
+    private Value unbox(Value value, Class<?> wanted) {
+        Class<?> type = Primitives.unbox(value.type());
+        findings.dereference(value);
+        if (!type.isPrimitive()) {
+            // The JVM casts to a box or to Number first; only the latter can be a user's class.
+            findings.mayThrow();
+            return value.type() == Number.class
+                    ? findings.unknown("unboxes a Number", List.of(value), wanted)
+                    : compute(wanted, value);
+        } else if (value instanceof Input input && !findings.isNullable(input)) {
+            return new Input(input.path(), type, false);
+        }
+        return value instanceof Widened widened ? new Widened(widened.source(), type) : compute(type, value);
+    }
+
+    /** Returns a record of these components. */
+    Value struct(Class<?> type, List<Value> parts) {
+        Value struct = new Struct(type, parts);
+        if (parts.isEmpty() || struct.weight() > MAX_WEIGHT) {
+            findings.consume(struct);
+            return new Instance(type, false);
+        }
+        return struct;
+    }
+
+    /** Applies an operation to each alternative and merges the results. */
+    Value each(Choice choice, Function<Value, Value> operation) {
+        return choice.alternatives().stream().map(operation).reduce(this::merge).orElseThrow();
+    }
+
+    /** Returns a value that describes both. Where it is less precise, the inputs that it hides count as read. */
+    Value merge(Value one, Value other) {
+        if (one.equals(other)) {
+            return one;
+        }
+        Class<?> kind = Primitives.onStack(one.type());
+        if (one == Special.UNSET || other == Special.UNSET || kind != Primitives.onStack(other.type())) {
+            return Special.UNSET;
+        } else if (kind.isPrimitive() || one.equals(Computed.UNKNOWN) || other.equals(Computed.UNKNOWN)) {
+            return compute(kind.isPrimitive() && one.type() == other.type() ? one.type() : kind, one, other);
+        }
+        Value merged = one instanceof Struct left && other instanceof Struct right && left.type() == right.type()
+                ? mergeParts(left, right)
+                : choice(one, other);
+        boolean isTooLarge = merged.weight() > MAX_WEIGHT
+                || (merged instanceof Choice choice && choice.alternatives().size() > MAX_ALTERNATIVES);
+        return isTooLarge ? compute(Object.class, merged) : merged;
+    }
+
+    private Value mergeParts(Struct left, Struct right) {
+        List<Value> parts = new ArrayList<>();
+        for (int i = 0; i < left.parts().size(); i++) {
+            Value part = merge(left.parts().get(i), right.parts().get(i));
+            if (part == Special.UNSET) {
+                return compute(Object.class, left, right);
+            }
+            parts.add(part);
+        }
+        return new Struct(left.type(), parts);
+    }
+
+    private static Value choice(Value one, Value other) {
+        Set<Value> alternatives = new LinkedHashSet<>();
+        for (Value value : List.of(one, other)) {
+            alternatives.addAll(value instanceof Choice choice ? choice.alternatives() : Set.of(value));
+        }
+        return new Choice(alternatives);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.evenkeel.internal.lambda;
+
+import org.jspecify.annotations.NullMarked;
