@@ -144,7 +144,7 @@ public final class CsvReader {
         return with(options.withHeader(false));
     }
 
-    /** A word that says "nothing" when it stands in a field without quotes, such as {@code NA}. */
+    /** Adds a word for null, such as {@code NA}. In quotes it is null only for components that it is no value of. */
     public CsvReader nullWord(String word) {
         return with(options.withNullWord(word));
     }

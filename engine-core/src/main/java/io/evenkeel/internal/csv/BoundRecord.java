@@ -11,6 +11,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,8 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
     private final int[] places;
     private final Class<?>[] classes;
     private final FieldType[] types;
+    private final IntFunction<ValueSpelling> spellings;
+    private final ValueSpelling[] componentSpellings;
     private final boolean[] areUsual;
     private final Reading[] readings;
     private final ValueCache[] caches;
@@ -45,7 +48,9 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
     private final double[] decimals;
     private final @Nullable Object[] objects;
 
-    BoundRecord(Class<R> type, List<String> names, int[] places, ValueSpelling values) {
+    BoundRecord(Class<R> type, List<String> names, int[] places, IntFunction<ValueSpelling> spellings) {
+        this.spellings = spellings;
+        this.componentSpellings = Arrays.stream(places).mapToObj(spellings).toArray(ValueSpelling[]::new);
         this.type = type;
         this.factory = RecordFactory.of(type);
         this.names = names;
@@ -61,7 +66,7 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
         ValueCache.Room room = new ValueCache.Room(MOST_CACHED);
         for (int i = 0; i < count; i++) {
             types[i] = FieldType.of(classes[i]).orElseThrow();
-            areUsual[i] = values.isUsual(classes[i]);
+            areUsual[i] = componentSpellings[i].isUsual(classes[i]);
             readings[i] = reading(classes[i]);
             if (readings[i] == Reading.SEEN_BEFORE) {
                 caches[i] = new ValueCache(room);
@@ -75,6 +80,11 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
     @Override
     Optional<BoundColumns> columns(CsvParser parser, CsvHeader header) {
         return parser.plainRows(header.own()).map(rows -> new BoundColumns(this, parser, rows, header));
+    }
+
+    @Override
+    ValueSpelling spelling(int column) {
+        return spellings.apply(column);
     }
 
     int components() {
@@ -202,7 +212,7 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
         if (value.isPresent()) {
             return value.get();
         }
-        if (type.isNothing(text)) {
+        if (type.isNothing(text) || parser.isNullWord(text)) {
             return nothing(component);
         }
         throw new BadFieldException(
@@ -211,7 +221,7 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
 
     private Optional<Object> spelled(int component, String text, CsvParser parser) {
         try {
-            return parser.values().parse(classes[component], types[component], text);
+            return componentSpellings[component].parse(classes[component], types[component], text);
         } catch (UnclearValueException e) {
             throw parser.unclear(names.get(component), text, e);
         }

@@ -4,12 +4,10 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.file.MissingColumnException;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.text.MalformedLineException;
-import io.evenkeel.internal.text.UnclearValueException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds columns by name, and reads their fields. Stateless. */
@@ -55,20 +53,6 @@ final class Columns {
             return parser.text(place);
         } catch (MalformedLineException e) {
             throw parser.noText(place, column, e);
-        }
-    }
-
-    /** The same, as Java and JSON write it where it is a number of one of these columns. */
-    static @Nullable String text(CsvParser parser, int place, String column, Set<String> numbers)
-            throws BadFieldException {
-        String text = text(parser, place, column);
-        if (text == null || numbers.isEmpty() || !numbers.contains(column)) {
-            return text;
-        }
-        try {
-            return parser.values().plainNumber(text);
-        } catch (UnclearValueException e) {
-            throw parser.unclear(column, text, e);
         }
     }
 }

@@ -7,6 +7,7 @@ import io.evenkeel.internal.text.MalformedLineException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,7 @@ final class CsvFields {
 
     private final LineDecoder decoder;
     private final CsvMarks marks;
-    private final @Nullable String nullWord;
+    private final String[] nullWords;
 
     private final boolean hasNumberForNothing;
 
@@ -47,13 +48,13 @@ final class CsvFields {
     /**
      * Fields of rows that are written in one way.
      *
-     * @param nullWord what a field without quotes says for "nothing", beside being empty; null for no such word
+     * @param nullWords the unquoted fields that are null, besides empty ones
      */
-    CsvFields(LineDecoder decoder, CsvMarks marks, @Nullable String nullWord) {
+    CsvFields(LineDecoder decoder, CsvMarks marks, Set<String> nullWords) {
         this.decoder = decoder;
         this.marks = marks;
-        this.nullWord = nullWord;
-        this.hasNumberForNothing = nullWord != null && nullWord.matches("-?[0-9.]+");
+        this.nullWords = nullWords.stream().filter(word -> !word.isEmpty()).toArray(String[]::new);
+        this.hasNumberForNothing = nullWords.stream().anyMatch(word -> word.matches("-?[0-9.]+"));
     }
 
     /** Gives all rows the same text in some fields, whatever stands there. */
@@ -165,7 +166,7 @@ final class CsvFields {
         }
         if (kind == PLAIN || kind == QUOTED) {
             String text = decoder.decode(bytes, start, length);
-            return kind == PLAIN && text.equals(nullWord) ? null : text;
+            return kind == PLAIN && isNullWord(text) ? null : text;
         }
         byte[] plain = CsvEscapes.remove(bytes, start, length, isQuoted(field), marks);
         return decoder.decode(plain, 0, plain.length);
@@ -177,12 +178,29 @@ final class CsvFields {
         for (int row = 0; row < rows; row++) {
             int start = texts.starts()[row];
             int length = texts.lengths()[row];
-            if (length == 0
-                    || isNothing(bytes, start, length)
-                    || (nullWord != null && length == nullWord.length() && bytes[start] == nullWord.charAt(0))) {
+            if (length == 0 || isNothing(bytes, start, length) || mayBeNullWord(bytes[start], length)) {
                 texts.lengths()[row] = Slices.ABSENT;
             }
         }
+    }
+
+    /** Whether a string is one of the words for null. */
+    boolean isNullWord(String text) {
+        for (String word : nullWords) {
+            if (word.equals(text)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean mayBeNullWord(byte first, int length) {
+        for (String word : nullWords) {
+            if (length == word.length() && first == word.charAt(0)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Databases write {@code \N} for nothing. */

@@ -1,18 +1,27 @@
 package io.evenkeel.internal.csv;
 
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.file.FilePiece;
 import io.evenkeel.internal.file.InputFile;
 import io.evenkeel.internal.file.PackingFinder;
 import io.evenkeel.internal.file.WrongFormat;
 import io.evenkeel.internal.packing.ByteFeed;
+import io.evenkeel.internal.text.DecimalMark;
 import io.evenkeel.internal.text.FoundText;
 import io.evenkeel.internal.text.TextPiece;
+import io.evenkeel.internal.text.ValueSpelling;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A CSV file with how it is written and what it begins with. Immutable.
@@ -34,6 +43,33 @@ record CsvFile(
         return new CsvFile(text, dialect, header, end, hasUnseenEnd, columns);
     }
 
+    /** The same, knowing the names of the columns that have decimal commas in some file of the input. */
+    CsvFile withCommaColumns(Set<String> names) {
+        Set<Integer> indexes = IntStream.range(0, header.own())
+                .filter(i -> names.contains(header.names().get(i)))
+                .boxed()
+                .collect(Collectors.toSet());
+        CsvDialect changed =
+                dialect.withValues(dialect.values().withCommaElsewhere(indexes), dialect.endsWithSeparator());
+        return new CsvFile(text, changed, header, end, hasUnseenEnd, missing);
+    }
+
+    /** The names of the columns that show a decimal comma. */
+    Stream<String> commaColumns() {
+        return IntStream.range(0, header.own())
+                .filter(dialect.values()::hasComma)
+                .mapToObj(header.names()::get);
+    }
+
+    /** How each column is written, given those that are read as numbers and as dates. Values in the path are in Java's notation. */
+    IntFunction<ValueSpelling> spellings(Set<Integer> numbers, Set<Integer> dates) {
+        IntFunction<ValueSpelling> own = dialect.values().spellings(numbers, dates);
+        Set<Integer> inPath = fixed().keySet();
+        ValueSpelling ofPath =
+                new ValueSpelling(DecimalMark.USUAL, dialect.values().givenDayFirst(), "");
+        return column -> inPath.contains(column) ? ofPath : own.apply(column);
+    }
+
     /** The columns of the input: first those of the file in its order, then those that only others have. */
     List<String> columns() {
         List<String> all = new ArrayList<>(header.names());
@@ -50,14 +86,25 @@ record CsvFile(
             requireEmpty(file.text());
         }
         WrongFormat.refuseAsText(head, file.file());
-        boolean isWhole = head.length < PackingFinder.HEAD_BYTES;
-        byte[] text = file.text().dialect().asUtf8(head);
+        CsvHead sample = CsvHead.of(file, head, options);
+        boolean isWhole = sample.isWhole();
+        byte[] text = sample.head();
         if (options.hasHeader() && options.separator().isEmpty()) {
             WrongFormat.refuseAsTable(text, file.file());
         }
         DialectFinder.Found dialect = DialectFinder.find(file, text, isWhole, options);
         CsvHeader header = CsvHeader.read(file.text(), dialect.dialect(), text, isWhole, options)
                 .withPath(file.file().columns());
+        if (!isWhole
+                && header.own() == 1
+                && header.bytes() > text.length
+                && options.separator().isEmpty()) {
+            throw new EngineException(
+                    ErrorCode.MALFORMED_INPUT,
+                    sample.name() + ": its header ends behind the " + text.length
+                            + " bytes that are examined to detect the"
+                            + " separator; set it with separator(…), or on the command line with --separator");
+        }
         TableEnd.Found end = TableEnd.find(file, text, isWhole, dialect.dialect(), options);
         return new Found(
                 new CsvFile(file.text(), dialect.dialect(), header, end.place(), end.isUnseen(), List.of()),

@@ -1,11 +1,14 @@
 package io.evenkeel.internal.csv;
 
+import io.evenkeel.internal.file.PackingFinder;
+import io.evenkeel.internal.packing.ByteFeed;
 import io.evenkeel.internal.packing.BytesFeed;
 import io.evenkeel.internal.text.FoundText;
 import io.evenkeel.internal.text.MalformedLineException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,6 +24,11 @@ record CsvHead(FoundText file, byte[] head, boolean isWhole, CsvOptions options)
 
     /** So many rows tell how the others are written. */
     private static final int ROWS = 100;
+
+    /** The head is extended until it has this many lines, or this many bytes. */
+    private static final int MIN_LINES = 4;
+
+    private static final int MAX_BYTES = 1 << 22;
 
     private static final Pattern DRAWN = Pattern.compile("[+| ]*[-=]{3,}[-+=| ]*");
     private static final Pattern IN_APOSTROPHES = Pattern.compile("'[^']*'(?:([,;\t|])'[^']*')(?:\\1'[^']*')*+");
@@ -47,8 +55,58 @@ record CsvHead(FoundText file, byte[] head, boolean isWhole, CsvOptions options)
         }
     }
 
+    /** The head of a file, extended if its lines are so long that the first bytes have too few of them. */
+    static CsvHead of(FoundText file, byte[] firstBytes, CsvOptions options) {
+        byte[] head = file.text().dialect().asUtf8(firstBytes);
+        boolean isWhole = firstBytes.length < PackingFinder.HEAD_BYTES;
+        long wanted = (long) MIN_LINES + options.linesAbove().orElse(0);
+        if (isWhole || lines(head) >= wanted) {
+            return new CsvHead(file, head, isWhole, options);
+        }
+        try (ByteFeed bytes = file.text().open(0, PackingFinder.HEAD_BYTES)) {
+            byte[] longer = new byte[0];
+            int length = 0;
+            while (!isWhole && length < MAX_BYTES && lines(longer) < wanted) {
+                longer = Arrays.copyOf(longer, 2 * Math.max(length, PackingFinder.HEAD_BYTES));
+                while (!isWhole && length < longer.length) {
+                    int read = bytes.read(longer, length, longer.length - length);
+                    isWhole = read < 0;
+                    length += Math.max(read, 0);
+                }
+            }
+            return new CsvHead(file, Arrays.copyOf(longer, length), isWhole, options);
+        } catch (IOException e) {
+            throw file.text().piece().failed(0, e);
+        }
+    }
+
+    private static int lines(byte[] text) {
+        int lines = 0;
+        for (int i = 1; i < text.length; i++) {
+            lines += text[i - 1] == '\n' || (text[i - 1] == '\r' && text[i] != '\n') ? 1 : 0;
+        }
+        return lines;
+    }
+
     String name() {
         return file.file().name();
+    }
+
+    /** The lines at the top that start with {@code #}, and the empty ones between them. */
+    List<String> leadingComments() {
+        int start =
+                file.text().dialect().isConverted() ? 0 : file.text().dialect().markBytes();
+        if (start >= head.length || head[start] != '#') {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>(new String(head, start, head.length - start, StandardCharsets.ISO_8859_1)
+                .lines()
+                .takeWhile(line -> line.isBlank() || line.startsWith("#"))
+                .toList());
+        while (lines.get(lines.size() - 1).isBlank()) {
+            lines.remove(lines.size() - 1);
+        }
+        return lines;
     }
 
     /** The separator that the first line names for spreadsheets, such as {@code sep=;}. */

@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
@@ -69,8 +71,11 @@ public final class CsvInput {
                 InputColumns.of(found.stream().map(CsvFile.Found::file).toList(), options.hasSameColumns());
         Map<InputFile, CsvFile> files = new LinkedHashMap<>();
         Findings findings = new Findings();
+        Set<String> commaColumns =
+                found.stream().flatMap(file -> file.file().commaColumns()).collect(Collectors.toSet());
         for (CsvFile.Found file : found) {
-            if (files.put(file.file().file(), InputColumns.completed(file.file(), columns)) == null) {
+            CsvFile csv = commaColumns.isEmpty() ? file.file() : file.file().withCommaColumns(commaColumns);
+            if (files.put(csv.file(), InputColumns.completed(csv, columns)) == null) {
                 findings.add(file.file().file(), file.words(), file.isUsual());
             }
         }

@@ -7,7 +7,10 @@ import io.evenkeel.internal.text.TextOptions;
 import io.evenkeel.internal.text.TextSettings;
 import java.io.Serializable;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** How one CSV input is read, as far as somebody said it; what nobody said is found out of each file. Immutable. */
@@ -38,7 +41,7 @@ public final class CsvOptions implements Serializable {
         private boolean hasHeader = true;
         private boolean hasSameColumns;
         private boolean fillsShortRows;
-        private @Nullable String nullWord;
+        private Set<String> nullWords = Set.of();
         private @Nullable Character decimalMark;
         private @Nullable Boolean hasDayFirst;
         private int maxRowBytes =
@@ -58,7 +61,7 @@ public final class CsvOptions implements Serializable {
             this.hasHeader = other.hasHeader;
             this.hasSameColumns = other.hasSameColumns;
             this.fillsShortRows = other.fillsShortRows;
-            this.nullWord = other.nullWord;
+            this.nullWords = other.nullWords;
             this.decimalMark = other.decimalMark;
             this.hasDayFirst = other.hasDayFirst;
             this.maxRowBytes = other.maxRowBytes;
@@ -152,9 +155,10 @@ public final class CsvOptions implements Serializable {
         return with(options -> options.fillsShortRows = changed);
     }
 
-    /** What a field without quotes says for "nothing", beside being empty. */
+    /** Adds a word that stands for null. */
     public CsvOptions withNullWord(String changed) {
-        return with(options -> options.nullWord = changed);
+        return with(options -> options.nullWords =
+                Stream.concat(said.nullWords.stream(), Stream.of(changed)).collect(Collectors.toUnmodifiableSet()));
     }
 
     /** What stands before the decimals of numbers: a point or a comma. */
@@ -219,8 +223,8 @@ public final class CsvOptions implements Serializable {
         return said.fillsShortRows;
     }
 
-    Optional<String> nullWord() {
-        return Optional.ofNullable(said.nullWord);
+    Set<String> nullWords() {
+        return said.nullWords;
     }
 
     Optional<Character> decimalMark() {

@@ -11,7 +11,6 @@ import io.evenkeel.internal.text.LineDecoder;
 import io.evenkeel.internal.text.MalformedLineException;
 import io.evenkeel.internal.text.TextCharsets;
 import io.evenkeel.internal.text.UnclearValueException;
-import io.evenkeel.internal.text.ValueSpelling;
 import io.evenkeel.text.LineEnding;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -112,7 +111,7 @@ final class CsvParser implements AutoCloseable {
         this.escape = marks.escape() == CsvMarks.NONE ? END : marks.escape();
         LineDecoder decoder =
                 TextCharsets.decoder(dialect.text(), options.text().malformed());
-        this.fields = new CsvFields(decoder, marks, dialect.nullWord());
+        this.fields = new CsvFields(decoder, marks, dialect.nullWords());
         this.maxRowBytes = options.maxRowBytes();
         this.lineByte = lineByte(dialect);
         this.bufferBytes = bufferBytes;
@@ -423,9 +422,9 @@ final class CsvParser implements AutoCloseable {
         return true;
     }
 
-    /** How numbers and dates are written in the file. */
-    ValueSpelling values() {
-        return dialect.values();
+    /** Whether a string is one of the words for null. */
+    boolean isNullWord(String text) {
+        return fields.isNullWord(text);
     }
 
     /** Whether a field stands in quotes. */
@@ -445,6 +444,7 @@ final class CsvParser implements AutoCloseable {
             return problem();
         }
         return Optional.of("it has " + count + (count == 1 ? " field" : " fields") + " and not " + columns
+                + (buffer[next] == '#' ? "; if it is a comment, skipBadRows() leaves it out" : "")
                 + (count < columns
                         ? "; where empty fields may be missing at the end of a row, say fillShortRows(), or on the"
                                 + " command line --short-rows fill"

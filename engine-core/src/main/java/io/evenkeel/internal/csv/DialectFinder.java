@@ -2,9 +2,7 @@ package io.evenkeel.internal.csv;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
-import io.evenkeel.internal.text.DecimalMark;
 import io.evenkeel.internal.text.FoundText;
-import io.evenkeel.internal.text.ValueSpelling;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
@@ -50,8 +48,15 @@ final class DialectFinder {
                 Math.max(said.linesAbove().orElse(0), named.isPresent() ? 1 : 0),
                 said.hasHeader(),
                 false,
-                said.nullWord().orElse(null),
-                ValueSpelling.USUAL);
+                said.nullWords(),
+                ValueEvidence.NONE);
+        int comments = said.linesAbove().isEmpty() && said.hasHeader()
+                ? CommentFinder.linesAbove(
+                        text,
+                        dialect,
+                        below -> separator(text, below, named, said).separator())
+                : 0;
+        dialect = dialect.withLinesAbove(Math.max(comments, dialect.linesAbove()));
         SeparatorFinder.Found separator = separator(text, dialect, named, said);
         dialect = dialect.withMarks(dialect.marks().withSeparator(separator.separator()));
         List<CsvHead.Row> rows = text.rows(dialect);
@@ -72,18 +77,22 @@ final class DialectFinder {
             dialect = dialect.withLinesAbove(titles);
             rows = text.rows(dialect);
         }
+        titles = Math.max(titles, comments);
         if (said.hasHeader() && said.linesAbove().isEmpty()) {
             MissingHeader.refuse(rows, text.name());
         }
-        ValueSpelling values = values(rows, dialect, said);
+        ValueEvidence values = ValueEvidence.of(
+                rows.stream().skip(dialect.hasHeader() ? 1 : 0).toList(),
+                dialect.marks().separator(),
+                said);
         String why = "separator " + shown(dialect.marks().separator()) + " " + separator.why()
                 + (quote == said.quote() ? "" : ", fields in apostrophes")
-                + (values.decimalMark() == DecimalMark.COMMA ? ", decimal comma" : "")
+                + (values.suggestsComma() ? ", decimal comma" : "")
                 + (titles > 0 ? ", without what stands above its header in line " + (titles + 1) : "");
         boolean isUsual = titles == 0
                 && quote == said.quote()
                 && dialect.marks().separator() == SeparatorFinder.USUAL
-                && values.decimalMark() != DecimalMark.COMMA;
+                && !values.suggestsComma();
         return new Found(dialect.withValues(values, endsWithSeparator), why, isUsual);
     }
 
@@ -136,16 +145,6 @@ final class DialectFinder {
                         .skip(1)
                         .allMatch(row -> row.count() == columns + 1
                                 && row.fields().get(columns).isEmpty());
-    }
-
-    private static ValueSpelling values(List<CsvHead.Row> rows, CsvDialect dialect, CsvOptions said) {
-        List<String> texts = rows.stream()
-                .skip(dialect.hasHeader() ? 1 : 0)
-                .flatMap(row -> row.fields().stream())
-                .toList();
-        boolean isOfSpreadsheet =
-                dialect.marks().separator() == ';' && said.separator().isEmpty();
-        return ValueSpelling.of(texts, said.decimalMark(), said.hasDayFirst(), isOfSpreadsheet);
     }
 
     static String shown(char separator) {

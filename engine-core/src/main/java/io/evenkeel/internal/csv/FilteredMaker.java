@@ -7,6 +7,7 @@ import io.evenkeel.internal.text.Outcomes;
 import io.evenkeel.internal.text.UnclearValueException;
 import io.evenkeel.internal.text.ValueSpelling;
 import io.evenkeel.internal.text.Values;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +43,7 @@ public record FilteredMaker<R>(RowMaker<R> maker, Condition where) implements Ro
                                         .map(column -> maker.columnOf(column, file))
                                         .toList(),
                                 file,
-                                name),
-                        file.dialect().values());
+                                name));
     }
 
     private static final class Filtered<R> extends Bound<R> {
@@ -53,21 +53,20 @@ public record FilteredMaker<R>(RowMaker<R> maker, Condition where) implements Ro
         private final Map<String, Values> path;
         private final List<String> fields;
         private final int[] places;
-        private final ValueSpelling spelling;
+        private final ValueSpelling[] spellings;
 
-        Filtered(
-                Bound<R> rows,
-                Condition where,
-                Map<String, Values> path,
-                List<String> fields,
-                int[] places,
-                ValueSpelling spelling) {
+        Filtered(Bound<R> rows, Condition where, Map<String, Values> path, List<String> fields, int[] places) {
             this.rows = rows;
             this.where = where;
             this.path = path;
             this.fields = fields;
             this.places = places;
-            this.spelling = spelling;
+            this.spellings = Arrays.stream(places).mapToObj(rows::spelling).toArray(ValueSpelling[]::new);
+        }
+
+        @Override
+        ValueSpelling spelling(int column) {
+            return rows.spelling(column);
         }
 
         @Override
@@ -76,12 +75,11 @@ public record FilteredMaker<R>(RowMaker<R> maker, Condition where) implements Ro
             Map<String, Values> row = new HashMap<>(path);
             for (int i = 0; i < places.length; i++) {
                 String column = fields.get(i);
-                row.put(
-                        column,
-                        new Values.Stored(
-                                column,
-                                Columns.text(parser, places[i], column),
-                                (type, text) -> read(parser, column, type, text)));
+                ValueSpelling spelling = spellings[i];
+                String field = Columns.text(parser, places[i], column);
+                Values.Stored value =
+                        new Values.Stored(column, field, (type, text) -> read(parser, spelling, column, type, text));
+                row.put(column, field != null && parser.isNullWord(field) ? value.nullIfInvalid() : value);
             }
             return isWanted(row) ? rows.make(parser) : null;
         }
@@ -97,7 +95,8 @@ public record FilteredMaker<R>(RowMaker<R> maker, Condition where) implements Ro
             }
         }
 
-        private Optional<Object> read(CsvParser parser, String column, Class<?> type, String text) {
+        private static Optional<Object> read(
+                CsvParser parser, ValueSpelling spelling, String column, Class<?> type, String text) {
             try {
                 return spelling.read(type, text);
             } catch (UnclearValueException e) {

@@ -26,14 +26,13 @@ public record ListMaker(List<String> wanted, Set<String> numbers) implements Row
 
     @Override
     public Bound<List<String>> bind(CsvFile file, String name) {
-        int[] places = Columns.find(wanted, file, name);
-        return new Bound<>() {
+        return new BoundStrings<>(wanted, numbers, file, name) {
             @Override
             @SuppressWarnings("NullAway") // nothing is null, as the type's users are told
             List<String> make(CsvParser parser) throws BadFieldException {
-                String[] texts = new String[places.length];
-                for (int i = 0; i < places.length; i++) {
-                    texts[i] = Columns.text(parser, places[i], wanted.get(i), numbers);
+                String[] texts = new String[wanted.size()];
+                for (int i = 0; i < wanted.size(); i++) {
+                    texts[i] = value(parser, i);
                 }
                 return Collections.unmodifiableList(Arrays.asList(texts));
             }

@@ -22,14 +22,13 @@ public record MapMaker(List<String> wanted, Set<String> numbers) implements RowM
 
     @Override
     public Bound<Map<String, String>> bind(CsvFile file, String name) {
-        int[] places = Columns.find(wanted, file, name);
-        return new Bound<>() {
+        return new BoundStrings<>(wanted, numbers, file, name) {
             @Override
             @SuppressWarnings("NullAway") // nothing is null, as the type's users are told
             Map<String, String> make(CsvParser parser) throws BadFieldException {
-                Map<String, String> row = new LinkedHashMap<>(2 * places.length);
-                for (int i = 0; i < places.length; i++) {
-                    row.put(wanted.get(i), Columns.text(parser, places[i], wanted.get(i), numbers));
+                Map<String, String> row = new LinkedHashMap<>(2 * wanted.size());
+                for (int i = 0; i < wanted.size(); i++) {
+                    row.put(wanted.get(i), value(parser, i));
                 }
                 return Collections.unmodifiableMap(row);
             }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Refuses files whose first row has values like those below it and no names, as databases write them: it would be lost. Columns
@@ -24,8 +25,14 @@ final class MissingHeader {
     private static final int SHOWN = 60;
 
     private static final Pattern NUMBER = Pattern.compile("[-+]?\\d{1,18}(?:[.,]\\d{1,18})?");
-    private static final Pattern DATE =
-            Pattern.compile("\\d{4}([-/.])\\d{1,2}\\1\\d{1,2}\\b.*|\\d{1,2}([-/.])\\d{1,2}\\2\\d{4}\\b.*");
+    /** Values that no column above more of their kind is named after: dates, timestamps, times, UUIDs and booleans. */
+    private static final List<Pattern> VALUES = Stream.of(
+                    "\\d{4}([-/.])\\d{1,2}\\1\\d{1,2}(?:(?:\\b|T\\d).*)?|\\d{1,2}([-/.])\\d{1,2}\\2(?:\\d{4}|\\d{2})\\b.*",
+                    "\\d{1,2}:\\d{2}:\\d{2}(?:\\.\\d+)?",
+                    "\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}",
+                    "(?i)true|false")
+            .map(Pattern::compile)
+            .toList();
 
     private MissingHeader() {}
 
@@ -35,7 +42,7 @@ final class MissingHeader {
      * @throws EngineException if the very first one names no columns
      */
     static void refuse(List<CsvHead.Row> rows, String file) {
-        if (rows.size() >= ROWS && isRow(rows)) {
+        if (rows.size() > 1 && isRow(rows)) {
             CsvHead.Row first = rows.get(0);
             String text = String.join(" ", first.fields());
             throw new EngineException(
@@ -58,10 +65,10 @@ final class MissingHeader {
             if (below.isEmpty()) {
                 continue;
             }
-            if (areAll(DATE, name, below)) {
+            if (VALUES.stream().anyMatch(kind -> areAll(kind, name, below))) {
                 return true;
             }
-            if (areAll(NUMBER, name, below)) {
+            if (rows.size() >= ROWS && areAll(NUMBER, name, below)) {
                 numbers.add(number(name));
                 if (isCounted(number(name), below)) {
                     return true;

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.csv;
 
 import io.evenkeel.error.EngineException;
+import io.evenkeel.internal.text.ValueSpelling;
 import java.io.Serializable;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,9 @@ public sealed interface RowMaker<R> extends Serializable permits FilteredMaker, 
          * wanted.
          */
         abstract @Nullable R make(CsvParser parser) throws BadFieldException;
+
+        /** How the numbers and dates of a column are written, by its index. */
+        abstract ValueSpelling spelling(int column);
 
         /** What puts plain rows of a parser into columns; none if rows go one by one. */
         Optional<BoundColumns> columns(CsvParser parser, CsvHeader header) {

@@ -130,7 +130,7 @@ final class TitleFinder {
      * Whether a row names the columns of those below: it has a text for each, no two the same, and one of them above numbers. Without
      * numbers one can't say whether it is a row like the others.
      */
-    private static boolean areNames(List<CsvHead.Row> rows, int header) {
+    static boolean areNames(List<CsvHead.Row> rows, int header) {
         List<String> names = rows.get(header).fields();
         boolean areTexts = names.stream().noneMatch(name -> name.isBlank() || isNumber(name));
         if (!areTexts || Set.copyOf(names).size() < names.size()) {

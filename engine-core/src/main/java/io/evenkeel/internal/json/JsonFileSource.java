@@ -52,6 +52,9 @@ public final class JsonFileSource<R> implements FileSource<R> {
         this.bufferBytes = bufferBytes;
         WantedFiles wanted = WantedFiles.of(input, where);
         TextInput files = TextInput.ofObjects(describe(), wanted, options);
+        if (type.isRecord()) {
+            WrappedRows.reject(describe(), wanted, options, type);
+        }
         FieldChecks.requireConditionColumns(describe(), wanted, options, type);
         this.findings = files.findings();
         this.splits = files.splits();

@@ -66,11 +66,18 @@ final class DateText {
         boolean hasPoints = date.group(2).equals(".");
         Optional<LocalDate> byDay = date(year, second, first);
         Optional<LocalDate> byMonth = hasPoints ? Optional.empty() : date(year, first, second);
-        if (!hasPoints && dayFirst != null && byDay.isPresent() && byMonth.isPresent()) {
+        if (!hasPoints && dayFirst != null) {
+            if ((dayFirst ? byDay : byMonth).isEmpty() && (dayFirst ? byMonth : byDay).isPresent()) {
+                // Not a bad row that could be skipped: the other dates may have been read in the wrong order.
+                throw new UnclearValueException(
+                        "it has the " + (dayFirst ? "month" : "day") + " first, but the column is read with the "
+                                + (dayFirst ? "day" : "month") + " first",
+                        "set dayFirst(" + !dayFirst
+                                + ") if that is the order of all its dates, else read it as a string");
+            }
             return withCentury(year, dayFirst ? byDay : byMonth);
         }
-        Optional<LocalDate> byYear =
-                hasPoints || year.length() > 2 || dayFirst != null ? Optional.empty() : date(first, second, year);
+        Optional<LocalDate> byYear = hasPoints || year.length() > 2 ? Optional.empty() : date(first, second, year);
         List<LocalDate> readings = Stream.of(byDay, byMonth, byYear)
                 .flatMap(Optional::stream)
                 .distinct()

@@ -8,10 +8,19 @@ public enum DecimalMark {
     COMMA,
     /** A point as far as one can say: a comma may group digits or not. */
     USUAL,
+    /** A point, because numbers such as 1.250 were read with it: a number with a decimal comma contradicts them. */
+    ASSUMED_POINT,
+
     /** Either: the file is written as where numbers may have a comma, and none shows that they have. */
     UNCLEAR;
 
-    static DecimalMark of(char mark) {
+    /** Whether numbers in Java's notation mean what they mean in Java. */
+    boolean readsPoint() {
+        return this == POINT || this == USUAL || this == ASSUMED_POINT;
+    }
+
+    /** The mark for a point or a comma. */
+    public static DecimalMark of(char mark) {
         return mark == ',' ? COMMA : POINT;
     }
 }

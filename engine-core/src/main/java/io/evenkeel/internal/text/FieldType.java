@@ -137,9 +137,26 @@ public record FieldType(String title, boolean primitive, Function<String, Object
         return text.isBlank() && parse(text).isEmpty();
     }
 
-    /** Refuses what Java's literals may have and numbers in files do not: a letter behind the digits, hexadecimal digits. */
+    /**
+     * A floating-point number in Java's notation. Accepts the words of C, Python and R for infinity and NaN, and rejects the suffixes
+     * and hexadecimal digits of Java's literals.
+     */
     private static String decimal(String text) {
         char last = text.charAt(text.length() - 1);
+        if (last > '9') {
+            switch (text.toLowerCase(Locale.ROOT)) {
+                case "inf", "+inf", "infinity", "+infinity" -> {
+                    return "Infinity";
+                }
+                case "-inf", "-infinity" -> {
+                    return "-Infinity";
+                }
+                case "nan", "+nan", "-nan" -> {
+                    return "NaN";
+                }
+                default -> {}
+            }
+        }
         boolean hasSuffix = last == 'd' || last == 'D' || last == 'f' || last == 'F';
         if (hasSuffix || text.indexOf('x') >= 0 || text.indexOf('X') >= 0) {
             throw new NumberFormatException(text);

@@ -18,6 +18,9 @@ final class NumberText {
     /** Lakhs and crores: {@code 12,34,567}. */
     private static final Pattern INDIAN = Pattern.compile("[1-9]\\d?(?:,\\d{2})+,\\d{3}");
 
+    private static final String ADVICE =
+            "say what stands before decimals by decimalMark(',') or ('.'), or on the command line by --decimal";
+
     private NumberText() {}
 
     /**
@@ -26,6 +29,14 @@ final class NumberText {
      * @return empty if the text is none
      */
     static Optional<String> plain(String text, DecimalMark mark) throws UnclearValueException {
+        if (mark == DecimalMark.ASSUMED_POINT) {
+            if (shown(text).equals(Optional.of(DecimalMark.COMMA))) {
+                throw new UnclearValueException(
+                        "it has a decimal comma, but earlier numbers of the column were read with a decimal point",
+                        ADVICE);
+            }
+            return plain(text, DecimalMark.USUAL);
+        }
         String number = text.strip().replace('\u2212', '-');
         if (number.endsWith("-") && number.length() > 1) {
             number = "-" + number.substring(0, number.length() - 1).strip();
@@ -88,8 +99,7 @@ final class NumberText {
         throw new UnclearValueException(
                 "it can be " + text.replace(only, '.') + " or "
                         + ungrouped(text, only).orElseThrow(),
-                "say what stands before decimals by decimalMark(',') or ('.'), or on the command line by"
-                        + " --decimal");
+                ADVICE);
     }
 
     private static boolean isSure(DecimalMark mark) {

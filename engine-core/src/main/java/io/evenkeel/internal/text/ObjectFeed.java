@@ -1,6 +1,7 @@
 package io.evenkeel.internal.text;
 
 import io.evenkeel.internal.packing.ByteFeed;
+import java.io.EOFException;
 import java.io.IOException;
 
 /**
@@ -23,6 +24,9 @@ final class ObjectFeed implements ByteFeed {
     /** In how many objects and lists of a row the next byte stands. */
     private int depth;
 
+    /** How many lists around the rows are open. */
+    private int openLists;
+
     private boolean isInString;
     private boolean isEscaped;
 
@@ -38,7 +42,17 @@ final class ObjectFeed implements ByteFeed {
     public int read(byte[] target, int offset, int length) throws IOException {
         while (next == limit) {
             int read = bytes.read(source, 0, source.length);
+            if (read < 0 && openLists > 0 && isInLine) {
+                // The incomplete row is reported first.
+                next = 0;
+                limit = 0;
+                endLine();
+                continue;
+            }
             if (read < 0) {
+                if (openLists > 0) {
+                    throw new EOFException("the JSON list is not closed, so the file is probably truncated");
+                }
                 return -1;
             }
             next = 0;
@@ -60,6 +74,7 @@ final class ObjectFeed implements ByteFeed {
             isEscaped = !isEscaped && value == '\\';
             put(value);
         } else if (depth == 0 && (isBlank(value) || value == ',' || value == '[' || value == ']')) {
+            openLists = Math.max(0, openLists + (value == '[' ? 1 : value == ']' ? -1 : 0));
             endLine();
         } else {
             isInString = value == '"';
@@ -101,8 +116,8 @@ final class ObjectFeed implements ByteFeed {
     }
 
     /**
-     * Whether the first line ends where an object or list goes on in the next one, or behind a comma between objects. A line that
-     * was cut short, with another object below it, does not.
+     * Whether the first line has several objects, or ends where an object or list goes on in the next one, or behind a comma between
+     * objects. A line that was cut short, with another object below it, does not.
      */
     private static boolean goesOn(byte[] head, int from) {
         int open = 0;
@@ -119,6 +134,8 @@ final class ObjectFeed implements ByteFeed {
             if (isText) {
                 i += value == '\\' ? 1 : 0;
                 isText = value != '"';
+            } else if (value == '{' && open == 0 && (last == '}' || last == ',')) {
+                return true;
             } else if (value == '{' || value == '[') {
                 open++;
             } else if (value == '}' || value == ']') {

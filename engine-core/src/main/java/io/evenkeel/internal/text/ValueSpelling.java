@@ -6,14 +6,13 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
-import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How people and their programs write numbers and dates in a file. Immutable.
+ * How people and their programs write numbers and dates in a column. Immutable.
  *
  * @param decimalMark before the decimals of numbers
  * @param dayFirst whether the day stands before the month in dates such as 1/2/2026; null if that is not known
@@ -28,36 +27,9 @@ public record ValueSpelling(
     private static final Set<String> TRUE = Set.of("t", "yes", "y", "1", "on", "wahr", "ja", "vrai", "oui");
     private static final Set<String> FALSE = Set.of("f", "no", "n", "0", "off", "falsch", "nein", "faux", "non");
 
-    /**
-     * What some texts of a file show.
-     *
-     * @param mayHaveComma whether numbers with commas are to be reckoned with though none shows one
-     */
-    public static ValueSpelling of(
-            Collection<String> texts,
-            Optional<Character> saidMark,
-            Optional<Boolean> saidDayFirst,
-            boolean mayHaveComma) {
-        DecimalMark unseen = mayHaveComma ? DecimalMark.UNCLEAR : DecimalMark.USUAL;
-        String currency = only(texts.stream().map(CurrencySign::of)).orElse("");
-        DecimalMark mark = saidMark.map(DecimalMark::of)
-                .orElseGet(() -> only(texts.stream().map(text -> NumberText.shown(CurrencySign.remove(text, currency))))
-                        .orElse(unseen));
-        Boolean dayFirst = saidDayFirst
-                .or(() -> only(texts.stream().map(DateText::shownDayFirst)))
-                .orElse(null);
-        return new ValueSpelling(mark, dayFirst, currency);
-    }
-
-    /** What is shown, if nothing shows anything else. */
-    private static <T> Optional<T> only(java.util.stream.Stream<Optional<T>> shown) {
-        Set<T> different = shown.flatMap(Optional::stream).collect(java.util.stream.Collectors.toSet());
-        return different.size() == 1 ? Optional.of(different.iterator().next()) : Optional.empty();
-    }
-
     /** Whether texts of a type are read as Java writes them first, and {@link #parse} tells of the others. */
     public boolean isUsual(Class<?> type) {
-        return !isNumber(type) || decimalMark == DecimalMark.USUAL || decimalMark == DecimalMark.POINT;
+        return !isNumber(type) || decimalMark.readsPoint();
     }
 
     /**
@@ -93,6 +65,9 @@ public record ValueSpelling(
         try {
             return NumberText.plain(text, decimalMark).flatMap(known::parse);
         } catch (UnclearValueException e) {
+            if (NumberText.shown(text).isPresent()) {
+                throw e; // It has one reading, which contradicts the column.
+            }
             Optional<Object> byPoint = NumberText.plain(text, DecimalMark.POINT).flatMap(known::parse);
             Optional<Object> byComma = NumberText.plain(text, DecimalMark.COMMA).flatMap(known::parse);
             if (byPoint.isPresent() == byComma.isPresent()) {
@@ -102,7 +77,8 @@ public record ValueSpelling(
         }
     }
 
-    static boolean isNumber(Class<?> type) {
+    /** Whether a class is one of numbers. */
+    public static boolean isNumber(Class<?> type) {
         return Number.class.isAssignableFrom(type)
                 || (type.isPrimitive() && type != boolean.class && type != char.class);
     }
@@ -143,7 +119,7 @@ public record ValueSpelling(
      * @throws UnclearValueException if it can be two
      */
     public String plainNumber(String text) throws UnclearValueException {
-        boolean isPlain = hasNoMark(text) || decimalMark == DecimalMark.POINT || decimalMark == DecimalMark.USUAL;
+        boolean isPlain = hasNoMark(text) || decimalMark.readsPoint();
         for (int i = 0; isPlain && i < text.length(); i++) {
             char character = text.charAt(i);
             isPlain = (character >= '0' && character <= '9') || character == '.' || (character == '-' && i == 0);

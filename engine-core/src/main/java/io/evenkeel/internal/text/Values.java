@@ -102,6 +102,7 @@ public sealed interface Values {
         private @Nullable IdentityHashMap<Object, Integer> known;
         private @Nullable Class<?> convertedTo;
         private Values converted = this;
+        private boolean isNullIfInvalid;
 
         /**
          * A value of a column.
@@ -137,11 +138,17 @@ public sealed interface Values {
             return converted;
         }
 
+        /** Makes it null for each class that it is no value of, and returns it. */
+        public Stored nullIfInvalid() {
+            isNullIfInvalid = true;
+            return this;
+        }
+
         /** A string that is no value of the class stays as it is: the row is rejected if it is selected. */
         private Values parsed(String text, Class<?> type) {
             Optional<Object> parsed = reading.read(type, text);
             if (parsed.isEmpty()) {
-                return text.isBlank() ? NONE : this;
+                return isNullIfInvalid || text.isBlank() ? NONE : this;
             }
             return ValueOrder.isComparedAsString(type)
                     ? new Stored(column, ValueOrder.withNames(parsed.get()), reading)

@@ -100,6 +100,43 @@ class JsonLinesTest {
         });
     }
 
+    record Item(@Nullable Long id, @Nullable String name) {}
+
+    record Page(List<Item> results) {}
+
+    @Test
+    void rowsInsideAnObjectAreAnErrorThatNamesTheField() throws Exception {
+        String page = "{\"results\":[{\"id\":1,\"name\":\"lamp\"}]}";
+        for (String text : List.of(
+                page,
+                page + "\n" + page,
+                "{\"id\":7," + page.substring(1),
+                "{\"results\":[]}",
+                "{\"results\":{\"id\":1}}")) {
+            assertThatThrownBy(() -> records(text, Item.class)).hasMessageContaining("nested in 'results'");
+        }
+        assertThat(records(page, Page.class)).containsExactly(new Page(List.of(new Item(1L, "lamp"))));
+        assertThat(records(page + "\n{\"id\":2,\"name\":\"rug\"}", Item.class))
+                .containsExactly(new Item(null, null), new Item(2L, "rug"));
+        assertThat(records("{\"tags\":[]}\n{\"tags\":[]}", Item.class)).hasSize(2);
+    }
+
+    @Test
+    void aListThatIsNotClosedIsAnError() {
+        for (String text :
+                List.of("[\n{\"id\":1},\n", "[{\"id\":1}", "[{\"name\":\"]\"}", "[{\"id\":1}]\n[{\"id\":2}")) {
+            assertThatThrownBy(() -> records(text, Item.class)).hasMessageContainingAll("things.jsonl", "not closed");
+        }
+    }
+
+    @Test
+    void concatenatedObjectsAreRows() throws Exception {
+        for (String between : List.of("", " ", ",")) {
+            assertThat(records("{\"id\":1,\"name\":\"}{\"}" + between + "{\"id\":2}\n{\"id\":3}", Item.class))
+                    .containsExactly(new Item(1L, "}{"), new Item(2L, null), new Item(3L, null));
+        }
+    }
+
     @Test
     void recordsOfRecordsListsAndMaps() throws Exception {
         assertThat(records("""
@@ -182,7 +219,7 @@ class JsonLinesTest {
         assertBad("{\"x\":null}", Point.class, "'x'", "there is none");
         assertBad("{\"x\":{}}", Point.class, "'x'", "{…");
         assertBad("[1]", Point.class, "the line is no object");
-        assertBad("{\"x\":1} {\"x\":2}", Point.class, "something stands behind");
+        assertBad("{\"x\":1} 2", Point.class, "something stands behind");
         assertBad("{\"x\":1", Point.class, "it is no JSON");
         assertBad("{\"x\":01}", Point.class, "it is no JSON");
         assertBad("{\"id\":1,\"good\":true,\"points\":[{\"x\":1},{\"x\":\"q\"}]}", Thing.class, "'points[1].x'", "'q'");

@@ -1,0 +1,53 @@
+package io.evenkeel.internal.csv;
+
+import io.evenkeel.internal.text.UnclearValueException;
+import io.evenkeel.internal.text.ValueSpelling;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Makes rows of the strings in some columns of a file. Confined to one thread. */
+abstract class BoundStrings<R> extends RowMaker.Bound<R> {
+
+    private final List<String> wanted;
+    private final int[] places;
+    private final IntFunction<ValueSpelling> spellings;
+
+    /** For each wanted column, how its numbers are written; null if its strings stay as they are. */
+    private final @Nullable ValueSpelling[] numbers;
+
+    /** @param plainNumbers the columns whose numbers are converted to Java's notation */
+    BoundStrings(List<String> wanted, Set<String> plainNumbers, CsvFile file, String name) {
+        this.wanted = wanted;
+        this.places = Columns.find(wanted, file, name);
+        int[] converted = IntStream.range(0, places.length)
+                .filter(i -> plainNumbers.contains(wanted.get(i)))
+                .toArray();
+        this.spellings =
+                file.spellings(Arrays.stream(converted).mapToObj(i -> places[i]).collect(Collectors.toSet()), Set.of());
+        this.numbers = new ValueSpelling[places.length];
+        for (int i : converted) {
+            numbers[i] = spellings.apply(places[i]);
+        }
+    }
+
+    @Override
+    final ValueSpelling spelling(int column) {
+        return spellings.apply(column);
+    }
+
+    /** The value of a wanted column in the current row. */
+    final @Nullable String value(CsvParser parser, int index) throws BadFieldException {
+        String text = Columns.text(parser, places[index], wanted.get(index));
+        ValueSpelling spelling = numbers[index];
+        try {
+            return text == null || spelling == null ? text : spelling.plainNumber(text);
+        } catch (UnclearValueException e) {
+            throw parser.unclear(wanted.get(index), String.valueOf(text), e);
+        }
+    }
+}

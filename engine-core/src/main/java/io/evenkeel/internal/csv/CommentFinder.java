@@ -1,0 +1,58 @@
+package io.evenkeel.internal.csv;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Finds comment lines above the header. A header or a row may start with {@code #} too, so lines are skipped only if the row below
+ * them can be nothing but the header; other files that appear to have comments are rejected. Stateless.
+ */
+final class CommentFinder {
+
+    private CommentFinder() {}
+
+    /**
+     * How many lines are skipped as comments.
+     *
+     * @param separator detects the separator of the rows of a dialect
+     * @throws EngineException if the lines may be comments or not
+     */
+    static int linesAbove(CsvHead head, CsvDialect dialect, Function<CsvDialect, Character> separator) {
+        List<String> comments = head.leadingComments();
+        if (comments.isEmpty()) {
+            return 0;
+        }
+        CsvDialect below = dialect.withLinesAbove(comments.size());
+        try {
+            below = below.withMarks(below.marks().withSeparator(separator.apply(below)));
+        } catch (EngineException e) {
+            return 0; // The separator is detected again, with these lines.
+        }
+        List<CsvHead.Row> rows = head.rows(below);
+        List<CsvHead.Row> top = head.rows(below.withLinesAbove(0));
+        if (rows.isEmpty() || top.isEmpty()) {
+            return 0;
+        }
+        int width = rows.get(0).count();
+        boolean hasNamesBelow = TitleFinder.areNames(rows, 0);
+        boolean fitsTable =
+                top.stream().filter(row -> row.line() <= comments.size()).allMatch(row -> row.count() == width);
+        boolean lacksOneName = comments.size() == 1 && width > 2 && top.get(0).count() == width - 1;
+        if (hasNamesBelow && !fitsTable && !lacksOneName && !top.get(0).isWrong()) {
+            return comments.size();
+        }
+        boolean isProse =
+                comments.stream().allMatch(line -> line.isBlank() || line.startsWith("# ") || line.equals("#"));
+        if (fitsTable ? !isProse || (!hasNamesBelow && comments.size() == 1) : lacksOneName) {
+            return 0;
+        }
+        throw new EngineException(
+                ErrorCode.MALFORMED_INPUT,
+                head.name() + " starts with " + comments.size() + (comments.size() == 1 ? " line" : " lines")
+                        + " beginning with '#'. To skip them as comments, use skipLines(" + comments.size()
+                        + "), or on the command line --skip-lines " + comments.size()
+                        + "; if one of them is the header, give the number of lines above it");
+    }
+}

@@ -1,0 +1,133 @@
+package io.evenkeel.internal.json;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.file.FilePiece;
+import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.text.LineScan;
+import io.evenkeel.internal.text.TextOptions;
+import io.evenkeel.internal.text.WantedFiles;
+import java.util.HashSet;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+
+/**
+ * Rejects an input whose rows are nested in its objects, as in {@code {"results": [...]}}, which would be read as rows of nulls.
+ * Objects are read until one shows that the rows are at the top level: usually the first one. Confined to one thread.
+ */
+final class WrappedRows {
+
+    private static final int MAX_DEPTH = 4;
+
+    private final JsonFactory factory = JsonObjects.factory();
+    private final RecordColumns components;
+
+    /** The components that are read from paths, and so are no evidence. */
+    private final Set<Integer> inPaths = new HashSet<>();
+
+    /** The components that have a field at the top level of some object. */
+    private final Set<Integer> atTop = new HashSet<>();
+
+    /** The nested place whose objects have fields for the most components, and for how many. */
+    private String bestPlace = "";
+
+    private int bestCount;
+    private boolean isBestInList;
+
+    /** Whether objects have lists that are not read: a response without rows has an empty one. */
+    private boolean hasLists;
+
+    private int objectsOfFile;
+
+    private WrappedRows(Class<?> type) {
+        this.components = RecordColumns.of(type);
+    }
+
+    /** @param source what reads the input, for messages */
+    static void reject(String source, WantedFiles files, TextOptions options, Class<?> type) {
+        WrappedRows check = new WrappedRows(type);
+        for (FilePiece file : files.read()) {
+            file.file()
+                    .columns()
+                    .forEach(column ->
+                            check.components.componentOf(column.name()).ifPresent(check.inPaths::add));
+            check.objectsOfFile = 0;
+            if (check.inPaths.size() == check.components.names().size()
+                    || !LineScan.forEachObject(file, options, check::needsMore)) {
+                return;
+            }
+        }
+        if (check.isSuspect()) {
+            throw new EngineException(
+                    ErrorCode.MALFORMED_INPUT,
+                    source + ": its objects have fields for " + check.atTop.size() + " of the components of "
+                            + type.getName()
+                            + "; the rows appear to be nested in '" + check.bestPlace
+                            + "'. Read a record with a component for that field, and flatMap it to the rows");
+        }
+    }
+
+    private boolean isSuspect() {
+        if (!atTop.isEmpty()) {
+            return isBestInList && bestCount > atTop.size();
+        }
+        return bestCount > 0 || (hasLists && objectsOfFile <= 1);
+    }
+
+    private boolean needsMore(String line) {
+        try (JsonParser json = factory.createParser(ObjectReadContext.empty(), line)) {
+            if (json.nextToken() != JsonToken.START_OBJECT) {
+                return line.isBlank();
+            }
+            objectsOfFile++;
+            atTop.addAll(fields(json, "", 0, false));
+            return isSuspect();
+        } catch (JacksonException e) {
+            return false; // The job reports or skips the line.
+        }
+    }
+
+    /** Reads an object to its end, and returns the components that it has fields for. */
+    private Set<Integer> fields(JsonParser json, String place, int depth, boolean isInList) {
+        Set<Integer> found = new HashSet<>();
+        while (json.nextToken() == JsonToken.PROPERTY_NAME) {
+            String name = json.currentName();
+            JsonToken value = json.nextToken();
+            OptionalInt component = components.componentOf(name);
+            if (component.isPresent() && !inPaths.contains(component.getAsInt())) {
+                found.add(component.getAsInt());
+            }
+            if (component.isPresent() || depth == MAX_DEPTH) {
+                json.skipChildren();
+            } else {
+                nested(json, value, AnyValue.below(place, name), depth + 1, isInList);
+            }
+        }
+        return found;
+    }
+
+    private void nested(JsonParser json, @Nullable JsonToken value, String place, int depth, boolean isInList) {
+        if (value == JsonToken.START_OBJECT) {
+            int count = fields(json, place, depth, isInList).size();
+            if (count > bestCount) {
+                bestPlace = place;
+                bestCount = count;
+                isBestInList = isInList;
+            }
+        } else if (value == JsonToken.START_ARRAY) {
+            hasLists = true;
+            bestPlace = bestPlace.isEmpty() ? place : bestPlace;
+            for (JsonToken next = json.nextToken();
+                    next != null && next != JsonToken.END_ARRAY;
+                    next = json.nextToken()) {
+                nested(json, next, place, depth, true);
+            }
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.evenkeel.internal.text;
+
+import java.io.Serializable;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the first values of one column show of how its numbers and dates are written. Where they disagree, the majority decides,
+ * and the others are rejected when they are read. Immutable.
+ *
+ * @param mark the decimal mark; null if no value shows it
+ * @param hasAmbiguousPoint whether a value such as {@code 1.250} is among them
+ * @param dayFirst whether the day precedes the month; null if no value shows it
+ * @param currencies the currency signs next to numbers
+ */
+public record ColumnEvidence(
+        @Nullable DecimalMark mark,
+        boolean hasAmbiguousPoint,
+        @Nullable Boolean dayFirst,
+        Set<String> currencies) implements Serializable {
+
+    /** Of a column that shows nothing. */
+    public static final ColumnEvidence NONE = new ColumnEvidence(null, false, null, Set.of());
+
+    private static final Pattern AMBIGUOUS_POINT = Pattern.compile("\\s*[-+]?[1-9]\\d{0,2}\\.\\d{3}\\s*");
+
+    /** Copies the signs. */
+    public ColumnEvidence {
+        currencies = Set.copyOf(currencies);
+    }
+
+    /** Examines the values of a column. */
+    public static ColumnEvidence of(List<String> values) {
+        List<String> numbers = values.stream()
+                .map(value -> CurrencySign.remove(value, CurrencySign.of(value).orElse("")))
+                .toList();
+        return new ColumnEvidence(
+                majority(numbers.stream().map(NumberText::shown)).orElse(null),
+                numbers.stream()
+                        .anyMatch(number -> AMBIGUOUS_POINT.matcher(number).matches()),
+                majority(values.stream().map(value -> DateText.shownDayFirst(value.strip())))
+                        .orElse(null),
+                values.stream().map(CurrencySign::of).flatMap(Optional::stream).collect(Collectors.toSet()));
+    }
+
+    /** The most frequent answer; of equally frequent ones, the first. */
+    private static <T> Optional<T> majority(Stream<Optional<T>> answers) {
+        Map<T, Integer> counts = new LinkedHashMap<>();
+        answers.flatMap(Optional::stream).forEach(answer -> counts.merge(answer, 1, Integer::sum));
+        return counts.keySet().stream()
+                .reduce((best, next) -> counts.getOrDefault(next, 0) > counts.getOrDefault(best, 0) ? next : best);
+    }
+}

@@ -1,0 +1,142 @@
+package io.evenkeel.internal.csv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.internal.file.BadRows;
+import io.evenkeel.internal.operator.RecordedTask;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Detection takes evidence only from the columns that it concerns, and a contradiction is an error. */
+class ValueEvidenceTest {
+
+    @TempDir
+    private Path directory;
+
+    record Shoe(String sizes, double kg) {}
+
+    record Weight(@Nullable Double kg) {}
+
+    record Pair(double kg, double price) {}
+
+    record Day(LocalDate day) {}
+
+    private <R> List<R> read(String text, Class<R> type, CsvOptions options, BadRows badRows) throws Exception {
+        Files.writeString(directory.resolve("a.csv"), text);
+        return CsvRows.read(
+                CsvFileSource.of(CsvInput.of(directory.toString(), options), new RecordMaker<>(type, true), badRows),
+                new RecordedTask(0, 0));
+    }
+
+    private <R> List<R> read(String text, Class<R> type) throws Exception {
+        return read(text, type, CsvRows.options(), new BadRows.Refuse());
+    }
+
+    private List<List<String>> rows(String text) throws Exception {
+        return CsvRows.read(Files.writeString(directory.resolve("a.csv"), text), CsvRows.options());
+    }
+
+    @Test
+    void stringsAndUnreadColumnsDoNotDecideTheDecimalMark() throws Exception {
+        assertThat(read("sizes,kg\n\"40,42\",1.250\n", Shoe.class)).containsExactly(new Shoe("40,42", 1.25));
+        assertThat(read("sizes,kg\n\"40,42\",1.250\n", Weight.class)).containsExactly(new Weight(1.25));
+        for (String unclear :
+                List.of("sizes,kg\n\"1,2\",\"1,250\"\n", "sizes;kg\n40,42;1.250\n", "sizes\tkg\n40,42\t1.250\n")) {
+            assertThatThrownBy(() -> read(unclear, Shoe.class)).hasMessageContaining("decimalMark");
+        }
+    }
+
+    @Test
+    void otherNumericColumnsDecideWhereAColumnShowsNothing() throws Exception {
+        assertThat(read("kg;price\n1.250;2,5\n", Pair.class)).containsExactly(new Pair(1250, 2.5));
+        assertThat(read("kg;price\n1.5;2,5\n1.250;1.250\n", Pair.class))
+                .containsExactly(new Pair(1.5, 2.5), new Pair(1.25, 1250));
+    }
+
+    @Test
+    void aPathIsNotWrittenLikeItsFile() throws Exception {
+        Files.writeString(Files.createDirectory(directory.resolve("kg=1.125")).resolve("a.csv"), "id;price\n1;2,5\n");
+        assertThat(CsvRows.read(
+                        CsvFileSource.of(
+                                CsvInput.of(directory.toString(), CsvRows.options()),
+                                new RecordMaker<>(Pair.class, true),
+                                new BadRows.Refuse()),
+                        new RecordedTask(0, 0)))
+                .containsExactly(new Pair(1.125, 2.5));
+    }
+
+    @Test
+    void aDecimalCommaInALaterRowOrAnotherFileIsAnError() throws Exception {
+        assertThatThrownBy(() -> read("id,kg\n" + "a,1.250\n".repeat(200) + "b,\"2,5\"\n", Weight.class))
+                .hasMessageContainingAll("line 202", "decimalMark");
+        Files.writeString(directory.resolve("b.csv"), "id,kg\na,\"2,5\"\n");
+        assertThatThrownBy(() -> read("id,kg\na,1.250\n", Weight.class))
+                .hasMessageContainingAll("a.csv", "decimalMark");
+    }
+
+    @Test
+    void aDateInTheOtherOrderIsAnErrorThatIsNotSkipped() {
+        assertThatThrownBy(() -> read(
+                        "day\n03/04/2026\n03/25/2026\n",
+                        Day.class,
+                        CsvRows.options().withDayFirst(true),
+                        new BadRows.Skip()))
+                .hasMessageContainingAll("03/25/2026", "dayFirst(false)");
+        assertThatThrownBy(() -> read("day\n" + "25/03/2026\n".repeat(200) + "03/25/2026\n", Day.class))
+                .hasMessageContainingAll("line 202", "month first");
+        assertThatThrownBy(() -> read("note,day\n25/03/2026,03/04/2026\n", Day.class))
+                .hasMessageContaining("dayFirst");
+    }
+
+    @Test
+    void wordsForNullInfinityAndNaN() throws Exception {
+        assertThat(read(
+                        "kg\nNA\nNULL\n\"NA\"\ninf\n-Inf\nnan\n",
+                        Weight.class,
+                        CsvRows.options().withNullWord("NA").withNullWord("NULL"),
+                        new BadRows.Refuse()))
+                .extracting(Weight::kg)
+                .containsExactly(null, null, null, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY, Double.NaN);
+    }
+
+    @Test
+    void theSeparatorOfAVeryLongHeaderIsDetected() throws Exception {
+        String header = IntStream.range(0, 3000)
+                .mapToObj(i -> "the_measurement_of_probe_" + i)
+                .collect(Collectors.joining("\t"));
+        assertThat(rows(header + "\n" + ("1\t".repeat(2999) + "1\n").repeat(30)))
+                .hasSize(30)
+                .allMatch(row -> row.size() == 3000);
+    }
+
+    @Test
+    void aFirstRowOfValuesIsNoHeader() {
+        for (String value :
+                List.of("2026-01-01T10:00:00.000Z", "1/2/26", "10:00:00", "true", new UUID(1, 2).toString())) {
+            assertThatThrownBy(() -> rows("north," + value + "\nsouth," + value + "\n"))
+                    .hasMessageContaining("withoutHeader");
+        }
+    }
+
+    @Test
+    void commentsAboveTheHeaderAreSkippedOrNamed() throws Exception {
+        List<List<String>> table = List.of(List.of("a", "1"), List.of("b", "2"));
+        assertThat(rows("# one, two\n# it's 5\" wide\n#\nname,n\na,1\nb,2\n")).isEqualTo(table);
+        assertThat(rows("# one\n\nname;n\na;1\nb;2\n")).isEqualTo(table);
+        assertThat(rows("#name,n\na,1\nb,2\n")).isEqualTo(table);
+        assertThat(rows("# name,n\na,1\nb,2\n")).isEqualTo(table);
+        assertThatThrownBy(() -> rows("# one, two\nname,n\na,1\nb,2\n"))
+                .hasMessageContainingAll("comments", "skipLines(1)");
+        assertThatThrownBy(() -> rows("# one\n# two\nname;city\na;b\n")).hasMessageContaining("skipLines(2)");
+        assertThatThrownBy(() -> rows("# one\nname;n\na;1\n# two\nb;2\n")).hasMessageContainingAll("line 4", "comment");
+    }
+}
