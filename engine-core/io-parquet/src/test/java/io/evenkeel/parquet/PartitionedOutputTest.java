@@ -8,6 +8,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.file.Compression;
+import io.evenkeel.file.Condition;
 import io.evenkeel.stats.LongAccumulator;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,6 +70,28 @@ class PartitionedOutputTest {
 
     private String path(String name) {
         return directory.resolve(name).toString();
+    }
+
+    record Tagged(int id, @Nullable String region, @Nullable String city) {}
+
+    @Test
+    void emptyStringsGoToTheNullPartitionAndComeBackEmpty() throws IOException {
+        List<Tagged> rows = List.of(
+                new Tagged(1, "", null),
+                new Tagged(2, null, ""),
+                new Tagged(3, "", ""),
+                new Tagged(4, null, null),
+                new Tagged(5, "a=", ""));
+        session.of(rows).writeCsv(path("out")).partitionBy("region", "city").saveRecords(Tagged.class);
+        try (Stream<Path> all = Files.walk(directory.resolve("out"))) {
+            assertThat(all.map(Path::toString)).noneMatch(name -> name.endsWith("="));
+        }
+        assertThat(session.csv(path("out")).records(Tagged.class).collect()).containsExactlyInAnyOrderElementsOf(rows);
+        assertThat(session.csv(path("out/region=__HIVE_DEFAULT_PARTITION__"))
+                        .where(Condition.column("city").equalTo(""))
+                        .rows("id")
+                        .collect())
+                .containsExactlyInAnyOrder(List.of("2"), List.of("3"));
     }
 
     private static List<Sale> sales(int count) {

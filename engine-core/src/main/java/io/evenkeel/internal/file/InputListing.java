@@ -256,7 +256,10 @@ public final class InputListing {
         if (file.path() instanceof LocalPath local && !Files.isReadable(local.path())) {
             throw new EngineException(ErrorCode.INPUT_UNREADABLE, file.path() + " can't be read: permission denied");
         }
-        files.add(InputFile.of(StoredFile.of(file), columns).whole());
+        files.add(InputFile.of(
+                        StoredFile.of(file),
+                        EmptyPartitionValues.restored(columns, entry.path().name()))
+                .whole());
     }
 
     /** Says why an entry of a directory is none of a file or a directory, such as a link that leads nowhere. */

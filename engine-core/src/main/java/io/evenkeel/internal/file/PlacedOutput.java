@@ -73,7 +73,7 @@ record PlacedOutput<T>(
 
         OpenPlace(AttemptOutput attempt, String name, TaskContext context) {
             this.attempt = attempt;
-            this.name = name + format.suffix() + compression.suffix();
+            this.name = name;
             this.context = context;
             this.file = attempt.path(name);
         }
@@ -97,7 +97,7 @@ record PlacedOutput<T>(
         }
 
         private RowWriter<T> open() {
-            String inOutput = path + "/" + name;
+            String inOutput = EmptyPartitionValues.filePath(path, name, format.suffix() + compression.suffix());
             file = attempt.path(inOutput);
             try {
                 CountedStream counted = new CountedStream(attempt.create(inOutput));
