@@ -106,14 +106,14 @@ public final class CsvReader {
     }
 
     /**
-     * What stands before the decimals of numbers, {@code '.'} or {@code ','}; what the first rows of each file show unless said.
+     * What stands before the decimals of numbers, {@code '.'} or {@code ','}; by default it is detected for each column.
      * The other one may group digits.
      */
     public CsvReader decimalMark(char mark) {
         return with(options.withDecimalMark(mark));
     }
 
-    /** Whether the day stands before the month in dates such as 1/2/2026; what the first rows of each file show unless said. */
+    /** Whether the day stands before the month in dates such as 1/2/2026; by default it is detected for each column. */
     public CsvReader dayFirst(boolean dayFirst) {
         return with(options.withDayFirst(dayFirst));
     }
