@@ -20,6 +20,7 @@ import io.evenkeel.internal.combine.QuantileSummary;
 import io.evenkeel.internal.combine.SameValue;
 import io.evenkeel.internal.combine.TopCombiner;
 import io.evenkeel.internal.lambda.ElementAt;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -93,18 +94,42 @@ public final class Aggregators {
     /** The value whose field is smallest. Example: {@code Aggregators.min(City::people)}. */
     public static <V, C extends Comparable<? super C>> Aggregator<V, V> min(
             SerializableFunction<? super V, ? extends C> field) {
-        return min(SerializableComparator.<V, C>comparing(field));
+        return LambdaAnalyzer.isPure(field)
+                ? min(SerializableComparator.<V, C>comparing(field))
+                : Aggregators.min(Aggregators.<V, C>byField())
+                        .on(Aggregators.<V, C>withField(field))
+                        .mapped(Pair::value);
     }
 
     /** The value whose field is largest. */
     public static <V, C extends Comparable<? super C>> Aggregator<V, V> max(
             SerializableFunction<? super V, ? extends C> field) {
-        return max(SerializableComparator.<V, C>comparing(field));
+        return LambdaAnalyzer.isPure(field)
+                ? max(SerializableComparator.<V, C>comparing(field))
+                : Aggregators.max(Aggregators.<V, C>byField())
+                        .on(Aggregators.<V, C>withField(field))
+                        .mapped(Pair::value);
     }
 
     /** Some value: the first that comes to hand, which is the first in the data where nothing was shuffled. */
     public static <V> Aggregator<V, V> first() {
         return reducing((first, second) -> first);
+    }
+
+    /** Pairs a value with its field, so that an impure function runs once per value and not once per comparison. */
+    private static <V, C> SerializableFunction<V, Pair<C, V>> withField(
+            SerializableFunction<? super V, ? extends C> field) {
+        return value -> new Pair<>(field.apply(value), value);
+    }
+
+    private static <V, C extends Comparable<? super C>> SerializableComparator<Pair<C, V>> byField() {
+        return SerializableComparator.<Pair<C, V>, C>comparing(Pair::key);
+    }
+
+    private static <V, C> List<V> valuesOf(List<Pair<C, V>> pairs) {
+        List<V> values = new ArrayList<>();
+        pairs.forEach(pair -> values.add(pair.value()));
+        return values;
     }
 
     private static <V> Aggregator<V, V> reducing(SerializableBiFunction<V, V, V> function) {
@@ -122,7 +147,11 @@ public final class Aggregators {
     /** The values whose fields are largest, largest first. Example: {@code Aggregators.top(3, City::people)}. */
     public static <V, C extends Comparable<? super C>> Aggregator<V, List<V>> top(
             int count, SerializableFunction<? super V, ? extends C> field) {
-        return top(count, SerializableComparator.<V, C>comparing(field));
+        return LambdaAnalyzer.isPure(field)
+                ? top(count, SerializableComparator.<V, C>comparing(field))
+                : Aggregators.top(count, Aggregators.<V, C>byField())
+                        .on(Aggregators.<V, C>withField(field))
+                        .mapped(Aggregators::valuesOf);
     }
 
     /** How many different values there are, compared as keys are; all of them are kept. */

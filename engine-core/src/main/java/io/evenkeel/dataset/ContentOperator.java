@@ -20,6 +20,11 @@ record ContentOperator<T>() implements Operator<T, Pair<Long, T>> {
     }
 
     @Override
+    public boolean isBuiltInPure() {
+        return true;
+    }
+
+    @Override
     public boolean isRowByRow() {
         return true;
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.dataset;
 
+import io.evenkeel.dataset.Materializations.Lifetime;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableBiConsumer;
@@ -213,7 +214,18 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
      * either side, and keeps the right one in memory or on disk.
      */
     public <U> KeyedDataset<T, U> cartesian(Dataset<U> other) {
-        return merged("cartesian", other, new MergeOperator.Cartesian());
+        requireSameSession("cartesian", other);
+        CallSite site = CallSites.of("cartesian");
+        List<PlanNode> inputs = List.of(readPerPartitionOf(other, site), other.readPerPartitionOf(this, site));
+        return KeyedDataset.ofPairs(
+                session, new MergeNode(session.newNode(), site, inputs, new MergeOperator.Cartesian()));
+    }
+
+    /** These rows as an input that is read once for each partition of another dataset. */
+    private PlanNode readPerPartitionOf(Dataset<?> other, CallSite site) {
+        return other.node.partitions() == 1
+                ? node
+                : session.materializations().forOneAction(site, node, Lifetime.OF_DATASET);
     }
 
     /**
@@ -376,10 +388,10 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
 
     private PlanNode sorted(CallSite site, SerializableFunction<?, ?> key, boolean isDescending) {
         Partitioning ranges = new Partitioning.Range(session.shufflePartitions(node), isDescending);
-        return reduce(
-                site,
-                ReduceOperator.Sort.inOrder(isDescending),
-                exchange(site, Projections.untyped(key), SameValue.function(), ranges));
+        Side side = KeyedDataset.projected(session, node, site, key, SameValue.function())
+                .forRangeSampling(site)
+                .side(Optional.empty());
+        return Reductions.plan(session, site, ReduceOperator.Sort.inOrder(isDescending), List.of(side), ranges);
     }
 
     /** The rows with equal keys next to each other, in as many places as there are tasks for them; nothing is sampled for it. */

@@ -3,6 +3,7 @@ package io.evenkeel.dataset;
 import io.evenkeel.aggregate.Aggregator;
 import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.aggregate.Statistics;
+import io.evenkeel.dataset.Materializations.Lifetime;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableBiFunction;
@@ -13,10 +14,14 @@ import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.function.SerializableToDoubleFunction;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.codec.ValueCopier;
+import io.evenkeel.internal.operator.MapOperator;
 import io.evenkeel.internal.operator.PartitionAction;
 import io.evenkeel.internal.operator.RowPlaces;
 import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.plan.Determinism;
+import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.Purity;
 import io.evenkeel.record.Pair;
 import java.io.Serializable;
 import java.time.Duration;
@@ -223,7 +228,7 @@ public abstract sealed class DatasetActions<T> permits Dataset {
     /** The rows with the smallest values of a field, smallest first. Example: {@code cities.takeOrdered(3, City::people)}. */
     public <C extends Comparable<? super C>> List<T> takeOrdered(
             int rows, SerializableFunction<? super T, ? extends C> field) {
-        return smallest(checked("takeOrdered", field), rows, SerializableComparator.<T, C>comparing(field));
+        return this.<C>smallestBy(checked("takeOrdered", field), rows, field, false);
     }
 
     /** The same in an order of the JDK's, such as {@code Comparator.naturalOrder()}. */
@@ -240,15 +245,32 @@ public abstract sealed class DatasetActions<T> permits Dataset {
 
     /** The rows with the largest values of a field, largest first. Example: {@code cities.top(3, City::people)}. */
     public <C extends Comparable<? super C>> List<T> top(int rows, SerializableFunction<? super T, ? extends C> field) {
-        CallSite site = checked("top", field);
-        return smallest(
-                site, rows, SerializableComparator.<T, C>comparing(field).reversed());
+        return this.<C>smallestBy(checked("top", field), rows, field, true);
     }
 
     /** The same in an order of the JDK's, such as {@code Comparator.naturalOrder()}. */
     public List<T> top(int rows, Comparator<? super T> order) {
         CallSite site = CallSites.of("top");
         return smallest(site, rows, GivenOrder.<T>of(site, order).reversed());
+    }
+
+    private <C extends Comparable<? super C>> List<T> smallestBy(
+            CallSite site, int rows, SerializableFunction<? super T, ? extends C> field, boolean isReversed) {
+        if (Purity.isPure(field)) {
+            SerializableComparator<T> order = SerializableComparator.<T, C>comparing(field);
+            return smallest(site, rows, isReversed ? order.reversed() : order);
+        }
+        SerializableComparator<Pair<C, T>> order = DecoratedRows.byField();
+        List<T> found = new ArrayList<>();
+        mappedRows(site, DecoratedRows.<T, C>decorate(field))
+                .smallest(site, rows, isReversed ? order.reversed() : order)
+                .forEach(pair -> found.add(pair.value()));
+        return found;
+    }
+
+    private <R> DatasetActions<R> mappedRows(CallSite site, SerializableFunction<T, R> function) {
+        MapOperator<T, R> map = new MapOperator<>(site.operation(), function);
+        return new Dataset<>(session, new PipeNode(session.newNode(), site, node, map, Determinism.DETERMINATE));
     }
 
     private List<T> smallest(CallSite site, int rows, SerializableComparator<? super T> order) {
@@ -283,8 +305,7 @@ public abstract sealed class DatasetActions<T> permits Dataset {
     /** The row with the smallest value of a field; none where there are no rows. */
     public <C extends Comparable<? super C>> Optional<T> min(SerializableFunction<? super T, ? extends C> field) {
         CallSite site = checked("min", field);
-        return smallest(site, 1, SerializableComparator.<T, C>comparing(field)).stream()
-                .findFirst();
+        return this.<C>smallestBy(site, 1, field, false).stream().findFirst();
     }
 
     /** The same in an order of the JDK's. */
@@ -296,8 +317,7 @@ public abstract sealed class DatasetActions<T> permits Dataset {
     /** The row with the largest value of a field; none where there are no rows. */
     public <C extends Comparable<? super C>> Optional<T> max(SerializableFunction<? super T, ? extends C> field) {
         CallSite site = checked("max", field);
-        return smallest(site, 1, SerializableComparator.<T, C>comparing(field).reversed()).stream()
-                .findFirst();
+        return this.<C>smallestBy(site, 1, field, true).stream().findFirst();
     }
 
     /** The same in an order of the JDK's. */
@@ -406,6 +426,21 @@ public abstract sealed class DatasetActions<T> permits Dataset {
         if (ranges < 1) {
             throw new EngineException(ErrorCode.INVALID_ARGUMENT, site + ": needs at least one range, not " + ranges);
         }
+        PlanNode numbers = mappedRows(site, row -> number.applyAsDouble(row)).node;
+        PlanNode cached = session.materializations().forSeveralJobs(site, numbers, Lifetime.OF_DATASET);
+        if (cached == numbers) {
+            return evenHistogram(site, number, ranges);
+        }
+        try {
+            DatasetActions<Double> computed = new Dataset<>(session, cached);
+            return computed.evenHistogram(site, Double::doubleValue, ranges);
+        } finally {
+            session.materializations().release(cached);
+        }
+    }
+
+    /** Runs two jobs: one for the bounds, and one that counts. */
+    private Histogram evenHistogram(CallSite site, SerializableToDoubleFunction<? super T> number, int ranges) {
         Statistics found = summarize(site, Aggregators.<T>statistics(number)).orElse(Statistics.ofNothing());
         if (found.count() == 0
                 || !(Math.abs(found.min()) <= Double.MAX_VALUE && Math.abs(found.max()) <= Double.MAX_VALUE)) {

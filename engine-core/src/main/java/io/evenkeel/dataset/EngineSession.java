@@ -79,6 +79,7 @@ public final class EngineSession implements AutoCloseable {
     private final @Nullable EventLog log;
     private final @Nullable ShownLog shown;
     private final KeptDatasets kept;
+    private final Materializations materializations = new Materializations(this);
     /** Tells what belongs to this session from what belongs to others in functions, which may have hold of both. */
     private final long token = ThreadLocalRandom.current().nextLong();
 
@@ -396,6 +397,10 @@ public final class EngineSession implements AutoCloseable {
         return codecs;
     }
 
+    Materializations materializations() {
+        return materializations;
+    }
+
     int slots() {
         return runner.slots();
     }
@@ -457,7 +462,9 @@ public final class EngineSession implements AutoCloseable {
         CsvCuts.settle(this, plan);
         RangeBounds.settle(this, plan);
         DrawnPlaces.settle(this, plan);
+        materializations.beforeJob(plan);
         runner.run(plan, action, partitions, site, results);
+        materializations.afterJob(plan);
         kept.tellChanges();
     }
 

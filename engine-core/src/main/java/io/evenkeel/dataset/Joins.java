@@ -5,7 +5,6 @@ import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PlanNode;
-import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.ReduceOperator;
 import java.util.List;
 import java.util.Optional;
@@ -28,18 +27,20 @@ final class Joins {
             return join(site, type, left, right, OptionalInt.empty());
         }
         left.requireSameSession(site.operation(), right);
+        SkewRewriting rewriting = new PlanRewriting(left.session, site);
+        KeyedDataset<K, ?> other = type.givesPairs() ? right : right.withoutValues(site);
         // How keys are spread depends on the number of partitions, so another number is another plan.
-        return Joins.<K, R>spread(site, type, left, right, skew.get())
-                .plannedBy(
-                        partitions -> spread(site, type, left, right, skew.get().inPartitions(partitions)));
+        return Joins.<K, R>spread(rewriting, type, left, other, skew.get())
+                .plannedBy(partitions ->
+                        spread(rewriting, type, left, other, skew.get().inPartitions(partitions)));
     }
 
     @SuppressWarnings("unchecked") // the type says what the values are
     private static <K, R> KeyedDataset<K, R> spread(
-            CallSite site, JoinType type, KeyedDataset<K, ?> left, KeyedDataset<K, ?> right, Skew skew) {
-        SkewRewriting rewriting = new PlanRewriting(left.session, site);
-        return (KeyedDataset<K, R>)
-                left.session.strategies(site).join(rewriting, type, left.withoutSkew(), right.withoutSkew(), skew);
+            SkewRewriting rewriting, JoinType type, KeyedDataset<K, ?> left, KeyedDataset<K, ?> right, Skew skew) {
+        return (KeyedDataset<K, R>) left.session
+                .strategies(rewriting.callSite())
+                .join(rewriting, type, left.withoutSkew(), right.withoutSkew(), skew);
     }
 
     /** The same into so many partitions. */
@@ -48,11 +49,7 @@ final class Joins {
         left.requireSameSession(site.operation(), right);
         Side keys = type.givesPairs()
                 ? right.side(Optional.empty())
-                : new Side(
-                        right.base,
-                        Projections.untyped(right.key()),
-                        Projections.untyped(new Projections.Constant<>(1L)),
-                        Optional.of(Distinct.ONE_PER_KEY));
+                : right.withoutValues(site).side(Optional.of(Distinct.ONE_PER_KEY));
         ReduceOperator join = new ReduceOperator.Join(type);
         List<Side> sides = List.of(left.side(Optional.empty()), keys);
         PlanNode plan = wanted.isEmpty()

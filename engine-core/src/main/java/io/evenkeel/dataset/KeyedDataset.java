@@ -2,6 +2,7 @@ package io.evenkeel.dataset;
 
 import io.evenkeel.aggregate.Aggregator;
 import io.evenkeel.aggregate.Aggregators;
+import io.evenkeel.dataset.Materializations.Lifetime;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.Partitioner;
@@ -25,7 +26,10 @@ import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.Projections;
+import io.evenkeel.internal.plan.Purity;
 import io.evenkeel.internal.plan.ReduceOperator;
+import io.evenkeel.internal.rule.OptimizerSettings;
+import io.evenkeel.internal.rule.RuleName;
 import io.evenkeel.record.Groups;
 import io.evenkeel.record.Pair;
 import java.io.Serializable;
@@ -177,21 +181,62 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     /** The pairs that pass the test. Keeps partitions and order. */
     /** The keys, one for each row. Keeps partitions and order. */
     public Dataset<K> keys() {
-        return new Dataset<>(session, projection("keys", key));
+        return new Dataset<>(session, projection("keys", key, value, new Projections.PairKey<>()));
     }
 
     /** The values, one for each row. Keeps partitions and order. */
     public Dataset<V> values() {
-        return new Dataset<>(session, projection("values", value));
+        return new Dataset<>(session, projection("values", value, key, new Projections.PairValue<>()));
     }
 
-    private PlanNode projection(String operation, SerializableFunction<Object, ?> function) {
+    /** One half of each pair. The pair is made only if the function of the other half has to be called. */
+    private PlanNode projection(
+            String operation,
+            SerializableFunction<Object, ?> wanted,
+            SerializableFunction<Object, ?> unused,
+            SerializableFunction<Pair<K, V>, ?> ofPair) {
+        boolean skipsUnused = isRemovable(unused);
         return new PipeNode(
                 session.newNode(),
                 CallSites.of(operation),
-                base,
-                new MapOperator<>(operation, function),
+                skipsUnused ? base : node,
+                skipsUnused ? new MapOperator<>(operation, wanted) : new MapOperator<>(operation, ofPair),
                 Determinism.DETERMINATE);
+    }
+
+    private boolean isRemovable(SerializableFunction<Object, ?> function) {
+        return Purity.callsNoUserFunction(function)
+                || (OptimizerSettings.from(session.configuration()).isEnabled(RuleName.ELIMINATE_PURE_CALLS)
+                        && Purity.isRemovable(function));
+    }
+
+    /** The same keys, each with the value 1; the value function is still called unless it is removable. */
+    KeyedDataset<K, Long> withoutValues(CallSite site) {
+        SerializableFunction<Object, Long> one = new Projections.Constant<>(1L);
+        return projected(session, base, site, key, isRemovable(value) ? one : Projections.inTurn(value, one));
+    }
+
+    /** The same pairs for an exchange by range, which reads them twice: first to sample the keys. */
+    KeyedDataset<K, V> forRangeSampling(CallSite site) {
+        PlanNode pairs = session.materializations().forOneAction(site, node, Lifetime.UNTIL_SHUFFLED);
+        return pairs == node ? this : ofPairs(session, pairs);
+    }
+
+    /** The same pairs, read from a node that has the same rows. */
+    KeyedDataset<K, V> readFrom(PlanNode pairs) {
+        return pairs == node ? this : KeyedDataset.<K, V>ofPairs(session, pairs).with(fanout, combines, skew);
+    }
+
+    /** The same pairs with key and value functions that may be called any number of times. */
+    private KeyedDataset<K, V> withPureProjections() {
+        return Purity.isPure(key) && Purity.isPure(value) ? this : ofPairs(session, node);
+    }
+
+    /** The values paired with a field of theirs; hints for the next operation stay. */
+    private <C> KeyedDataset<K, Pair<C, V>> decorated(
+            CallSite site, SerializableFunction<? super V, ? extends C> field) {
+        return this.<Pair<C, V>>mapped(site, DecoratedRows.<V, C>decorate(field))
+                .with(fanout, combines, skew);
     }
 
     /**
@@ -348,7 +393,7 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
                     ErrorCode.INVALID_ARGUMENT,
                     site + ": a sample is a fraction above 0 and up to 1, not " + sampleFraction);
         }
-        return KeyCounting.distribution(session, this, sampleFraction, site);
+        return KeyCounting.distribution(session, withPureProjections(), sampleFraction, site);
     }
 
     SerializableFunction<Object, K> key() {
@@ -381,7 +426,13 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     /** The same in the natural order of a field, null first. Example: {@code visits.sortedGroups(Visit::time)}. */
     public <C extends Comparable<? super C>> KeyedDataset<K, Iterable<V>> sortedGroups(
             SerializableFunction<? super V, ? extends C> field) {
-        return sortedGroups(checked("sortedGroups", field), SerializableComparator.<V, C>comparing(field));
+        CallSite site = checked("sortedGroups", field);
+        if (Purity.isPure(field)) {
+            return sortedGroups(site, SerializableComparator.<V, C>comparing(field));
+        }
+        return this.<C>decorated(site, field)
+                .sortedGroups(site, DecoratedRows.<V, C>byField())
+                .mapped(site, DecoratedRows.Undecorated<C, V>::new);
     }
 
     /** The same in an order of the JDK's, such as {@code Comparator.reverseOrder()}. */
@@ -401,10 +452,16 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
      */
     public <C extends Comparable<? super C>> KeyedDataset<K, V> latestByKey(
             SerializableFunction<? super V, ? extends C> time) {
-        SerializableComparator<V> order = SerializableComparator.comparing(time);
-        return combined(
-                checked("latestByKey", time),
-                Combiners.reducing((V one, V other) -> order.compare(one, other) < 0 ? other : one));
+        CallSite site = checked("latestByKey", time);
+        return Purity.isPure(time)
+                ? largestByKey(site, SerializableComparator.<V, C>comparing(time))
+                : this.<C>decorated(site, time)
+                        .largestByKey(site, DecoratedRows.<V, C>byField())
+                        .mapped(site, new Projections.PairValue<>());
+    }
+
+    private KeyedDataset<K, V> largestByKey(CallSite site, SerializableComparator<V> order) {
+        return combined(site, Combiners.reducing((V one, V other) -> order.compare(one, other) < 0 ? other : one));
     }
 
     /**
@@ -417,6 +474,15 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
         if (gap.isNegative()) {
             throw new EngineException(ErrorCode.INVALID_ARGUMENT, site + ": a gap can't be negative: " + gap);
         }
+        return Purity.isPure(time)
+                ? sessions(site, time, gap)
+                : this.<Instant>decorated(site, time)
+                        .sessions(site, new Projections.PairKey<>(), gap)
+                        .mapped(site, new Projections.PairValue<>());
+    }
+
+    private KeyedDataset<Pair<K, Instant>, V> sessions(
+            CallSite site, SerializableFunction<? super V, Instant> time, Duration gap) {
         KeyedDataset<K, Iterable<V>> groups = sortedGroups(site, SerializableComparator.<V, Instant>comparing(time));
         return ofPairs(session, groups.pipe(site, new FlatMapOperator<>(new SessionStarts<K, V>(time, gap))));
     }
@@ -519,7 +585,7 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
      */
     public KeyedDataset<K, V> partitionByRange() {
         CallSite site = CallSites.of("partitionByRange");
-        return placed(site, new Partitioning.Range(session.shufflePartitions(base), false));
+        return forRangeSampling(site).placed(site, new Partitioning.Range(session.shufflePartitions(base), false));
     }
 
     /**
@@ -586,10 +652,13 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     private KeyedDataset<K, V> sortedPairs(CallSite site, Partitioning partitioning) {
         ReduceOperator sort =
                 ReduceOperator.Sort.inOrder(partitioning instanceof Partitioning.Range range && range.isDescending());
+        // The key is both the sort key and part of the row, so its function is called twice.
+        KeyedDataset<K, V> rows =
+                (partitioning instanceof Partitioning.Range ? forRangeSampling(site) : this).withPureProjections();
         Side side = new Side(
-                base,
-                Projections.untyped(key),
-                Projections.untyped(new Projections.ToPair<>(key, value)),
+                rows.base,
+                Projections.untyped(rows.key),
+                Projections.untyped(new Projections.ToPair<>(rows.key, rows.value)),
                 Optional.empty());
         return ofPairs(session, Reductions.plan(session, site, sort, List.of(side), partitioning));
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.dataset;
 
+import io.evenkeel.dataset.Materializations.Lifetime;
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.operator.NumberOperator;
@@ -20,12 +21,14 @@ final class Numbering {
     }
 
     /** From 0 without gaps; counts first where there is more than one partition. */
-    static <T> PlanNode byIndex(Dataset<T> rows, CallSite site) {
-        int partitions = rows.node.partitions();
+    static <T> PlanNode byIndex(Dataset<T> input, CallSite site) {
+        int partitions = input.node.partitions();
         if (partitions == 1) {
-            return rows.pipeInOrder(
+            return input.pipeInOrder(
                     site, new NumberOperator<T, Pair<T, Long>>("zipWithIndex", new long[1], 1, new long[0], behind()));
         }
+        Dataset<T> rows = new Dataset<>(
+                input.session, input.session.materializations().forSeveralJobs(site, input.node, Lifetime.OF_DATASET));
         TreeMap<PartitionIndex, Long> counts = new TreeMap<>();
         rows.session.<T, Long>run(rows.node, Actions.countEach(), site, counts::put);
         long[] expected = counts.values().stream().mapToLong(Long::longValue).toArray();

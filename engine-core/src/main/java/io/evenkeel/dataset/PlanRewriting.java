@@ -2,6 +2,7 @@ package io.evenkeel.dataset;
 
 import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.config.Configuration;
+import io.evenkeel.dataset.Materializations.Lifetime;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.combine.Combiner;
 import io.evenkeel.internal.dataset.SkewRewriting;
@@ -11,19 +12,25 @@ import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.plan.PipeNode;
+import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Builds plans as the operations of this package do, for one call of the user. Immutable. */
+/** Builds plans as the operations of this package do, for one call of the user. Thread-safe. */
 final class PlanRewriting implements SkewRewriting {
 
     private final EngineSession session;
     private final CallSite site;
     private final @Nullable Combiner<Object, Object> combiner;
+
+    /** The temporary caches by their input, for an operation that is planned again with another number of partitions. */
+    private final Map<PlanNode, PlanNode> materialized = new ConcurrentHashMap<>();
 
     /** An operation that combines nothing. */
     PlanRewriting(EngineSession session, CallSite site) {
@@ -109,6 +116,21 @@ final class PlanRewriting implements SkewRewriting {
     @Override
     public LongAccumulator counter(String name) {
         return session.longAccumulator(name);
+    }
+
+    @Override
+    public <K, V> KeyedDataset<K, V> materialize(KeyedDataset<K, V> rows) {
+        PlanNode cached = materialized.get(rows.node);
+        if (cached == null || !session.materializations().isTemporary(cached)) {
+            cached = session.materializations().forSeveralJobs(site, rows.node, Lifetime.UNTIL_SHUFFLED);
+            materialized.put(rows.node, cached);
+        }
+        return rows.readFrom(cached);
+    }
+
+    @Override
+    public void release(KeyedDataset<?, ?> rows) {
+        session.materializations().expire(rows.node);
     }
 
     @Override

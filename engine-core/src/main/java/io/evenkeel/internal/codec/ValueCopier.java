@@ -55,11 +55,6 @@ public final class ValueCopier {
         return isScalar(argument) || result != argument ? result : copy(result);
     }
 
-    /** Whether {@link #copy} returns every object of the value's class as it is. */
-    public static boolean isShared(@Nullable Object value) {
-        return value == null || CopyStrategy.of(value.getClass()).kind() == CopyStrategy.Kind.SHARED;
-    }
-
     private static boolean isScalar(@Nullable Object value) {
         return value instanceof Long || value instanceof Integer || value instanceof Double || value instanceof String;
     }

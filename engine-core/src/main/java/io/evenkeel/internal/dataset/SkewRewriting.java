@@ -60,6 +60,15 @@ public interface SkewRewriting {
     /** A counter with a name that tells what for. */
     LongAccumulator counter(String name);
 
+    /**
+     * The same rows for a strategy that reads them before the operation does. Unless their functions are proven pure, a job
+     * writes them to a temporary cache, so that these functions run once per row.
+     */
+    <K, V> KeyedDataset<K, V> materialize(KeyedDataset<K, V> rows);
+
+    /** Notes that the operation does not read rows from {@link #materialize} again. */
+    void release(KeyedDataset<?, ?> rows);
+
     /** Which keys have most rows. Runs a job. */
     <K> KeyDistribution<K> sample(KeyedDataset<K, ?> rows, double fraction);
 

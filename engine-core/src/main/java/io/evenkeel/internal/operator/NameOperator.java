@@ -7,6 +7,11 @@ import io.evenkeel.operator.TaskContext;
 public record NameOperator<T>(String name) implements Operator<T, T> {
 
     @Override
+    public boolean isBuiltInPure() {
+        return true;
+    }
+
+    @Override
     public boolean isRowByRow() {
         return true;
     }

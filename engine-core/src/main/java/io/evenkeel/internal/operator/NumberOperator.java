@@ -41,6 +41,11 @@ public final class NumberOperator<I, O> implements Operator<I, O> {
     }
 
     @Override
+    public boolean isBuiltInPure() {
+        return true;
+    }
+
+    @Override
     public boolean isRowByRow() {
         return expected.length == 0;
     }

@@ -29,6 +29,11 @@ public interface Operator<I, O> extends Serializable {
         return false;
     }
 
+    /** Whether it calls no user function and has no side effect, so that running it again is unobservable. */
+    default boolean isBuiltInPure() {
+        return false;
+    }
+
     /** Puts the operator on top of its input; closing the result closes the input. */
     Records<O> open(Records<I> input, TaskContext context) throws Exception;
 }

@@ -18,6 +18,11 @@ public record ResampleOperator<T>(double fraction, long seed, RowPlaces places) 
     }
 
     @Override
+    public boolean isBuiltInPure() {
+        return true;
+    }
+
+    @Override
     public boolean isRowByRow() {
         return true;
     }

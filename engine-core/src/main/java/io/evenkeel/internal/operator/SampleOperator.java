@@ -13,6 +13,11 @@ public record SampleOperator<T>(String name, double from, double to, long seed, 
         implements DrawingOperator<T, T> {
 
     @Override
+    public boolean isBuiltInPure() {
+        return true;
+    }
+
+    @Override
     public boolean isRowByRow() {
         return true;
     }

@@ -175,6 +175,27 @@ public final class Projections {
         }
     }
 
+    /** The user functions that a function consists of: itself, unless it is one of this class. */
+    static List<Object> userFunctions(Object function) {
+        List<?> parts;
+        if (function instanceof Then<?, ?, ?> then) {
+            parts = List.of(then.first(), then.second());
+        } else if (function instanceof InTurn<?, ?> several) {
+            parts = several.functions();
+        } else if (function instanceof ToPair<?, ?, ?> pair) {
+            parts = List.of(pair.key(), pair.value());
+        } else if (function instanceof ToPairs<?, ?, ?> pairs) {
+            parts = List.of(pairs.key(), pairs.values());
+        } else if (function instanceof Fold<?> fold) {
+            parts = List.of(fold.function());
+        } else {
+            boolean isBuiltIn = function instanceof SameValue
+                    || (function instanceof Record && function.getClass().getEnclosingClass() == Projections.class);
+            return isBuiltIn ? List.of() : List.of(function);
+        }
+        return parts.stream().flatMap(part -> userFunctions(part).stream()).toList();
+    }
+
     /** The same function, seen with other types. */
     @SuppressWarnings("unchecked") // what flows is what the user's types say; a plan holds functions of Object
     public static <A, B> SerializableFunction<A, B> untyped(SerializableFunction<?, ?> function) {

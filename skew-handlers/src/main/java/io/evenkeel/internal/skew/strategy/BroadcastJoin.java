@@ -2,7 +2,6 @@ package io.evenkeel.internal.skew.strategy;
 
 import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.dataset.KeyedDataset;
-import io.evenkeel.dataset.SkewStep;
 import io.evenkeel.dataset.SkewStep.Side;
 import io.evenkeel.internal.column.ColumnJoin;
 import io.evenkeel.internal.column.HeldSide;
@@ -24,36 +23,30 @@ final class BroadcastJoin {
 
     private BroadcastJoin() {}
 
-    /** The join, unless no side that may be broadcast is small enough. */
-    static <K, V, W> Optional<KeyedDataset<K, Object>> join(
+    /**
+     * The join, unless the build side takes more than a limit in bytes.
+     *
+     * @param side which side of the join the build side is
+     */
+    static <K> Optional<KeyedDataset<K, Object>> join(
             SkewRewriting rewriting,
             JoinType type,
-            KeyedDataset<K, V> left,
-            KeyedDataset<K, W> right,
-            SkewStep.BroadcastSide step) {
-        long limit = step.threshold()
-                .orElseGet(
-                        () -> StrategySettings.from(rewriting.configuration()).broadcastThreshold())
-                .bytes();
-        for (Side side : new Side[] {Side.RIGHT, Side.LEFT}) {
-            boolean isWanted = step.side().map(wanted -> wanted == side).orElse(true);
-            if (isWanted && Legality.mayCopy(type, side)) {
-                KeyedDataset<K, ?> fetched = side == Side.LEFT ? left : right;
-                KeyedDataset<K, ?> stream = side == Side.LEFT ? right : left;
-                Optional<HashedRows> small =
-                        SmallSide.fetch(rewriting, fetched, limit, type.matchesNull(), type.givesPairs());
-                if (small.isPresent()) {
-                    return Optional.of(joined(rewriting, type, side, stream, small.get()));
-                }
-                LoggerFactory.getLogger(BroadcastJoin.class)
-                        .info(
-                                "{}: the {} side takes more than {} bytes and is not broadcast",
-                                rewriting.callSite(),
-                                side,
-                                limit);
-            }
+            Side side,
+            KeyedDataset<K, ?> build,
+            KeyedDataset<K, ?> stream,
+            long limit) {
+        Optional<HashedRows> small = SmallSide.fetch(rewriting, build, limit, type.matchesNull(), type.givesPairs());
+        if (small.isEmpty()) {
+            LoggerFactory.getLogger(BroadcastJoin.class)
+                    .info(
+                            "{}: the {} side takes more than {} bytes, or too much of the heap, and is not broadcast",
+                            rewriting.callSite(),
+                            side,
+                            limit);
+            return Optional.empty();
         }
-        return Optional.empty();
+        rewriting.release(build);
+        return Optional.of(joined(rewriting, type, side, stream, small.get()));
     }
 
     private static <K, S> KeyedDataset<K, Object> joined(
@@ -73,6 +66,11 @@ final class BroadcastJoin {
         @Override
         public String name() {
             return type.describe() + ", " + (small == Side.LEFT ? "left" : "right") + " side broadcast";
+        }
+
+        @Override
+        public boolean isBuiltInPure() {
+            return true;
         }
 
         @Override

@@ -35,12 +35,15 @@ final class JoinRewrite<K, V, W> {
         if (step instanceof SkewStep.DropKeys drop) {
             drop(drop.keys());
         } else if (step instanceof SkewStep.DropHottest drop) {
+            left = rewriting.materialize(left);
             drop(KeyDropping.hottest(rewriting, left, drop));
         } else if (step instanceof SkewStep.Partitions wanted) {
             partitions = OptionalInt.of(wanted.partitions());
         } else if (step instanceof SkewStep.BroadcastSide broadcast) {
-            joined = BroadcastJoin.join(rewriting, type, left, right, broadcast);
+            broadcast(broadcast);
         } else if (step instanceof SkewStep.SplitKeys split) {
+            left = rewriting.materialize(left);
+            right = rewriting.materialize(right);
             split(SplitKeyJoin.sample(rewriting, type, left, right, split));
         } else if (step instanceof SkewStep.SaltAll salt) {
             joined = Optional.of(
@@ -48,6 +51,26 @@ final class JoinRewrite<K, V, W> {
         } else if (step instanceof SkewStep.Auto) {
             auto();
         }
+    }
+
+    /** Tries each side that may be broadcast. A side that turns out too large is read again by a later step. */
+    private void broadcast(SkewStep.BroadcastSide step) {
+        long limit = step.threshold()
+                .orElseGet(
+                        () -> StrategySettings.from(rewriting.configuration()).broadcastThreshold())
+                .bytes();
+        if (mayBroadcast(step, Side.RIGHT)) {
+            right = rewriting.materialize(right);
+            joined = BroadcastJoin.join(rewriting, type, Side.RIGHT, right, left, limit);
+        }
+        if (joined.isEmpty() && mayBroadcast(step, Side.LEFT)) {
+            left = rewriting.materialize(left);
+            joined = BroadcastJoin.join(rewriting, type, Side.LEFT, left, right, limit);
+        }
+    }
+
+    private boolean mayBroadcast(SkewStep.BroadcastSide step, Side side) {
+        return step.side().orElse(side) == side && Legality.mayCopy(type, side);
     }
 
     private void drop(List<Object> keys) {

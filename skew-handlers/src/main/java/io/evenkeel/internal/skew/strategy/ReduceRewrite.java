@@ -28,10 +28,12 @@ final class ReduceRewrite<K, V, C> {
         if (step instanceof SkewStep.DropKeys drop) {
             drop(drop.keys());
         } else if (step instanceof SkewStep.DropHottest drop) {
+            rows = rewriting.materialize(rows);
             drop(KeyDropping.hottest(rewriting, rows, drop));
         } else if (step instanceof SkewStep.Partitions wanted) {
             partitions = OptionalInt.of(wanted.partitions());
         } else if (step instanceof SkewStep.TwoStage stages) {
+            rows = stages.hotKeys().isEmpty() ? rows : rewriting.materialize(rows);
             reduced = Optional.of(TwoStageAggregation.combine(rewriting, rows, stages, partitions));
         } else if (step instanceof SkewStep.Auto) {
             take(Defaults.TWO_STAGE);

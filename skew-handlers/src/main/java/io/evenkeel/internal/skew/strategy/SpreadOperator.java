@@ -25,6 +25,11 @@ record SpreadOperator<K, V>(
         implements Operator<Pair<K, V>, Pair<SaltedKey, V>> {
 
     @Override
+    public boolean isBuiltInPure() {
+        return true;
+    }
+
+    @Override
     public Records<Pair<SaltedKey, V>> open(Records<Pair<K, V>> input, TaskContext context) throws Exception {
         Salts salts = Salts.of(promise, context);
         Places places = new Places(reducers);

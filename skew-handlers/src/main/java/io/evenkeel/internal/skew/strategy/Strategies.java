@@ -109,7 +109,8 @@ public final class Strategies implements SkewStrategies {
         if (step instanceof SkewStep.DropKeys drop) {
             return KeyDropping.drop(rewriting, rows, drop.keys());
         } else if (step instanceof SkewStep.DropHottest drop) {
-            return KeyDropping.drop(rewriting, rows, KeyDropping.hottest(rewriting, rows, drop));
+            KeyedDataset<K, V> sampled = rewriting.materialize(rows);
+            return KeyDropping.drop(rewriting, sampled, KeyDropping.hottest(rewriting, sampled, drop));
         }
         throw misplaced(rewriting.callSite(), step + " drops no keys");
     }

@@ -10,6 +10,11 @@ import io.evenkeel.record.Pair;
 record StripOperator<K, V>() implements Operator<Pair<SaltedKey, V>, Pair<K, V>> {
 
     @Override
+    public boolean isBuiltInPure() {
+        return true;
+    }
+
+    @Override
     public String name() {
         return "strip salts";
     }

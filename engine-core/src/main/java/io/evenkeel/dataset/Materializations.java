@@ -1,0 +1,161 @@
+package io.evenkeel.dataset;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.plan.CacheNode;
+import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.plan.ExchangeNode;
+import io.evenkeel.internal.plan.MergeNode;
+import io.evenkeel.internal.plan.MergeOperator;
+import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.PlanOrder;
+import io.evenkeel.internal.plan.Purity;
+import io.evenkeel.storage.StorageLevel;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
+
+/**
+ * Temporary caches for inputs that the engine reads more than once: to sample keys, to count rows, to try a broadcast. An
+ * input whose functions are all proven pure is recomputed instead. Any other is written to local disk once, so that its
+ * functions run once per row and every reader sees the same rows. The disk is used so that no memory is taken from the
+ * program's own caches. Thread-safe: a synchronized map.
+ */
+final class Materializations {
+
+    /** When a temporary cache is removed. Every one is removed when no dataset refers to it any more. */
+    enum Lifetime {
+        /** After the first job that has shuffled its rows; later jobs read the shuffle. */
+        UNTIL_SHUFFLED,
+        /** After the next job that does not read it. */
+        UNTIL_UNUSED,
+        /** No earlier. */
+        OF_DATASET
+    }
+
+    private final EngineSession session;
+    private final Map<PlanNode, Lifetime> temporary = Collections.synchronizedMap(new WeakHashMap<>());
+
+    Materializations(EngineSession session) {
+        this.session = session;
+    }
+
+    /** The rows for several readers within one action, which share its shuffles. The first reader fills the cache. */
+    PlanNode forOneAction(CallSite site, PlanNode rows, Lifetime lifetime) {
+        return isPure(rows, false) ? rows : cache(site, rows, lifetime);
+    }
+
+    /**
+     * The rows for several jobs that are planned separately, and so may not share shuffles. Fills the cache at once; rows
+     * that can't be serialized are recomputed.
+     */
+    PlanNode forSeveralJobs(CallSite site, PlanNode rows, Lifetime lifetime) {
+        if (isPure(rows, true)) {
+            return rows;
+        }
+        CacheNode cached = cache(site, rows, lifetime);
+        return fill(cached) ? cached : rows;
+    }
+
+    /** Whether a node is a temporary cache that has not been removed. */
+    boolean isTemporary(PlanNode node) {
+        return temporary.containsKey(node);
+    }
+
+    /** Notes that no later job is expected to read a node, if it is a temporary cache. */
+    void expire(PlanNode node) {
+        temporary.replace(node, Lifetime.UNTIL_SHUFFLED, Lifetime.UNTIL_UNUSED);
+    }
+
+    /** Removes a node's rows now, if it is a temporary cache. */
+    void release(PlanNode node) {
+        if (temporary.remove(node) != null) {
+            session.unpersist((CacheNode) node);
+        }
+    }
+
+    /** Fills the inputs of cartesian products: tasks that run at the same time would each compute the same partition. */
+    void beforeJob(PlanNode plan) {
+        if (temporary.isEmpty()) {
+            return;
+        }
+        for (PlanNode node : PlanOrder.of(plan)) {
+            if (node instanceof MergeNode merge && merge.operator() instanceof MergeOperator.Cartesian) {
+                for (PlanNode input : merge.inputs()) {
+                    if (input instanceof CacheNode cached
+                            && isTemporary(cached)
+                            && session.kept(cached) < cached.partitions()) {
+                        fill(cached);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Removes the caches whose lifetime ends with this job. */
+    void afterJob(PlanNode plan) {
+        if (temporary.isEmpty()) {
+            return;
+        }
+        List<PlanNode> nodes = PlanOrder.of(plan);
+        Set<PlanNode> shuffled = new HashSet<>();
+        for (int i = nodes.size() - 1; i >= 0; i--) {
+            if (nodes.get(i) instanceof ExchangeNode || shuffled.contains(nodes.get(i))) {
+                shuffled.addAll(nodes.get(i).inputs());
+            }
+        }
+        Map<PlanNode, Lifetime> present;
+        synchronized (temporary) {
+            present = Map.copyOf(temporary);
+        }
+        present.forEach((node, lifetime) -> {
+            boolean hasEnded = switch (lifetime) {
+                case UNTIL_SHUFFLED -> shuffled.contains(node);
+                case UNTIL_UNUSED -> !nodes.contains(node);
+                case OF_DATASET -> false;
+            };
+            if (hasEnded) {
+                release(node);
+            }
+        });
+    }
+
+    private CacheNode cache(CallSite site, PlanNode rows, Lifetime lifetime) {
+        CacheNode cached = session.cache(site, rows, StorageLevel.DISK_ONLY);
+        temporary.put(cached, lifetime);
+        return cached;
+    }
+
+    /** Computes all partitions; returns false, and removes the cache, if the rows can't be serialized. */
+    private boolean fill(CacheNode cached) {
+        CallSite site = new CallSite(
+                "materialize for " + cached.callSite().operation(),
+                cached.callSite().place());
+        try {
+            session.<Object, Long>run(cached, Actions.countEach(), site, (partition, rows) -> {});
+            return true;
+        } catch (EngineException e) {
+            release(cached);
+            if (e.code() != ErrorCode.VALUE_NOT_SERIALIZABLE) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** Whether recomputing the rows calls only pure functions. The program's own caches are trusted to hold their rows. */
+    private boolean isPure(PlanNode rows, boolean acrossShuffles) {
+        List<PlanNode> recomputed = PlanOrder.of(rows, node -> {
+            boolean isStored = node instanceof CacheNode cached && session.isKept(cached);
+            return isStored
+                    ? List.of()
+                    : node.inputs().stream()
+                            .filter(input -> acrossShuffles || !(input instanceof ExchangeNode))
+                            .toList();
+        });
+        return recomputed.stream().allMatch(Purity::hasPureFunctions);
+    }
+}

@@ -1,0 +1,102 @@
+package io.evenkeel.internal.plan;
+
+import io.evenkeel.internal.combine.AllNumbers;
+import io.evenkeel.internal.combine.CoMomentsCombiner;
+import io.evenkeel.internal.combine.Combiner;
+import io.evenkeel.internal.combine.MomentsCombiner;
+import io.evenkeel.internal.combine.ObjectCombiner;
+import io.evenkeel.internal.combine.PartsCombiner;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
+import io.evenkeel.internal.operator.FilterOperator;
+import io.evenkeel.internal.operator.FlatMapOperator;
+import io.evenkeel.internal.operator.MapMultiOperator;
+import io.evenkeel.internal.operator.MapOperator;
+import io.evenkeel.internal.operator.Operator;
+import java.util.List;
+
+/**
+ * Determines whether the user functions in a plan are proven pure, so that running them again or not at all is unobservable.
+ * Comparators and partitioners are left out: they have no promised number of calls. Stateless.
+ */
+public final class Purity {
+
+    private Purity() {}
+
+    /** Whether a function, which may be composed by {@link Projections}, is deterministic and has no side effects. */
+    public static boolean isPure(Object function) {
+        return Projections.userFunctions(function).stream().allMatch(LambdaAnalyzer::isPure);
+    }
+
+    /** Whether such a function is pure and can't throw. */
+    public static boolean isRemovable(Object function) {
+        return Projections.userFunctions(function).stream().allMatch(LambdaAnalyzer::isRemovable);
+    }
+
+    /** Whether a function only takes pairs apart or puts them together. */
+    public static boolean callsNoUserFunction(Object function) {
+        return Projections.userFunctions(function).isEmpty();
+    }
+
+    /** Whether the functions that a node itself calls are pure; its inputs are not considered. */
+    public static boolean hasPureFunctions(PlanNode node) {
+        if (node instanceof PipeNode pipe) {
+            return isPureOperator(pipe.operator());
+        } else if (node instanceof ExchangeNode exchange) {
+            return isPure(exchange.key())
+                    && isPure(exchange.value())
+                    && exchange.combiner().map(Purity::isPureCombiner).orElse(true);
+        } else if (node instanceof ReduceNode reduce) {
+            return !(reduce.operator() instanceof ReduceOperator.Aggregate aggregate)
+                    || isPureMerge(aggregate.combiner());
+        } else if (node instanceof MergeNode merge) {
+            return isPureOperator(merge.operator());
+        }
+        return true;
+    }
+
+    private static boolean isPureOperator(Operator<?, ?> operator) {
+        if (operator instanceof MapOperator<?, ?> map) {
+            return isPure(map.function());
+        } else if (operator instanceof FilterOperator<?> filter) {
+            return isPure(filter.predicate());
+        } else if (operator instanceof FlatMapOperator<?, ?> flatMap) {
+            return isPure(flatMap.function());
+        } else if (operator instanceof MapMultiOperator<?, ?> mapMulti) {
+            return isPure(mapMulti.function());
+        }
+        return operator.isBuiltInPure();
+    }
+
+    private static boolean isPureOperator(MergeOperator operator) {
+        if (operator instanceof MergeOperator.ReduceInPlace reduce) {
+            return reduce.sides().stream().allMatch(side -> isPure(side.key()) && isPure(side.value()))
+                    && (!(reduce.operator() instanceof ReduceOperator.Aggregate aggregate)
+                            || isPureCombiner(aggregate.combiner()));
+        }
+        return !(operator instanceof MergeOperator.ZipPartitions);
+    }
+
+    private static boolean isPureCombiner(Combiner<?, ?> combiner) {
+        List<Object> functions = List.of();
+        if (combiner instanceof PartsCombiner<?> several) {
+            return several.parts().stream().allMatch(part -> isPure(part.input()) && isPureCombiner(part.combiner()));
+        } else if (combiner instanceof ObjectCombiner<?, ?> custom) {
+            functions = List.of(custom.create(), custom.add(), custom.merge());
+        } else if (combiner instanceof MomentsCombiner<?> moments) {
+            functions = List.of(moments.number());
+        } else if (combiner instanceof CoMomentsCombiner<?> moments) {
+            functions = List.of(moments.first(), moments.second());
+        } else if (combiner instanceof AllNumbers<?> numbers) {
+            functions = List.of(numbers.number());
+        }
+        return functions.stream().allMatch(Purity::isPure);
+    }
+
+    /** A reducer only merges partial results. */
+    private static boolean isPureMerge(Combiner<?, ?> combiner) {
+        if (combiner instanceof PartsCombiner<?> several) {
+            return several.parts().stream().allMatch(part -> isPureMerge(part.combiner()));
+        }
+        return !(combiner instanceof ObjectCombiner<?, ?> custom) || isPure(custom.merge());
+    }
+}

@@ -1,0 +1,113 @@
+package io.evenkeel.internal.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.record.Pair;
+import java.sql.Timestamp;
+import java.time.DayOfWeek;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class ValueCopierTest {
+
+    record Point(int x, String name) {}
+
+    record Holder(Object content) {}
+
+    private static class Base {
+        final transient long[] content;
+
+        Base(long[] content) {
+            this.content = content;
+        }
+    }
+
+    private static final class Node extends Base {
+        @Nullable
+        Node next;
+
+        Node(long[] content) {
+            super(content);
+        }
+    }
+
+    @Test
+    void immutableValuesAreNotCopied() {
+        for (Object value : List.of(
+                "a",
+                DayOfWeek.MONDAY,
+                ZonedDateTime.parse("2020-01-01T00:00Z"),
+                new Point(1, "a"),
+                new Pair<>(1, new Holder("a")),
+                List.of(1, 2, 3),
+                Thread.currentThread())) {
+            assertThat(ValueCopier.copy(value)).isSameAs(value);
+        }
+    }
+
+    @Test
+    void mutableLibraryValuesKeepClassAndContent() {
+        TreeSet<String> sorted = new TreeSet<>(Comparator.reverseOrder());
+        sorted.addAll(List.of("a", "b"));
+        for (Object value : List.of(
+                sorted,
+                new StringBuilder("a"),
+                BitSet.valueOf(new long[] {5}),
+                new AtomicLong(3),
+                Timestamp.valueOf("2020-01-01 00:00:00.123456789"),
+                new EnumMap<>(Map.of(DayOfWeek.MONDAY, 1)))) {
+            assertThat(ValueCopier.copy(value))
+                    .isNotSameAs(value)
+                    .hasSameClassAs(value)
+                    .hasToString(value.toString());
+        }
+    }
+
+    @Test
+    void containersAreCopiedDeeply() {
+        List<Function<Object, Object>> containers = List.of(
+                Holder::new,
+                Optional::of,
+                List::of,
+                content -> new Pair<>(1, content),
+                content -> Arrays.asList(content, 1),
+                content -> new ArrayList<>(List.of(content)),
+                content -> Map.of(1, content),
+                content -> new HashMap<>(Map.of(1, content)),
+                content -> new LinkedHashMap<>(Map.of(1, content)),
+                content -> new ConcurrentHashMap<>(Map.of(1, content)));
+        for (Function<Object, Object> container : containers) {
+            StringBuilder content = new StringBuilder("before");
+            Object original = container.apply(content);
+            String before = original.toString();
+            Object copy = ValueCopier.copy(original);
+            content.append("after");
+            assertThat(copy).hasToString(before);
+        }
+    }
+
+    @Test
+    void applicationClassesKeepInheritedFieldsAndCycles() {
+        Node node = new Node(new long[] {7});
+        node.next = node;
+        Node copy = ValueCopier.copy(node);
+        node.content[0] = 8;
+        assertThat(copy.content).containsExactly(7);
+        assertThat(copy.next).isSameAs(copy);
+    }
+}

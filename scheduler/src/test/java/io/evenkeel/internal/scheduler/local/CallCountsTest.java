@@ -1,0 +1,343 @@
+package io.evenkeel.internal.scheduler.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.aggregate.Aggregators;
+import io.evenkeel.config.ByteSize;
+import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.dataset.Skew;
+import io.evenkeel.dataset.SkewStep.Side;
+import io.evenkeel.event.EngineEvent;
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.record.Pair;
+import io.evenkeel.stats.LongAccumulator;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An impure function runs once per row, whichever operation follows it and whichever jobs the engine adds. */
+class CallCountsTest {
+
+    private static final int ROWS = 1_200;
+    private static final AtomicLong CALLS = new AtomicLong();
+
+    record Row(long id, long group) {}
+
+    @TempDir
+    Path directory;
+
+    private TestCluster cluster;
+    private EngineSession session;
+    private Dataset<Row> file;
+
+    @BeforeEach
+    void start() throws IOException {
+        cluster = cluster();
+        session = cluster.session();
+        file = csv(session, ROWS);
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private TestCluster cluster(String... settings) throws IOException {
+        return TestCluster.of(1, 2, Files.createTempDirectory(directory, "local"), settings);
+    }
+
+    private Dataset<Row> csv(EngineSession in, int rows) throws IOException {
+        Path path = Files.writeString(
+                Files.createTempFile(directory, "rows", ".csv"),
+                IntStream.range(0, rows)
+                        .mapToObj(i -> i + "," + (i % 2 == 0 ? 0 : i % 7))
+                        .collect(Collectors.joining("\n", "id,group\n", "\n")));
+        return in.csv(path.toString()).minPartitions(2).records(Row.class);
+    }
+
+    private static <T> T counted(LongAccumulator seen, T value) {
+        CALLS.incrementAndGet();
+        seen.add(1L);
+        return value;
+    }
+
+    private static void assertCalls(SoftAssertions softly, String what, LongAccumulator seen, long rows) {
+        softly.assertThat(CALLS.getAndSet(0)).as("calls: %s", what).isEqualTo(rows);
+        softly.assertThat(seen.value()).as("accumulator: %s", what).isEqualTo(rows);
+    }
+
+    private Map<String, Consumer<KeyedDataset<Long, Long>>> operations() {
+        KeyedDataset<Long, Long> other = session.range(0, 5).keyBy(n -> n);
+        Skew fits = Skew.broadcast(Side.RIGHT, ByteSize.ofMib(8));
+        Skew tooLarge = Skew.broadcast(Side.RIGHT, new ByteSize(100));
+        Map<String, Consumer<KeyedDataset<Long, Long>>> all = new LinkedHashMap<>();
+        all.put("count", Dataset::count);
+        all.put("keys", rows -> rows.keys().distinct().count());
+        all.put("values", rows -> rows.values().count());
+        all.put("countByKey", KeyedDataset::countByKey);
+        all.put("count aggregator", rows -> rows.aggregate(Aggregators.count()).count());
+        all.put("summarize", rows -> rows.summarize(Aggregators.count()));
+        all.put(
+                "constant",
+                rows -> rows.mapValues(value -> 1L).reduceByKey(Long::sum).count());
+        all.put("foldByKey", rows -> rows.foldByKey(0L, Math::max).keys().count());
+        all.put(
+                "fanout",
+                rows -> rows.withHotKeyFanout(3).reduceByKey(Long::sum).count());
+        all.put("groupByKey", rows -> rows.groupByKey().count());
+        all.put(
+                "flatMapValues",
+                rows -> rows.flatMapValues(value -> List.of(1, 2)).count());
+        all.put("sortByKey", rows -> rows.sortByKey().withPartitions(3).count());
+        all.put("sortBy", rows -> rows.sortByDescending(Pair::value).take(1));
+        all.put("sort, sample", rows -> rows.sortByKey().sample(false, 0.1, 1).count());
+        all.put(
+                "sort within",
+                rows -> rows.repartitionAndSortWithinPartitions()
+                        .reduceByKey(Long::sum)
+                        .count());
+        all.put("partitionByRange", rows -> rows.partitionByRange().count());
+        all.put("in place", rows -> rows.partitionByHash().join(other).count());
+        all.put("zipWithIndex", rows -> rows.zipWithIndex().count());
+        all.put("join, zipWithIndex", rows -> rows.join(other).zipWithIndex().count());
+        all.put("cartesian, left", rows -> rows.cartesian(other).count());
+        all.put("cartesian, right", rows -> other.cartesian(rows).count());
+        all.put("sample", rows -> rows.sample(false, 0.01, 1).count());
+        all.put("takeSample", rows -> rows.takeSample(false, 3, 1));
+        all.put("sampleByKeyExact", rows -> rows.sampleByKeyExact(key -> 0.1, 1).count());
+        all.put("histogram", rows -> rows.histogram(Pair::value, 4));
+        all.put("lookup", rows -> rows.lookup(1L));
+        all.put("keyDistribution", rows -> rows.keyDistribution(0.1));
+        all.put("semiJoin", rows -> other.semiJoin(rows).count());
+        all.put("antiJoin", rows -> rows.antiJoin(other).count());
+        all.put("subtractByKey", rows -> other.subtractByKey(rows).count());
+        all.put("cogroup", rows -> rows.cogroup(other).count());
+        all.put("dropHottestKeys", rows -> rows.dropHottestKeys(1, 0.5).rows().count());
+        all.put(
+                "dropHottest",
+                rows -> rows.withSkew(Skew.dropHottest(1)).groupByKey().count());
+        all.put(
+                "twoStage",
+                rows -> rows.withSkew(Skew.twoStageOfHotKeys(2, 3))
+                        .reduceByKey(Long::sum)
+                        .count());
+        all.put(
+                "auto",
+                rows -> rows.withSkew(Skew.auto()).reduceByKey(Long::sum).count());
+        all.put(
+                "splitKeys",
+                rows -> rows.withSkew(Skew.splitKeys())
+                        .join(other)
+                        .withPartitions(3)
+                        .count());
+        all.put(
+                "salt",
+                rows -> other.withSkew(Skew.saltAndReplicate(Side.LEFT, 3))
+                        .join(rows)
+                        .count());
+        all.put(
+                "broadcast",
+                rows -> other.withSkew(fits).join(rows).withPartitions(3).count());
+        all.put("broadcast keys", rows -> other.withSkew(fits).semiJoin(rows).count());
+        all.put(
+                "abandoned broadcast",
+                rows -> other.withSkew(tooLarge.then(Skew.splitKeys()))
+                        .join(rows)
+                        .count());
+        return all;
+    }
+
+    @Test
+    void functionsBeforeAnOperationRunOncePerRow() {
+        SoftAssertions softly = new SoftAssertions();
+        CALLS.set(0);
+        operations().forEach((name, operation) -> {
+            LongAccumulator keys = session.longAccumulator("keys");
+            operation.accept(file.keyBy(row -> counted(keys, row.group())).mapValues(Row::id));
+            assertCalls(softly, "key function, " + name, keys, ROWS);
+            LongAccumulator values = session.longAccumulator("values");
+            operation.accept(file.keyBy(Row::group).mapValues(row -> counted(values, row.id())));
+            assertCalls(softly, "value function, " + name, values, ROWS);
+            LongAccumulator rows = session.longAccumulator("rows");
+            operation.accept(session.range(0, ROWS).map(n -> counted(rows, n)).keyBy(n -> n % 7));
+            assertCalls(softly, "map, " + name, rows, ROWS);
+        });
+        softly.assertAll();
+    }
+
+    @Test
+    void functionsOfAnOperationRunOncePerRow() {
+        KeyedDataset<Long, Row> keyed = file.keyBy(Row::group);
+        Map<String, Consumer<SerializableFunction<Row, Long>>> all = new LinkedHashMap<>();
+        long last = ROWS - 1;
+        all.put(
+                "sortBy",
+                id -> assertThat(file.sortByDescending(id).first().id()).isEqualTo(last));
+        all.put("top", id -> assertThat(file.top(2, id)).extracting(Row::id).containsExactly(last, last - 1));
+        all.put(
+                "takeOrdered",
+                id -> assertThat(file.takeOrdered(2, id)).extracting(Row::id).containsExactly(0L, 1L));
+        all.put("min", id -> assertThat(file.min(id).map(Row::id)).contains(0L));
+        all.put("max", id -> assertThat(file.max(id).map(Row::id)).contains(last));
+        all.put(
+                "histogram",
+                id -> assertThat(file.histogram(id::apply, 2).counts()).containsExactly(ROWS / 2L, ROWS / 2L));
+        all.put(
+                "latestByKey",
+                id -> assertThat(
+                                keyed.latestByKey(id).withPartitions(3).values().collect())
+                        .hasSize(7)
+                        .contains(new Row(last, last % 7)));
+        all.put(
+                "sortedGroups",
+                id -> assertThat(keyed.sortedGroups(id)
+                                .withPartitions(3)
+                                .collectAsMap()
+                                .get(1L))
+                        .extracting(Row::id)
+                        .startsWith(1L, 15L)
+                        .isSorted());
+        all.put(
+                "sessions",
+                id -> assertThat(keyed.sessions(row -> Instant.ofEpochSecond(id.apply(row)), Duration.ofMinutes(1))
+                                .countByKey())
+                        .hasSize(7));
+        all.put(
+                "min aggregator",
+                id -> assertThat(file.summarize(Aggregators.min(id))).contains(new Row(0, 0)));
+        all.put(
+                "max aggregator",
+                id -> assertThat(keyed.aggregate(Aggregators.max(id)).lookup(last % 7))
+                        .containsExactly(new Row(last, last % 7)));
+        all.put(
+                "top aggregator",
+                id -> assertThat(file.summarize(Aggregators.top(1, id))).contains(List.of(new Row(last, last % 7))));
+        all.put(
+                "both",
+                id -> keyed.aggregate(Aggregators.both(Aggregators.count(), Aggregators.<Row>sumLong(id::apply)))
+                        .keys()
+                        .count());
+        all.put(
+                "median",
+                id -> keyed.aggregate(Aggregators.<Row>median(id::apply))
+                        .sortByKey()
+                        .count());
+        all.put(
+                "after a shuffle",
+                id -> keyed.partitionByHash()
+                        .mapValues(id)
+                        .reduceByKey(Long::sum)
+                        .sortByKey()
+                        .count());
+        SoftAssertions softly = new SoftAssertions();
+        CALLS.set(0);
+        all.forEach((name, operation) -> {
+            LongAccumulator seen = session.longAccumulator(name);
+            operation.accept(row -> counted(seen, row.id()));
+            assertCalls(softly, name, seen, ROWS);
+        });
+        softly.assertAll();
+    }
+
+    @Test
+    void anAutomaticBroadcastCountsOnceWhetherItIsAbandonedOrNot() throws IOException {
+        SoftAssertions softly = new SoftAssertions();
+        CALLS.set(0);
+        for (String threshold : List.of("1k", "1m")) {
+            try (TestCluster own = cluster(
+                    "evenkeel.join.broadcast.minOtherFiles", "1k", "evenkeel.skew.broadcast.threshold", threshold)) {
+                LongAccumulator seen = own.session().longAccumulator("seen");
+                Dataset<Row> small = csv(own.session(), 100).map(row -> counted(seen, row));
+                assertThat(csv(own.session(), ROWS)
+                                .keyBy(Row::id)
+                                .join(small.keyBy(Row::id))
+                                .count())
+                        .isEqualTo(100);
+                assertCalls(softly, threshold, seen, 100);
+                assertThat(own.events(EngineEvent.WriterChosen.class)).hasSize(threshold.equals("1k") ? 2 : 0);
+                assertThat(own.session().storage()).as("temporary caches").isEmpty();
+            }
+        }
+        softly.assertAll();
+    }
+
+    @Test
+    void randomKeysAreSortedAndGrouped() {
+        assertThat(file.keyBy(row -> UUID.randomUUID()).sortByKey().keys().collect())
+                .hasSize(ROWS)
+                .isSorted();
+        assertThat(session.storage()).as("temporary caches").isEmpty();
+        assertThat(file.keyBy(row -> ThreadLocalRandom.current().nextInt(8))
+                        .mapValues(row -> 1L)
+                        .repartitionAndSortWithinPartitions()
+                        .reduceByKey(Long::sum)
+                        .count())
+                .isEqualTo(8);
+        List<Long> indexes = file.filter(row -> ThreadLocalRandom.current().nextBoolean())
+                .zipWithIndex()
+                .values()
+                .collect();
+        assertThat(indexes).doesNotHaveDuplicates().isSorted().endsWith(indexes.size() - 1L);
+    }
+
+    @Test
+    void pureInputsAreRecomputed() {
+        file.filter(row -> row.id() > 5)
+                .keyBy(Row::group)
+                .mapValues(Row::id)
+                .sortByKey()
+                .zipWithIndex()
+                .count();
+        file.keyBy(Row::group)
+                .mapValues(Row::id)
+                .reduceByKey((a, b) -> a + b)
+                .sortBy(Pair::value)
+                .count();
+        assertThat(cluster.events(EngineEvent.DatasetPersisted.class)).isEmpty();
+    }
+
+    @Test
+    void rowsThatCannotBeSerializedAreRecomputed() {
+        LongAccumulator seen = session.longAccumulator("seen");
+        assertThat(file.map(row -> counted(seen, Thread.currentThread()))
+                        .zipWithIndex()
+                        .values()
+                        .collect())
+                .hasSize(ROWS);
+    }
+
+    @Test
+    void aFunctionThatCanThrowIsNotSkipped() {
+        for (Dataset<Row> rows : List.of(file, session.range(0, ROWS).map(n -> new Row(n, n % 7)))) {
+            KeyedDataset<Long, Long> failingValue = rows.keyBy(Row::group).mapValues(row -> 1 / (row.id() - 900));
+            KeyedDataset<Long, Row> failingKey = rows.keyBy(row -> 1 / (row.id() - 900));
+            List<Runnable> actions = List.of(
+                    () -> failingValue.keys().count(),
+                    () -> failingValue.countByKey(),
+                    () -> rows.keyBy(Row::id).semiJoin(failingValue).count(),
+                    () -> failingKey.values().count());
+            for (int i = 0; i < actions.size(); i++) {
+                assertThatThrownBy(actions.get(i)::run, "action %d", i).hasMessageContaining("by zero");
+            }
+        }
+    }
+}
