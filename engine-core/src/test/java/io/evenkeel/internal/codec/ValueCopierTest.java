@@ -61,12 +61,13 @@ class ValueCopierTest {
     }
 
     @Test
+    @SuppressWarnings({"JdkObsolete", "UnnecessaryStringBuilder"}) // mutable classes are the point
     void mutableLibraryValuesKeepClassAndContent() {
         TreeSet<String> sorted = new TreeSet<>(Comparator.reverseOrder());
         sorted.addAll(List.of("a", "b"));
         for (Object value : List.of(
                 sorted,
-                new StringBuilder("a"),
+                new StringBuffer("a"),
                 BitSet.valueOf(new long[] {5}),
                 new AtomicLong(3),
                 Timestamp.valueOf("2020-01-01 00:00:00.123456789"),
