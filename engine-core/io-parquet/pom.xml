@@ -152,4 +152,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Generated programs run for milliseconds each, so the optimising compiler costs more time than it saves. -->
+      <id>fuzz</id>
+      <properties>
+        <test.argLine>-Xmx1g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.argLine>
+      </properties>
+    </profile>
+  </profiles>
 </project>

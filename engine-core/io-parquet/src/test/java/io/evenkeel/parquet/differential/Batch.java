@@ -1,9 +1,8 @@
 package io.evenkeel.parquet.differential;
 
+import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.parquet.differential.Tables.Table;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,10 +24,14 @@ final class Batch {
         }
     }
 
+    /** Detecting the format of a file takes as long as a job, so programs share their scans. */
+    private record Scan(Setup setup, Program.Input input, Table table, Class<?> row) {}
+
     private final Tables tables;
     private final Coverage coverage;
     private final Map<Setup, EngineSession> sessions = new EnumMap<>(Setup.class);
-    private final Map<Class<?>, List<List<Object>>> inputs = new HashMap<>();
+    private final Map<Scan, Dataset<Object>> scans = new HashMap<>();
+    private final Map<Class<?>, List<Object>> rows = new HashMap<>();
     private final List<Mismatch> mismatches = new ArrayList<>();
 
     Batch(Tables tables, Coverage coverage) {
@@ -41,8 +44,7 @@ final class Batch {
         Path classes = Files.createTempDirectory(tables.directory(), "classes");
         Compiled.compile(programs, classes);
         ClassLoader before = Thread.currentThread().getContextClassLoader();
-        try (URLClassLoader loader =
-                new URLClassLoader(new URL[] {classes.toUri().toURL()}, Batch.class.getClassLoader())) {
+        try (GeneratedClassLoader loader = new GeneratedClassLoader(classes)) {
             Thread.currentThread().setContextClassLoader(loader);
             try {
                 for (Program program : programs) {
@@ -64,12 +66,17 @@ final class Batch {
 
     private void compare(Compiled code) throws Exception {
         Program program = code.program();
-        if (!inputs.containsKey(code.row())) {
-            inputs.put(code.row(), List.of(Tables.rows(Table.LARGE, code.row()), Tables.rows(Table.SMALL, code.row())));
+        if (!rows.containsKey(code.row())) {
+            rows.put(code.row(), Tables.rows(code.row()));
         }
-        List<List<Object>> input = inputs.get(code.row());
-        Outcome expected =
-                Outcome.of(code, session(Setup.OPTIMIZER_OFF), () -> new Oracle(code, input.get(0), input.get(1)));
+        List<Object> all = rows.get(code.row());
+        Outcome expected = Outcome.of(
+                code,
+                session(Setup.OPTIMIZER_OFF),
+                () -> new Oracle(
+                        code,
+                        all.subList(0, program.table().size()),
+                        all.subList(0, program.side().size())));
         coverage.add(
                 expected, check(code, Setup.of(program.seed()), expected), check(code, Setup.OPTIMIZER_OFF, expected));
     }
@@ -78,9 +85,16 @@ final class Batch {
         EngineSession session = session(setup);
         Trace trace = new Trace();
         session.addListener(trace);
-        Outcome actual = Outcome.of(code, session, () -> new EnginePlan(code, session, tables));
+        Outcome actual = Outcome.of(
+                code,
+                session,
+                () -> new EnginePlan(
+                        code,
+                        table -> scans.computeIfAbsent(
+                                new Scan(setup, code.program().input(), table, code.row()),
+                                unused -> tables.read(table, code, session))));
         session.removeListener(trace);
-        actual.differenceFrom(expected, code.program(), setup == Setup.ABANDONED_BROADCAST)
+        actual.differenceFrom(expected, code.program())
                 .ifPresent(difference -> mismatches.add(new Mismatch(code.program(), setup, difference)));
         return trace;
     }

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
@@ -53,6 +55,26 @@ record Compiled(Program program, Class<?> type, Class<?> row) {
         } catch (ReflectiveOperationException e) {
             throw new LinkageError(names.get(index), e);
         }
+    }
+
+    /** Applies the first function to rows, and leaves the counters as they were. */
+    <R> List<R> applyUncounted(List<String> names, List<Object> rows) throws Exception {
+        AtomicLongArray calls = calls();
+        long[] before = IntStream.range(0, calls.length()).mapToLong(calls::get).toArray();
+        Object accumulators = type.getField("accumulators").get(null);
+        use(Stream.generate(() -> new LongAccumulator(0, "ignored"))
+                .limit(Program.COUNTERS)
+                .toArray(LongAccumulator[]::new));
+        SerializableFunction<Object, R> function = function(names, 0);
+        use((LongAccumulator[]) accumulators);
+        List<R> results = new ArrayList<>();
+        for (Object row : rows) {
+            results.add(function.apply(row));
+        }
+        for (int i = 0; i < before.length; i++) {
+            calls.set(i, before[i]);
+        }
+        return results;
     }
 
     /** Sets the accumulators that functions capture from now on. */

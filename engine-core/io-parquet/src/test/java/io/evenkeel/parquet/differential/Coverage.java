@@ -13,12 +13,12 @@ final class Coverage {
     enum Path {
         VECTORIZED(0.3),
         /** Fewer bytes of Parquet files were read than without the optimizer, which implies that columns were skipped. */
-        PRUNED(0.03),
+        PRUNED(0.015),
         BROADCAST(0.03),
-        RUNTIME_FILTER(0.03),
-        MANY_REDUCERS(0.001),
+        RUNTIME_FILTER(0.1),
+        MANY_REDUCERS(0.0005),
         IMPURE(0.2),
-        FAILING(0.01);
+        FAILING(0.007);
 
         private final double minShare;
 

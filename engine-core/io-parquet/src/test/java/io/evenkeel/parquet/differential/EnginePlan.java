@@ -2,7 +2,6 @@ package io.evenkeel.parquet.differential;
 
 import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.Dataset;
-import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableFunction;
@@ -16,21 +15,21 @@ import io.evenkeel.parquet.differential.Tables.Table;
 import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Runs a program on the engine. Confined to one thread. */
 final class EnginePlan implements Evaluation {
     private final Compiled code;
-    private final EngineSession session;
-    private final Tables tables;
+    private final Function<Table, Dataset<Object>> tables;
     private final List<Dataset<Object>> cached = new ArrayList<>();
     private Dataset<Object> rows;
 
-    EnginePlan(Compiled code, EngineSession session, Tables tables) {
+    EnginePlan(Compiled code, Function<Table, Dataset<Object>> tables) {
         this.code = code;
-        this.session = session;
+
         this.tables = tables;
-        this.rows = tables.read(Table.LARGE, code, session);
+        this.rows = tables.apply(code.program().table());
         for (Step step : code.program().steps()) {
             rows = apply(step, step.functions());
         }
@@ -40,7 +39,7 @@ final class EnginePlan implements Evaluation {
     public String run(Action action) throws Exception {
         List<String> f = action.functions();
         return switch (action.result()) {
-            case COLLECT -> Evaluation.digest(rows.collect());
+            case COLLECT -> collect();
             case COUNT -> String.valueOf(rows.count());
             case SUM_LONG ->
                 String.valueOf(
@@ -64,6 +63,19 @@ final class EnginePlan implements Evaluation {
         cached.forEach(Dataset::unpersist);
     }
 
+    private String collect() throws Exception {
+        List<Object> all = rows.collect();
+        List<Step> steps = code.program().steps();
+        if (!steps.isEmpty() && steps.get(steps.size() - 1).kind() == Kind.SORT) {
+            List<Comparable<Object>> keys =
+                    code.applyUncounted(steps.get(steps.size() - 1).functions(), all);
+            if (!keys.equals(keys.stream().sorted().toList())) {
+                return "rows out of order";
+            }
+        }
+        return Evaluation.digest(all);
+    }
+
     private Dataset<Object> apply(Step step, List<String> f) {
         return switch (step.kind()) {
             case MAP -> rows.map(function(f, 0));
@@ -74,9 +86,14 @@ final class EnginePlan implements Evaluation {
                 cached.add(kept);
                 yield kept;
             }
+            case CACHE_STATEMENT -> {
+                rows.cache();
+                cached.add(rows);
+                yield rows;
+            }
             case WRAP -> rows.map(function(f, 0)).filter(predicate(f, 1)).map(function(f, 2));
             case PARTITIONS -> mapPartitions(rows, function(f, 0));
-            case UNION -> rows.union(tables.read(Table.SMALL, code, session)).filter(predicate(f, 0));
+            case UNION -> rows.union(tables.apply(code.program().side())).filter(predicate(f, 0));
             case KEYS -> keyed(f).mapValues(function(f, 1)).keys().map(function(f, 2));
             case VALUES -> keyed(f).mapValues(function(f, 1)).values();
             case REPARTITION -> rows.repartition(Math.max(1, step.partitions()));
@@ -112,7 +129,7 @@ final class EnginePlan implements Evaluation {
 
     private Dataset<Object> join(Step step, List<String> f) {
         KeyedDataset<Object, Object> left = keyed(f);
-        KeyedDataset<Object, Object> right = tables.read(Table.SMALL, code, session)
+        KeyedDataset<Object, Object> right = tables.apply(code.program().side())
                 .filter(predicate(f, 2))
                 .keyBy(function(f, 1))
                 .mapValues(function(f, 3));

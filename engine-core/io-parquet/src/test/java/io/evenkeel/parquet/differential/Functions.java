@@ -1,5 +1,8 @@
 package io.evenkeel.parquet.differential;
 
+import java.util.HashMap;
+import java.util.Map;
+
 /**
  * The forms in which Java code can supply a function. Each method declares a static factory method and returns its name. Bodies
  * are expressions over the parameter {@code r}. Confined to one thread.
@@ -15,6 +18,7 @@ final class Functions {
 
     private final ClassSource source;
     private final Effect effect;
+    private final Map<String, String> applyReferences = new HashMap<>();
     private int counter;
 
     Functions(ClassSource source, Effect effect) {
@@ -45,9 +49,7 @@ final class Functions {
         return factory(
                 type,
                 switch (source.below(7)) {
-                    case 0, 1 ->
-                        "var f = " + operator(in, "Boolean", body) + "(); return "
-                                + source.pick("f::apply;", "r -> f.apply(r);");
+                    case 0, 1 -> "var f = " + operator(in, "Boolean", body) + "(); return " + delegate("predicate", in);
                     case 2 ->
                         "return new " + type + "() { public boolean test(" + in + " r) { return " + body + "; } };";
                     case 3 -> effect == Effect.ACCUMULATOR ? accumulating(body) : "return r -> " + counted(body) + ";";
@@ -80,6 +82,16 @@ final class Functions {
         return source.declare("public static " + type + " #() { " + code + " }");
     }
 
+    /**
+     * A function that calls {@code f}. A class refers to {@code f::apply} with one type per functional interface: javac's
+     * deserialisation code confuses references that differ only in their type arguments (JDK-8208752).
+     */
+    private String delegate(String functionalInterface, String type) {
+        return source.oneIn(2) && type.equals(applyReferences.computeIfAbsent(functionalInterface, unused -> type))
+                ? "f::apply;"
+                : "v -> f.apply(v);";
+    }
+
     private String accumulating(String body) {
         return "var calls = accumulators[" + counter + "]; return r -> { calls.add(1); return " + body + "; };";
     }
@@ -88,7 +100,7 @@ final class Functions {
         String type = type(in, out);
         String options = "var o = new Options<" + in + ", " + out + ">(); ";
         return switch (source.below(7)) {
-            case 0 -> type + " f = r -> " + body + "; return " + source.pick("f::apply;", "v -> f.apply(v);");
+            case 0 -> type + " f = r -> " + body + "; return " + delegate("function", type);
             case 1 -> type + " f = null; return r -> f != null ? f.apply(r) : " + body + ";";
             case 2 -> options + "return r -> o.function != null ? o.function.apply(r) : " + body + ";";
             case 3 ->

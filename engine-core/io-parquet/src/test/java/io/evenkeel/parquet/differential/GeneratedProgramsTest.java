@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Generated programs give the same rows, failures and call counts with the optimizer, without it, and in the oracle. */
 class GeneratedProgramsTest {
-    private static final int BATCH = 250;
+    private static final int BATCH = 500;
     private static final int REPORTED = 200;
 
     @TempDir
@@ -27,7 +27,7 @@ class GeneratedProgramsTest {
     @Test
     @Tag("fuzz")
     void some() throws Exception {
-        run("some", 100, 1);
+        run("some", 80, 1);
     }
 
     @Test

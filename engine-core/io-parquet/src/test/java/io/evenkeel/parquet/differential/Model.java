@@ -79,8 +79,9 @@ final class Model {
                         + (variant % 4 == 1 ? "public String toString() { return t + b; }" : "")
                         + (variant % 4 == 2 ? "public int hashCode() { return a; }" : "")
                         + (variant % 6 == 5 ? "public long b() { return b + (a & 1); }" : "");
-        return MEMBERS.replace("$ONE", field(random, "this"))
-                .replace("$OTHER", field(random, "o"))
+        String compared = field(random, "@");
+        return MEMBERS.replace("$ONE", compared.replace("@", "this"))
+                .replace("$OTHER", compared.replace("@", "o"))
                 .replace("$WEIGHT", field(random, "this"))
                 .replace("$BOXED", field(random, "r"))
                 .replace("$OVERRIDES", overrides);

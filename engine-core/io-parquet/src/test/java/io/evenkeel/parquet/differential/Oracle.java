@@ -80,7 +80,7 @@ final class Oracle implements Evaluation {
                 map(rows, function(f, 0)).stream()
                         .<Object>flatMap(list -> ((List<?>) list).stream())
                         .toList();
-            case CACHE, REPARTITION -> rows;
+            case CACHE, CACHE_STATEMENT, REPARTITION -> rows;
             case WRAP -> map(filter(map(rows, function(f, 0)), code.function(f, 1)), function(f, 2));
             case UNION -> filter(Stream.concat(rows.stream(), small.stream()).toList(), code.function(f, 0));
             case KEYS -> {
@@ -117,7 +117,7 @@ final class Oracle implements Evaluation {
         var keys = new HashSet<>(left.keySet());
         keys.addAll(right.keySet());
         SerializableFunction<Object, Object> value = function(f, 3);
-        SerializablePredicate<Object> condition = code.function(f, 4);
+        SerializablePredicate<Object> condition = kind == Kind.JOIN ? code.function(f, 4) : row -> true;
         List<Object> joined = new ArrayList<>();
         for (Object key : keys) {
             List<Object> one = left.getOrDefault(key, List.of());
@@ -129,7 +129,7 @@ final class Oracle implements Evaluation {
             } else {
                 for (Object row : padded(one, kind == Kind.RIGHT_JOIN || kind == Kind.FULL_JOIN)) {
                     for (Object match : padded(other, kind == Kind.LEFT_JOIN || kind == Kind.FULL_JOIN)) {
-                        if (kind != Kind.JOIN || condition.test(Pair.of(key, Pair.of(row, match)))) {
+                        if (condition.test(Pair.of(key, Pair.of(row, match)))) {
                             joined.add(Pair.of(row, match));
                         }
                     }

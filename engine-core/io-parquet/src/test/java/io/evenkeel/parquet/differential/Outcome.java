@@ -54,19 +54,12 @@ record Outcome(
         }
     }
 
-    /**
-     * How this differs from the oracle's outcome.
-     *
-     * @param mayRecompute whether a job may be abandoned and run again, which static state sees and accumulators must not
-     */
-    Optional<String> differenceFrom(Outcome expected, Program program, boolean mayRecompute) {
+    /** How this differs from the oracle's outcome. */
+    Optional<String> differenceFrom(Outcome expected, Program program) {
         if (!results.equals(expected.results) || !thrown().equals(expected.thrown())) {
             return Optional.of((thrown().equals(expected.thrown()) ? "wrong result: " : "wrong failure: ") + this
                     + ", expected " + expected);
         }
-        int repeatable = mayRecompute && program.effect() == Effect.STATIC_STATE
-                ? Program.COUNTERS - 1
-                : program.sampledCounters();
         for (int action = 0; action < calls.size(); action++) {
             for (int counter = 0; counter < Program.COUNTERS; counter++) {
                 boolean ofStep = counter < Program.COUNTERS - 1;
@@ -77,9 +70,9 @@ record Outcome(
                     isRight = actual == 0;
                 } else if (action > 0 && ofStep) {
                     // The part of a step before its shuffle does not run again if the shuffle output is reused.
-                    isRight = actual <= once || counter < repeatable;
+                    isRight = actual <= once;
                 } else {
-                    isRight = actual == once || (actual > once && counter < repeatable);
+                    isRight = actual == once;
                 }
                 if (!isRight) {
                     return Optional.of("wrong call count: " + calls + ", expected " + expected.calls);

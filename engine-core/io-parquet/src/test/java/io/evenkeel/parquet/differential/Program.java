@@ -1,11 +1,13 @@
 package io.evenkeel.parquet.differential;
 
+import io.evenkeel.parquet.differential.Tables.Table;
 import java.util.List;
 
 /**
  * A random plan, the actions that run on it, and the source of its functions. Every step turns rows into rows.
  *
  * @param model the class that declares {@code Row}
+ * @param side the second input of joins and unions
  */
 record Program(
         long seed,
@@ -13,6 +15,8 @@ record Program(
         String model,
         String source,
         Input input,
+        Table table,
+        Table side,
         Functions.Effect effect,
         List<Step> steps,
         List<Action> actions) {
@@ -31,6 +35,7 @@ record Program(
         FILTER,
         FLAT_MAP,
         CACHE,
+        CACHE_STATEMENT,
         WRAP,
         PARTITIONS,
         UNION,
@@ -84,23 +89,14 @@ record Program(
         }
     }
 
-    /** How many counters belong to functions that may run again, because a sort samples its input. */
-    int sampledCounters() {
-        for (int i = steps.size() - 1; i >= 0; i--) {
-            if (steps.get(i).kind() == Kind.SORT) {
-                return 2 * i + 1;
-            }
-        }
-        return 0;
-    }
-
     /** How many counters belong to functions whose results are cached after the first action. */
     int cachedCounters() {
-        return 2 * Math.max(0, steps.stream().map(Step::kind).toList().lastIndexOf(Kind.CACHE));
+        List<Kind> kinds = steps.stream().map(Step::kind).toList();
+        return 2 * Math.max(0, Math.max(kinds.lastIndexOf(Kind.CACHE), kinds.lastIndexOf(Kind.CACHE_STATEMENT)));
     }
 
     @Override
     public String toString() {
-        return input + " " + steps + " " + actions + ", effect " + effect + ", " + model;
+        return input + " " + table + " and " + side + " " + steps + " " + actions + ", effect " + effect + ", " + model;
     }
 }

@@ -6,11 +6,13 @@ import io.evenkeel.parquet.differential.Program.Input;
 import io.evenkeel.parquet.differential.Program.Kind;
 import io.evenkeel.parquet.differential.Program.Result;
 import io.evenkeel.parquet.differential.Program.Step;
+import io.evenkeel.parquet.differential.Tables.Table;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Generates the program of a seed. Confined to one thread. */
 final class ProgramGenerator {
+    private static final String UNUSED = "";
     private static final String STATE = """
             public static final AtomicLongArray CALLS = new AtomicLongArray(%d);
             public static LongAccumulator[] accumulators;
@@ -19,12 +21,14 @@ final class ProgramGenerator {
 
     private final ClassSource source;
     private final Effect effect;
+    private final Table side;
     private final Functions functions;
     private final Expressions expressions;
 
     private ProgramGenerator(long seed) {
         source = new ClassSource(seed);
         effect = source.pick(Effect.NONE, Effect.NONE, Effect.NONE, Effect.STATIC_STATE, Effect.ACCUMULATOR);
+        side = source.oneIn(4) ? Table.SMALL : Table.TINY;
         functions = new Functions(source, effect);
         expressions = new Expressions(source, functions, source.oneIn(6));
     }
@@ -41,7 +45,7 @@ final class ProgramGenerator {
                     : source.pick(Kind.MAP, Kind.MAP, Kind.FILTER, Kind.FILTER, Kind.CACHE, Kind.JOIN);
             functions.countIn(2 * i);
             steps.add(
-                    new Step(kind, functions(kind, 2 * i + 1), source.oneIn(150) ? 1030 : source.pick(0, 0, 0, 1, 3)));
+                    new Step(kind, functions(kind, 2 * i + 1), source.oneIn(300) ? 1030 : source.pick(0, 0, 0, 1, 3)));
         }
         functions.countIn(Program.COUNTERS - 1);
         List<Action> actions = new ArrayList<>();
@@ -50,12 +54,22 @@ final class ProgramGenerator {
             actions.add(new Action(result, functions(result)));
         }
         String name = "Program" + Long.toHexString(seed);
-        boolean ownModel = source.oneIn(30);
+        boolean ownModel = source.oneIn(100);
         String model = ownModel ? name : Model.name(source.below(Model.VARIANTS));
         String text = Model.IMPORTS + "public class " + name
                 + (ownModel ? " {\n" + Model.members(seed) : " extends " + model + " {\n")
                 + STATE + source.members().replace("Self::", name + "::") + "}\n";
-        return new Program(seed, name, model, text, source.pick(Input.values()), effect, steps, actions);
+        return new Program(
+                seed,
+                name,
+                model,
+                text,
+                source.pick(Input.values()),
+                source.oneIn(4) ? Table.LARGE : Table.MEDIUM,
+                side,
+                effect,
+                steps,
+                actions);
     }
 
     private List<String> functions(Kind kind, int sideCounter) {
@@ -68,7 +82,7 @@ final class ProgramGenerator {
                         "List<Row>",
                         expressions.condition("r", 1) + " ? List.of(r) : r.a() % 2 == 0 ? List.of(r, "
                                 + expressions.row("r", "r") + ") : List.<Row>of()"));
-            case CACHE, DISTINCT, REPARTITION -> List.of();
+            case CACHE, CACHE_STATEMENT, DISTINCT, REPARTITION -> List.of();
             case WRAP ->
                 List.of(
                         source.oneIn(2)
@@ -129,38 +143,50 @@ final class ProgramGenerator {
     private List<String> join(Kind kind, int sideCounter) {
         int keys = source.below(6);
         String left = joinKey(keys);
-        String joined = functions.predicate(
-                "Pair<Object, Pair<Row, Row>>",
-                kind != Kind.JOIN
-                        ? "true"
-                        : source.pick(
-                                "true",
-                                "order(r.value().left(), r.value().right()) <= 0",
-                                "r.key().hashCode() % 5 != 0",
-                                expressions.condition(source.pick("r.value().left()", "r.value().right()"), 1)));
-        String both = expressions.row("r.left()", "r.right()");
-        String result = kind == Kind.COGROUP
-                ? functions.operator(
-                        "Groups.OfTwo<Row, Row>",
-                        "Row",
-                        "result(" + sum("r.first()") + ", " + source.pick("1", sum("r.second()")) + ")")
-                : functions.operator(
-                        "Pair<Row, Row>",
-                        "Row",
-                        kind == Kind.JOIN
-                                ? source.pick(both, both, both, "r.left()", "r.right()")
-                                : "r.left() == null ? " + expressions.row("r.right()", "r.right()")
-                                        + " : r.right() == null ? " + expressions.row("r.left()", "r.left()") + " : "
-                                        + both);
+        String joined = kind == Kind.JOIN ? joinCondition() : UNUSED;
+        String result = kind == Kind.SEMI_JOIN || kind == Kind.ANTI_JOIN ? UNUSED : joinResult(kind);
         functions.countIn(sideCounter);
         return List.of(
                 left,
                 joinKey(keys),
                 functions.predicate(
-                        "Row", source.oneIn(6) ? "r.a() < 550" : "r.a() % 3 == 0 && " + expressions.condition("r", 1)),
+                        "Row",
+                        side == Table.TINY
+                                ? expressions.condition("r", 1)
+                                : source.oneIn(3)
+                                        ? "r.a() < 515"
+                                        : "r.a() % 3 == 0 && " + expressions.condition("r", 1)),
                 source.oneIn(2) ? mapping() : functions.literal(Functions.type("Row", "Row"), "r -> r"),
                 joined,
                 result);
+    }
+
+    private String joinCondition() {
+        return functions.predicate(
+                "Pair<Object, Pair<Row, Row>>",
+                switch (source.below(4)) {
+                    case 0 -> "true";
+                    case 1 -> "order(r.value().left(), r.value().right()) <= 0";
+                    case 2 -> "r.key().hashCode() % 5 != 0";
+                    default -> expressions.condition(source.pick("r.value().left()", "r.value().right()"), 1);
+                });
+    }
+
+    private String joinResult(Kind kind) {
+        if (kind == Kind.COGROUP) {
+            return functions.operator(
+                    "Groups.OfTwo<Row, Row>",
+                    "Row",
+                    "result(" + sum("r.first()") + ", " + (source.oneIn(2) ? "1" : sum("r.second()")) + ")");
+        }
+        String body = source.oneIn(3) ? source.pick("r.left()", "r.right()") : expressions.row("r.left()", "r.right()");
+        if (kind == Kind.LEFT_JOIN || kind == Kind.FULL_JOIN) {
+            body = "r.right() == null ? " + expressions.row("r.left()", "r.left()") + " : " + body;
+        }
+        if (kind == Kind.RIGHT_JOIN || kind == Kind.FULL_JOIN) {
+            body = "r.left() == null ? " + expressions.row("r.right()", "r.right()") + " : " + body;
+        }
+        return functions.operator("Pair<Row, Row>", "Row", body);
     }
 
     /** Key, value, zero, add, merge, result. */
@@ -276,16 +302,17 @@ final class ProgramGenerator {
         };
     }
 
-    /** Keys of one kind can be joined. They have hundreds of values on the small table, which bounds the size of a join. */
+    /** Keys of one kind can be joined. They are almost unique in the second input, which bounds the size of a join. */
     private String joinKey(int kind) {
-        String n = "((2 * " + expressions.number("r", 1) + " + r.a()) % 401)";
+        int keys = side == Table.TINY ? 101 : 401;
+        String n = "((2 * " + expressions.number("r", 1) + " + r.a()) % " + keys + ")";
         return switch (kind) {
             case 0 -> functions.operator("Row", "Long", n);
             case 1 -> functions.operator("Row", "String", source.oneIn(2) ? "r.t()" : "\"t\" + " + n);
             case 2 -> functions.operator("Row", "Double", n + " / 4.0");
             case 3 ->
                 functions.literal(
-                        Functions.type("Row", "Integer"), source.pick("Row::a", "Scored::a", "r -> r.a() % 500"));
+                        Functions.type("Row", "Integer"), source.pick("Row::a", "Scored::a", "r -> r.a() % " + keys));
             case 4 -> functions.operator("Row", "Key", "new Key(" + n + ")");
             default -> functions.operator("Row", "Pair<Long, Integer>", "Pair.of(" + n + ", r.a() & 1)");
         };

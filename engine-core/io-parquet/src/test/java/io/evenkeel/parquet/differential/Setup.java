@@ -44,6 +44,7 @@ enum Setup {
                 .master("local[1]")
                 .config("evenkeel.default.parallelism", "2")
                 .config("evenkeel.task.maxFailures", "1")
+                .config("evenkeel.optimizer.poisonPrunedColumns", "true")
                 .config("evenkeel.text.minSplitSize", "1m")
                 .config("evenkeel.join.broadcast.minOtherFiles", "0b")
                 .config("evenkeel.join.keyFilter.minOtherFiles", "0b");

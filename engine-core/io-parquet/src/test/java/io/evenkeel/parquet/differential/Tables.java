@@ -15,19 +15,25 @@ import org.jspecify.annotations.Nullable;
 /** The input of all programs, in each format. Immutable. */
 record Tables(Path directory) {
 
-    /**
-     * A batch is vectorised from 512 rows on, and the first batch of a file has 1,024 rows. The first file of the large table
-     * has two vectorised batches, and its second file is read row by row.
-     */
+    /** The rows of each file. A batch is vectorised from 512 rows on, and the first batch of a file has up to 1,024 rows. */
     enum Table {
-        LARGE(1560, 60),
-        SMALL(600);
+        /** Has a second vectorised batch, of which CSV and JSON readers parse only the columns that are used. */
+        LARGE(1560, 30),
+        MEDIUM(620, 30),
+        /** A second input that is vectorised. */
+        SMALL(520),
+        /** A second input that is small enough to be broadcast. */
+        TINY(90);
 
         @SuppressWarnings("ImmutableEnumChecker") // made by List.of
         private final List<Integer> files;
 
         Table(Integer... files) {
             this.files = List.of(files);
+        }
+
+        int size() {
+            return files.stream().mapToInt(Integer::intValue).sum();
         }
     }
 
@@ -95,11 +101,11 @@ record Tables(Path directory) {
         };
     }
 
-    /** The rows of a table, without reading a file. */
-    static List<Object> rows(Table table, Class<?> row) throws ReflectiveOperationException {
+    /** The rows of the large table, without reading a file. The other tables are prefixes of it. */
+    static List<Object> rows(Class<?> row) throws ReflectiveOperationException {
         var constructor = row.getConstructors()[0];
         List<Object> rows = new ArrayList<>();
-        for (int i = 0, size = table.files.stream().mapToInt(Integer::intValue).sum(); i < size; i++) {
+        for (int i = 0; i < Table.LARGE.size(); i++) {
             Line line = Line.of(i);
             rows.add(constructor.newInstance(line.a(), line.b(), line.c(), line.s(), line.t(), line.n()));
         }
