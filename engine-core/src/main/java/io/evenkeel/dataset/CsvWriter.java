@@ -47,6 +47,11 @@ public final class CsvWriter<T> {
         return new CsvWriter<>(save.withPartitionColumns(List.of(columns)), look);
     }
 
+    /** Returns the plan that saving runs, with all its shuffles; see {@link Dataset#explain}. */
+    public String explain() {
+        return save.explain();
+    }
+
     /** How the files are packed; not at all unless said. */
     public CsvWriter<T> compression(Compression compression) {
         return new CsvWriter<>(save.withCompression(compression), look);

@@ -424,15 +424,16 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
     }
 
     /**
-     * The same rows, each partition kept when an action computes it for the first time. Use the dataset that is returned:
-     * this one stays as it is. Kept rows that are lost (memory was short and the level has no disk, an executor died, a
-     * file was damaged) are computed again. They go with {@link #unpersist}, or when nobody holds the dataset any more.
+     * Caches each partition when an action first computes it, and returns a dataset of the same rows. As in Spark the
+     * call also affects this dataset and those derived from it, before or after the call. Cached rows that are lost
+     * (evicted from a level without disk, on a dead executor, in a corrupt file) are recomputed. They are removed by
+     * {@link #unpersist}, or when no dataset that could read them is reachable.
      *
      * <p>Levels that are not {@code _SER} keep the rows themselves: functions must not change rows they were given, nor
      * give out one object again and again with other content.
      *
-     * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if this dataset is persisted at another level
-     *     already; with {@link ErrorCode#INVALID_CONFIGURATION} if the level wants memory that there is not
+     * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if {@code persist} returned this dataset for
+     *     another level; with {@link ErrorCode#INVALID_CONFIGURATION} if the level wants memory that there is not
      */
     public Dataset<T> persist(StorageLevel level) {
         return new Dataset<>(session, persisted(CallSites.of("persist"), level));
@@ -442,17 +443,16 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
      * Removes what is kept of this dataset, and keeps nothing of it any more; later actions compute it anew. Jobs that
      * read it now go on.
      *
-     * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if {@link #persist} or {@link #cache} did not give
-     *     this dataset
+     * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if this dataset was never persisted
      */
     public void unpersist() {
-        if (!(node instanceof CacheNode cached)) {
+        if (!session.unpersistDataset(node)) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
                     CallSites.of("unpersist") + ": this dataset is what " + node.callSite()
-                            + " gave; call unpersist() on the one that persist() or cache() gave");
+                            + " returned, and was never persisted; call unpersist() on the one that persist() or cache() was"
+                            + " called on, or on its result");
         }
-        session.unpersist(cached);
     }
 
     /**
@@ -483,13 +483,13 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
 
     final PlanNode persisted(CallSite site, StorageLevel level) {
         if (!(node instanceof CacheNode cached)) {
-            return session.cache(site, node, level);
+            return session.persist(site, node, level);
         }
         if (level == StorageLevel.NONE) {
             return node;
         }
         if (!session.isKept(cached)) {
-            return session.cache(site, cached.input(), level);
+            return session.persist(site, cached.input(), level);
         }
         if (cached.level() != level) {
             throw new EngineException(
@@ -601,9 +601,22 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
         return MovingPositions.of(node).all();
     }
 
-    /** The plan, the stages it is cut into, and for each exchange the writer with its reason. Nothing is computed. */
+    /**
+     * Returns the optimized plan that {@link #collect} runs: its stages and shuffles, the join strategies, the columns
+     * read, the rules applied, and why operators run row by row. If a join strategy depends on the data, this runs the
+     * job that fetches the broadcast side or builds the runtime filter; the action reuses its result.
+     */
     public String explain() {
-        return session.explain(node);
+        return session.explain(node, false);
+    }
+
+    /**
+     * Returns {@link #explain()} for saving these rows as files, which keeps their partitions.
+     *
+     * @param partitionColumns the columns in the paths of the files, which cost a shuffle; empty for none
+     */
+    public String explainSave(List<String> partitionColumns) {
+        return new FileSave<>(this, "").withPartitionColumns(partitionColumns).explain();
     }
 
     /** How many partitions the rows lie in. */

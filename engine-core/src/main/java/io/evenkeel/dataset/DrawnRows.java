@@ -3,6 +3,7 @@ package io.evenkeel.dataset;
 import io.evenkeel.internal.operator.DrawingOperator;
 import io.evenkeel.internal.operator.FlatMapOperator;
 import io.evenkeel.internal.operator.NumberOperator;
+import io.evenkeel.internal.optimizer.SampleOrigins;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -24,7 +25,7 @@ import java.util.stream.LongStream;
 
 /**
  * Puts operators that draw random numbers where rows can be told apart, so that a seed gives the same rows however many
- * partitions there are, and no function runs twice for it. {@link DrawnPlaces} then says where the rows lie. Confined to one thread.
+ * partitions there are, and no function runs twice for it. The optimizer then assigns their offsets. Confined to one thread.
  *
  * <ul>
  *   <li>Partitions are put together behind the drawing, not before.
@@ -43,12 +44,12 @@ final class DrawnRows {
     DrawnRows(EngineSession session, CallSite site, PlanNode rows) {
         this.session = session;
         this.site = site;
-        PlanNode spread = rows;
+        PlanNode spread = session.optimizer().withCachedData(rows);
         while (lowest(spread) instanceof MergeNode merge && merge.operator() instanceof MergeOperator.Coalesce) {
             coalesced.add(merge);
             spread = without(merge, spread);
         }
-        this.input = switch (DrawnPlaces.knowledge(session, spread)) {
+        this.input = switch (SampleOrigins.identity(spread, session::isKept)) {
             case KNOWN -> spread;
             case UNCOUNTED -> session.cache(site, spread, StorageLevel.MEMORY_AND_DISK_SER);
             case LOST -> broughtTogether(spread);
@@ -107,7 +108,7 @@ final class DrawnRows {
 
     /** The same rows in an order that is always the same: where they have none, by the hashes of what they contain. */
     static PlanNode inOrder(EngineSession session, CallSite site, PlanNode rows) {
-        if (DrawnPlaces.keepsOrder(rows)) {
+        if (SampleOrigins.keepsOrder(rows)) {
             return rows;
         }
         int partitions = rows.partitions();

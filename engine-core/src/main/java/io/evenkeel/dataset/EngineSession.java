@@ -28,6 +28,7 @@ import io.evenkeel.internal.operator.CollectionSource;
 import io.evenkeel.internal.operator.PartitionAction;
 import io.evenkeel.internal.operator.RangeSource;
 import io.evenkeel.internal.operator.RowSource;
+import io.evenkeel.internal.optimizer.Optimizer;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -37,6 +38,7 @@ import io.evenkeel.internal.plan.PlanRunner;
 import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.SourceNode;
+import io.evenkeel.internal.rule.OptimizerSettings;
 import io.evenkeel.jdbc.ConnectionFactory;
 import io.evenkeel.stats.CollectionAccumulator;
 import io.evenkeel.stats.CustomAccumulator;
@@ -44,6 +46,7 @@ import io.evenkeel.stats.DoubleAccumulator;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.storage.StorageLevel;
 import io.evenkeel.storage.StoredDataset;
+import java.lang.ref.Reference;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;
@@ -70,11 +73,7 @@ public final class EngineSession implements AutoCloseable {
     private final CodecRegistry codecs;
     private final @Nullable SkewStrategies strategies;
 
-    /** What joins without a shuffle where that is possible. */
-    private final @Nullable SmallSides smallSides;
-
-    private final PartialShuffles partialShuffles = new PartialShuffles(this);
-
+    private final Optimizer optimizer;
     private final @Nullable ConsoleReport report;
     private final @Nullable EventLog log;
     private final @Nullable ShownLog shown;
@@ -104,7 +103,7 @@ public final class EngineSession implements AutoCloseable {
             @Nullable EventLog log,
             @Nullable ShownLog shown) {
         this.strategies = strategies;
-        this.smallSides = strategies == null ? null : new SmallSides(this, strategies);
+        this.optimizer = new Optimizer(OptimizerSettings.from(configuration), new SessionPlanContext(this, strategies));
         this.report = report;
         this.log = log;
         this.shown = shown;
@@ -322,17 +321,40 @@ public final class EngineSession implements AutoCloseable {
         return exchange;
     }
 
-    /** A node that keeps rows; they are kept no longer when nobody can reach the node any more. */
+    Optimizer optimizer() {
+        return optimizer;
+    }
+
+    /** Returns a cache that only its own consumers read; its rows are removed when the node is unreachable. */
     CacheNode cache(CallSite site, PlanNode input, StorageLevel level) {
-        requireMemory(level, site);
-        CacheNode node = new CacheNode(newNode(), site, partialShuffles.planned(input, null), level);
-        if (level == StorageLevel.NONE) {
-            runner.unpersist(node.id());
-        } else {
-            announce(node);
-        }
+        PlanNode optimized = optimizer.pruneCacheInput(optimizer.withCachedData(input));
+        CacheNode node = new CacheNode(newNode(), site, optimized, level);
+        announce(node);
         track(node);
         return node;
+    }
+
+    /** Returns the cache of a dataset, which every plan that contains the dataset reads from now on. */
+    CacheNode persist(CallSite site, PlanNode dataset, StorageLevel level) {
+        requireMemory(level, site);
+        releaseWhatHasGone();
+        return optimizer.caches().find(dataset, level).orElseGet(() -> {
+            CacheNode node = new CacheNode(newNode(), site, dataset, level);
+            if (level == StorageLevel.NONE) {
+                runner.unpersist(node.id());
+            } else {
+                announce(node);
+            }
+            caches.track(optimizer.caches().register(node), node.id());
+            return node;
+        });
+    }
+
+    /** Removes the cached rows of a dataset, and returns whether it was ever persisted. */
+    boolean unpersistDataset(PlanNode dataset) {
+        Optional<List<NodeId>> ids = optimizer.caches().unregister(dataset);
+        ids.ifPresent(found -> found.forEach(this::unpersist));
+        return ids.isPresent();
     }
 
     void announce(CacheNode node) {
@@ -434,38 +456,60 @@ public final class EngineSession implements AutoCloseable {
         return most;
     }
 
+    /** Runs an action on all partitions of the optimized plan. */
     <T, R> void run(PlanNode plan, PartitionAction<T, R> action, CallSite site, ResultHandler<R> results) {
-        requireOpen();
-        runner.requireProgram(site);
-        PlanNode partial = partialShuffles.planned(plan, action.readers());
-        runAsPlanned(smallSides == null ? partial : smallSides.planned(partial, action), action, site, results);
+        prepare(plan, action, site);
+        PlanNode optimized = optimizer.optimize(plan, action, false);
+        execute(plan, optimized, action, allPartitions(optimized), site, results);
     }
 
-    /** Runs an action on all partitions of a plan that stays as it is. */
-    <T, R> void runAsPlanned(PlanNode planned, PartitionAction<T, R> action, CallSite site, ResultHandler<R> results) {
-        List<PartitionIndex> all = IntStream.range(0, planned.partitions())
-                .mapToObj(PartitionIndex::new)
-                .toList();
-        run(planned, action, all, site, results);
-    }
-
+    /** Runs an action on some partitions, which the optimizer therefore preserves. */
     <T, R> void run(
             PlanNode plan,
             PartitionAction<T, R> action,
             List<PartitionIndex> partitions,
             CallSite site,
             ResultHandler<R> results) {
+        prepare(plan, action, site);
+        execute(plan, optimizer.optimize(plan, action, true), action, partitions, site, results);
+    }
+
+    /** Runs an action on all partitions of a plan that is already optimized. */
+    <T, R> void runAsPlanned(PlanNode planned, PartitionAction<T, R> action, CallSite site, ResultHandler<R> results) {
+        prepare(planned, action, site);
+        execute(planned, optimizer.prepareOptimized(planned), action, allPartitions(planned), site, results);
+    }
+
+    private static List<PartitionIndex> allPartitions(PlanNode plan) {
+        return IntStream.range(0, plan.partitions())
+                .mapToObj(PartitionIndex::new)
+                .toList();
+    }
+
+    private void prepare(PlanNode plan, PartitionAction<?, ?> action, CallSite site) {
         requireOpen();
         runner.requireProgram(site);
         releaseWhatHasGone();
         ClosureCheck.require(action, site);
         CsvCuts.settle(this, plan);
-        RangeBounds.settle(this, plan);
-        DrawnPlaces.settle(this, plan);
-        materializations.beforeJob(plan);
-        runner.run(plan, action, partitions, site, results);
-        materializations.afterJob(plan);
-        kept.tellChanges();
+    }
+
+    private <T, R> void execute(
+            PlanNode plan,
+            PlanNode optimized,
+            PartitionAction<T, R> action,
+            List<PartitionIndex> partitions,
+            CallSite site,
+            ResultHandler<R> results) {
+        try {
+            RangeBounds.settle(this, optimized);
+            materializations.beforeJob(optimized);
+            runner.run(optimized, action, partitions, site, results);
+            materializations.afterJob(optimized);
+            kept.tellChanges();
+        } finally {
+            Reference.reachabilityFence(plan); // the optimizer's decisions last as long as the original plan
+        }
     }
 
     /** Runs an action on a thread of its own. Cancelling the future cancels its job. */
@@ -474,9 +518,9 @@ public final class EngineSession implements AutoCloseable {
         return AsyncJob.start(site.operation(), action);
     }
 
-    String explain(PlanNode plan) {
+    String explain(PlanNode plan, boolean dependsOnPartitions) {
         requireOpen();
-        return runner.explainStages(plan);
+        return optimizer.explain(plan, dependsOnPartitions, runner);
     }
 
     private void requireOpen() {

@@ -58,8 +58,7 @@ record FileSave<T>(
         MovingPositions positions = MovingPositions.of(rows.node);
         JobOutput output = JobOutput.prepare(directory, overwrite, inputs());
         try {
-            // Rows of one path lie together: a task has one file open, and few paths.
-            PlanNode node = partitionColumns.isEmpty() ? rows.node : rows.gathered(site, path);
+            PlanNode node = plan(path, site);
             PartitionAction<T, WrittenPart> writer = partitionColumns.isEmpty()
                     ? output.writer(format, compression)
                     : output.writer(format, compression, path);
@@ -72,6 +71,17 @@ record FileSave<T>(
             output.abort(e);
             throw e;
         }
+    }
+
+    /** Returns the plan that {@link #run} executes. */
+    String explain() {
+        CallSite site = CallSites.of("partitionBy");
+        return rows.session.explain(plan(new RowPath<>(partitionColumns, List.of()), site), true);
+    }
+
+    /** Groups the rows of each path, so that a task has one file open at a time and writes few of them. */
+    private PlanNode plan(RowPath<T> path, CallSite site) {
+        return partitionColumns.isEmpty() ? rows.node : rows.gathered(site, path);
     }
 
     /** The files that the rows are read from. */

@@ -35,6 +35,11 @@ public final class JsonWriter<T> {
         return new JsonWriter<>(save.withPartitionColumns(List.of(columns)));
     }
 
+    /** Returns the plan that saving runs, with all its shuffles; see {@link Dataset#explain}. */
+    public String explain() {
+        return save.explain();
+    }
+
     /** How the files are packed; not at all unless said. */
     public JsonWriter<T> compression(Compression compression) {
         return new JsonWriter<>(save.withCompression(compression));

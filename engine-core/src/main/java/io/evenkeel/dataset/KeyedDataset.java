@@ -19,6 +19,7 @@ import io.evenkeel.internal.operator.FilterOperator;
 import io.evenkeel.internal.operator.FlatMapOperator;
 import io.evenkeel.internal.operator.MapOperator;
 import io.evenkeel.internal.operator.RowPlaces;
+import io.evenkeel.internal.optimizer.KeyPartitioning;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.JoinType;
@@ -573,7 +574,7 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
      */
     public KeyedDataset<K, V> partitionByHash() {
         CallSite site = CallSites.of("partitionByHash");
-        Partitioning hash = Placement.of(base, key)
+        Partitioning hash = KeyPartitioning.of(base, key)
                 .filter(found -> found instanceof Partitioning.Hash)
                 .orElseGet(() -> new Partitioning.Hash(session.shufflePartitions(base)));
         return placed(site, hash);

@@ -4,6 +4,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.operator.FilterOperator;
+import io.evenkeel.internal.optimizer.KeyPartitioning;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.Partitioning;
@@ -36,7 +37,7 @@ final class Lookup {
 
     /** The one that the key lies in, where that can be told; else all. */
     private static List<PartitionIndex> partitions(KeyedDataset<?, ?> rows, CallSite site, Object key) {
-        Partitioning partitioning = Placement.of(rows.base, rows.key()).orElse(null);
+        Partitioning partitioning = KeyPartitioning.of(rows.base, rows.key()).orElse(null);
         if (partitioning instanceof Partitioning.Hash hash) {
             return List.of(new PartitionIndex(StructuralHash.reducer(StructuralHash.hash(key), hash.partitions())));
         }

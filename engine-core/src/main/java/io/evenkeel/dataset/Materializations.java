@@ -148,7 +148,7 @@ final class Materializations {
 
     /** Whether recomputing the rows calls only pure functions. The program's own caches are trusted to hold their rows. */
     private boolean isPure(PlanNode rows, boolean acrossShuffles) {
-        List<PlanNode> recomputed = PlanOrder.of(rows, node -> {
+        List<PlanNode> recomputed = PlanOrder.of(session.optimizer().withCachedData(rows), node -> {
             boolean isStored = node instanceof CacheNode cached && session.isKept(cached);
             return isStored
                     ? List.of()

@@ -32,6 +32,8 @@ final class PlanRewriting implements SkewRewriting {
     /** The temporary caches by their input, for an operation that is planned again with another number of partitions. */
     private final Map<PlanNode, PlanNode> materialized = new ConcurrentHashMap<>();
 
+    private volatile @Nullable PlanNode lastJobPlan;
+
     /** An operation that combines nothing. */
     PlanRewriting(EngineSession session, CallSite site) {
         this(session, site, null);
@@ -140,7 +142,13 @@ final class PlanRewriting implements SkewRewriting {
 
     @Override
     public <T, R> void run(Dataset<T> rows, PartitionAction<T, R> action, String what, ResultHandler<R> results) {
+        lastJobPlan = rows.node;
         session.run(rows.node, action, inner(what), results);
+    }
+
+    /** Returns the plan of the last call of {@link #run}. */
+    PlanNode lastJobPlan() {
+        return Objects.requireNonNull(lastJobPlan);
     }
 
     @Override

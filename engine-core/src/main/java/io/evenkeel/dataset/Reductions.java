@@ -3,6 +3,7 @@ package io.evenkeel.dataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.combine.Combiner;
+import io.evenkeel.internal.optimizer.KeyPartitioning;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.MergeNode;
@@ -34,7 +35,7 @@ final class Reductions {
     static PlanNode plan(EngineSession session, CallSite site, ReduceOperator operator, List<Side> sides) {
         int usual = session.shufflePartitions(sides.stream().map(Side::rows).toArray(PlanNode[]::new));
         Partitioning partitioning = sides.stream()
-                .flatMap(side -> Placement.of(side.rows(), side.key()).stream())
+                .flatMap(side -> KeyPartitioning.of(side.rows(), side.key()).stream())
                 .max(Comparator.comparingInt(Partitioning::partitions))
                 .filter(found -> (long) found.partitions() * FEWER_ACCEPTED > usual)
                 .orElse(new Partitioning.Hash(usual));
@@ -48,7 +49,8 @@ final class Reductions {
             ReduceOperator operator,
             List<Side> sides,
             Partitioning partitioning) {
-        if (!operator.traits().givesKeys() || sides.stream().noneMatch(side -> side.liesBy(partitioning))) {
+        if (!operator.traits().givesKeys()
+                || sides.stream().noneMatch(side -> side.staysInPlace(session, partitioning))) {
             List<ExchangeNode> exchanges = new ArrayList<>();
             sides.forEach(side -> exchanges.add(exchange(session, site, side, partitioning)));
             return new ReduceNode(session.newNode(), site, exchanges, operator);
@@ -56,7 +58,7 @@ final class Reductions {
         List<PlanNode> inputs = new ArrayList<>();
         List<KeyedSide> projections = new ArrayList<>();
         for (Side side : sides) {
-            Side placed = side.liesBy(partitioning) ? side : brought(session, site, side, partitioning);
+            Side placed = side.staysInPlace(session, partitioning) ? side : brought(session, site, side, partitioning);
             inputs.add(placed.rows());
             projections.add(new KeyedSide(placed.key(), placed.value()));
         }

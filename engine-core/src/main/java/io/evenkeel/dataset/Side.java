@@ -29,9 +29,8 @@ record Side(
         return new Side(pairs, projections.key(), projections.value(), Optional.empty());
     }
 
-    boolean liesBy(Partitioning partitioning) {
-        return Placement.of(rows, key)
-                .filter(found -> Placement.isSame(found, partitioning))
-                .isPresent();
+    /** Returns whether this side needs no exchange to be partitioned in this way. */
+    boolean staysInPlace(EngineSession session, Partitioning partitioning) {
+        return session.optimizer().removeRedundantExchange().appliesTo(rows, key, partitioning);
     }
 }

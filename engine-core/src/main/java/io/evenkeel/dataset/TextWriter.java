@@ -33,6 +33,11 @@ public final class TextWriter<T> {
         return new TextWriter<>(save.withOverwrite(replace), charset, malformed);
     }
 
+    /** Returns the plan that saving runs, with all its shuffles; see {@link Dataset#explain}. */
+    public String explain() {
+        return save.explain();
+    }
+
     /** How the files are packed; not at all unless said. */
     public TextWriter<T> compression(Compression compression) {
         return new TextWriter<>(save.withCompression(compression), charset, malformed);

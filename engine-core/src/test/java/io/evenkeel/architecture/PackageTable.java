@@ -71,8 +71,9 @@ final class PackageTable {
         "task: lambda rule flat column broadcast plan.adapt plan operator sketch combine read shuffle.format shuffle sort storage.block"
                 + " storage memory codec config event stats "
                 + BASE,
+        "optimizer: rule lambda plan checkpoint file packing operator combine column storage " + BASE,
         // the front door
-        "dataset: lambda rule aggregate broadcast checkpoint task plan jdbc csv json text packing file store operator sketch"
+        "dataset: optimizer lambda rule aggregate broadcast checkpoint task plan jdbc csv json text packing file store operator sketch"
                 + " combine column shuffle codec memory storage config event.log event stats "
                 + BASE,
         // formats with libraries of their own

@@ -56,6 +56,11 @@ public final class ParquetOutput<R> {
                 rows, directory, overwrite, compression, rowGroup, List.of(columns), sparkCompatible);
     }
 
+    /** Returns the plan that saving runs, with all its shuffles; see {@link Dataset#explain}. */
+    public String explain() {
+        return rows.explainSave(partitionColumns);
+    }
+
     /** Writes {@code UUID} and {@code LocalTime} as strings, because Spark rejects their Parquet types. */
     public ParquetOutput<R> sparkCompatible() {
         return new ParquetOutput<>(rows, directory, overwrite, compression, rowGroup, partitionColumns, true);

@@ -75,6 +75,11 @@ public final class CsvFileSource<R> implements FileSource<R> {
     }
 
     @Override
+    public boolean updatesAccumulators() {
+        return badRows instanceof BadRows.Collect || badRows instanceof BadRows.Counted;
+    }
+
+    @Override
     public int partitions() {
         return partitions;
     }

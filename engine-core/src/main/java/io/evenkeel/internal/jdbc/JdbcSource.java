@@ -47,6 +47,11 @@ public record JdbcSource<R>(ConnectionFactory connections, String query, QueryCu
     }
 
     @Override
+    public boolean isColumnar() {
+        return true;
+    }
+
+    @Override
     public int partitions() {
         return cut.ranges().size();
     }

@@ -111,6 +111,11 @@ public final class JsonFileSource<R> implements FileSource<R> {
     }
 
     @Override
+    public boolean updatesAccumulators() {
+        return badRows instanceof BadRows.Collect || badRows instanceof BadRows.Counted;
+    }
+
+    @Override
     public int partitions() {
         return splits.count();
     }

@@ -34,6 +34,11 @@ public interface Operator<I, O> extends Serializable {
         return false;
     }
 
+    /** Returns whether the operator has its own code for column batches; {@code explain()} reports those that do not. */
+    default boolean acceptsBatches() {
+        return false;
+    }
+
     /** Puts the operator on top of its input; closing the result closes the input. */
     Records<O> open(Records<I> input, TaskContext context) throws Exception;
 }

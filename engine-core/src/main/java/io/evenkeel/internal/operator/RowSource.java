@@ -25,6 +25,16 @@ public interface RowSource<T> extends Serializable {
         return Optional.empty();
     }
 
+    /** Returns whether rows are read in column batches, if their class allows it. */
+    default boolean isColumnar() {
+        return recordClass().isPresent();
+    }
+
+    /** Returns whether reading adds to accumulators, so that an extra read would be observable. */
+    default boolean updatesAccumulators() {
+        return false;
+    }
+
     /** How many partitions it has; at least 1. */
     int partitions();
 

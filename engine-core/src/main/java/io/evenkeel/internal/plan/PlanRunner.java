@@ -6,6 +6,7 @@ import io.evenkeel.id.ShuffleId;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.operator.PartitionAction;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -81,8 +82,12 @@ public interface PlanRunner extends AutoCloseable {
     /** Drops a broadcast value for ever; tasks that ask for it later are told where it was destroyed. */
     void destroyBroadcast(BroadcastId id, String destroyedAt);
 
-    /** The stages a plan is cut into and, per exchange, the writer with its reason, as text. */
-    String explainStages(PlanNode plan);
+    /**
+     * Returns a plan and its stages as text, with the shuffle writer of each exchange.
+     *
+     * @param remarks returns the text to print after a node; empty for none
+     */
+    String explainStages(PlanNode plan, Function<PlanNode, String> remarks);
 
     /** How many tasks run at a time. */
     int slots();

@@ -80,6 +80,20 @@ public final class Projections {
                 : new InTurn<>(List.of(untyped(first), untyped(second)));
     }
 
+    /** Returns the functions that {@link #inTurn} has composed, in order; none for the identity. */
+    public static List<SerializableFunction<Object, Object>> steps(SerializableFunction<?, ?> function) {
+        List<SerializableFunction<Object, Object>> steps = new ArrayList<>();
+        if (function instanceof Then<?, ?, ?> both) {
+            steps.addAll(steps(both.first()));
+            steps.addAll(steps(both.second()));
+        } else if (function instanceof InTurn<?, ?> several) {
+            several.functions().forEach(step -> steps.addAll(steps(step)));
+        } else if (!(function instanceof SameValue)) {
+            steps.add(untyped(function));
+        }
+        return steps;
+    }
+
     /** Two functions; how many they are with those in the first. */
     private record Then<A, B, C>(
             SerializableFunction<? super A, ? extends B> first, SerializableFunction<? super B, C> second, int length)

@@ -18,6 +18,7 @@ import io.evenkeel.internal.operator.Operator;
 import io.evenkeel.internal.operator.PartitionAction;
 import io.evenkeel.internal.operator.RecordedTask;
 import io.evenkeel.internal.operator.RowSource;
+import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.record.Groups;
@@ -28,6 +29,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -423,8 +425,8 @@ public final class NaiveRunner implements PlanRunner, PlanRunnerFactory {
     public void destroyBroadcast(BroadcastId id, String destroyedAt) {}
 
     @Override
-    public String explainStages(PlanNode plan) {
-        return PlanText.of(plan);
+    public String explainStages(PlanNode plan, Function<PlanNode, String> remarks) {
+        return PlanText.of(plan, remarks);
     }
 
     @Override

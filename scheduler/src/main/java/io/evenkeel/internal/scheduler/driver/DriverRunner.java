@@ -23,6 +23,7 @@ import io.evenkeel.internal.operator.PartitionAction;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanRunner;
+import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
 import io.evenkeel.internal.plan.adapt.AdaptiveRules;
 import io.evenkeel.internal.scheduler.dag.PlannedJob;
 import io.evenkeel.internal.scheduler.dag.PlannedStage;
@@ -48,6 +49,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -314,8 +316,8 @@ public abstract class DriverRunner implements PlanRunner {
     }
 
     @Override
-    public String explainStages(PlanNode plan) {
-        return StageExplanation.of(plan, codecs, combinesAhead, selector, readings, this);
+    public String explainStages(PlanNode plan, Function<PlanNode, String> remarks) {
+        return StageExplanation.of(plan, remarks, codecs, combinesAhead, selector, readings, this);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.evenkeel.internal.scheduler.job;
 
 import io.evenkeel.id.JobId;
-import io.evenkeel.id.NodeId;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.operator.PartitionAction;
@@ -14,9 +13,8 @@ import io.evenkeel.internal.scheduler.dag.PlannedJob;
 import io.evenkeel.internal.scheduler.dag.StagePlanner;
 import io.evenkeel.internal.scheduler.dag.StageText;
 import io.evenkeel.internal.shuffle.ShuffleWriterSelector;
-import io.evenkeel.internal.task.ReadColumns;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** A plan and its stages as text, for {@code explain()}. Stateless. */
@@ -27,11 +25,13 @@ public final class StageExplanation {
     /**
      * Explains a plan.
      *
+     * @param remarks returns the text to print after a node
      * @param readings how shuffles were read so far
      * @param runner knows what is kept of persisted datasets
      */
     public static String of(
             PlanNode plan,
+            Function<PlanNode, String> remarks,
             CodecRegistry codecs,
             boolean combinesAhead,
             ShuffleWriterSelector selector,
@@ -43,14 +43,13 @@ public final class StageExplanation {
                 .toList();
         PlannedJob planned = new StagePlanner(codecs, combinesAhead)
                 .plan(new JobId(0), plan, nothing, all, new CallSite("explain", "the action"));
-        Map<NodeId, String> columns = ReadColumns.of(plan);
-        return "Plan\n" + PlanText.of(plan, node -> inStore(node, columns, runner)) + "Stages\n"
+        return "Plan\n" + PlanText.of(plan, node -> inStore(node, remarks, runner)) + "Stages\n"
                 + StageText.of(planned.stages(), spec -> selector.choose(spec).reason(), readings::textOf);
     }
 
-    private static String inStore(PlanNode node, Map<NodeId, String> columns, PlanRunner runner) {
+    private static String inStore(PlanNode node, Function<PlanNode, String> remarks, PlanRunner runner) {
         if (!(node instanceof CacheNode cache)) {
-            return columns.getOrDefault(node.id(), "");
+            return remarks.apply(node);
         }
         return runner.isKept(cache.id())
                 ? runner.kept(cache) + " of " + cache.partitions() + " in store"

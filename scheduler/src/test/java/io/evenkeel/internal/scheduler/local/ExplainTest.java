@@ -46,6 +46,10 @@ class ExplainTest {
                     Stages
                       stage 0: explain at the action  [4 tasks, determinate]
                         read range 0 to 10 → map → filter
+                    Rules
+                      none applied
+                    Row by row
+                      range at L: the source returns objects, not columns
                     """);
     }
 
@@ -66,6 +70,10 @@ class ExplainTest {
                         writes shuffle 0 for 8 reducers by bypass: …
                       stage 1: explain at the action  [8 tasks, unordered]
                         shuffle 0 → aggregate sum of longs
+                    Rules
+                      none applied
+                    Row by row
+                      range at L: the source returns objects, not columns
                     """.replace("exchange 0", "exchange 1").replace("shuffle 0", "shuffle 1"));
     }
 
@@ -75,7 +83,7 @@ class ExplainTest {
         KeyedDataset<Long, Long> right = session.range(5, 9).keyBy(n -> n);
         assertThat(shown(left.join(right))).isEqualTo("""
             Plan
-              inner join  [join at L, 4 partitions, unordered]
+              inner join  [join at L, 4 partitions, unordered]  shuffle join
                 exchange 0, hash(4)  [join at L, 4 partitions, determinate]
                   range 0 to 10  [range at L, 4 partitions, determinate]
                 exchange 1, hash(4)  [join at L, 4 partitions, determinate]
@@ -89,6 +97,11 @@ class ExplainTest {
                 writes shuffle 1 for 4 reducers by bypass: …
               stage 2: explain at the action  [4 tasks, unordered]
                 shuffle 0, shuffle 1 → inner join
+            Rules
+              none applied
+            Row by row
+              range at L: the source returns objects, not columns
+              range at L: the source returns objects, not columns
             """);
     }
 

@@ -74,6 +74,11 @@ final class BroadcastJoin {
         }
 
         @Override
+        public boolean acceptsBatches() {
+            return true;
+        }
+
+        @Override
         public Records<Pair<K, Object>> open(Records<Pair<K, S>> input, TaskContext context) throws Exception {
             HashedRows known = rows.value();
             IntFunction<@Nullable Object> values = known.values().values();

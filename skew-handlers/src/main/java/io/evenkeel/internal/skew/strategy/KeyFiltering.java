@@ -105,6 +105,11 @@ final class KeyFiltering {
         }
 
         @Override
+        public boolean acceptsBatches() {
+            return true;
+        }
+
+        @Override
         public Records<Pair<K, V>> open(Records<Pair<K, V>> input, TaskContext context) throws Exception {
             KeyFilter keys = filter.value();
             return MapMultiOperator.<Pair<K, V>, Pair<K, V>>opened(

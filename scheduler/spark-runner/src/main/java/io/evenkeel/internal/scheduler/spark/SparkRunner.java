@@ -26,6 +26,7 @@ import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.PlanRunner;
+import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
 import io.evenkeel.internal.scheduler.dag.KeptElsewhere;
 import io.evenkeel.internal.scheduler.dag.PlannedJob;
 import io.evenkeel.internal.scheduler.dag.PlannedStage;
@@ -52,6 +53,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkContext;
@@ -342,8 +344,8 @@ public final class SparkRunner implements PlanRunner {
     }
 
     @Override
-    public String explainStages(PlanNode plan) {
-        return StageExplanation.of(plan, codecs, false, selector, readings, this);
+    public String explainStages(PlanNode plan, Function<PlanNode, String> remarks) {
+        return StageExplanation.of(plan, remarks, codecs, false, selector, readings, this);
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.evenkeel.dataset;
+package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.checkpoint.CheckpointSource;
@@ -24,29 +24,29 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds by which rule rows lie in partitions, as far as the plan shows it. Looks through what leaves rows and keys where
- * they are. Confined to one thread.
+ * Derives how rows are partitioned by a key, looking upstream through operators that change neither keys nor
+ * partitions. Confined to one thread.
  */
-final class Placement implements PlanVisitor<Optional<Partitioning>> {
+public final class KeyPartitioning implements PlanVisitor<Optional<Partitioning>> {
 
-    /** Where to look; null when the last look gave the answer. */
+    /** The node to visit next; null once the answer is known. */
     private @Nullable PlanNode rows;
 
-    /** How the key is taken from a row there. */
+    /** The key function for the rows of that node. */
     private SerializableFunction<?, ?> key;
 
-    private Placement(PlanNode rows, SerializableFunction<?, ?> key) {
+    private KeyPartitioning(PlanNode rows, SerializableFunction<?, ?> key) {
         this.rows = rows;
         this.key = key;
     }
 
     /**
-     * The rule by which rows lie, where equal keys are sure to lie together.
+     * Returns the partitioning of rows, if equal keys are certain to share a partition.
      *
-     * @param key how the key is taken from a row
+     * @param key returns the key of a row
      */
-    static Optional<Partitioning> of(PlanNode rows, SerializableFunction<?, ?> key) {
-        Placement looking = new Placement(rows, key);
+    public static Optional<Partitioning> of(PlanNode rows, SerializableFunction<?, ?> key) {
+        KeyPartitioning looking = new KeyPartitioning(rows, key);
         Optional<Partitioning> found = Optional.empty();
         for (PlanNode at = looking.rows; at != null; at = looking.rows) {
             looking.rows = null;
@@ -55,7 +55,7 @@ final class Placement implements PlanVisitor<Optional<Partitioning>> {
         return found;
     }
 
-    /** The rows lie as those do that they are made of. */
+    /** Continues with the input, whose partitioning the current node preserves. */
     private Optional<Partitioning> as(PlanNode input, SerializableFunction<?, ?> keyThere) {
         rows = input;
         key = keyThere;
@@ -127,18 +127,8 @@ final class Placement implements PlanVisitor<Optional<Partitioning>> {
                 : Optional.empty();
     }
 
-    /** Rows dealt out do not, and equal keys at the bound of a range need not. */
+    /** Round-robin ignores keys, and equal keys at a range bound may be split. */
     private static boolean keepsEqualKeysTogether(Partitioning partitioning) {
         return partitioning instanceof Partitioning.Hash || partitioning instanceof Partitioning.Custom;
-    }
-
-    /** Whether two rules put every key into the same partition. */
-    static boolean isSame(Partitioning left, Partitioning right) {
-        if (left instanceof Partitioning.Hash && right instanceof Partitioning.Hash) {
-            return left.partitions() == right.partitions();
-        }
-        return left instanceof Partitioning.Custom one
-                && right instanceof Partitioning.Custom other
-                && one.partitioner().equals(other.partitioner());
     }
 }

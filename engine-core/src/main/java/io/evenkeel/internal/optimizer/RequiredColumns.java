@@ -1,4 +1,4 @@
-package io.evenkeel.internal.task;
+package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.column.ComponentReads;
@@ -34,25 +34,24 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out which components of records are looked at behind the shuffles that they go through, so that the others need not be
- * read and written. Confined to one thread.
+ * Finds the columns of shuffled file records that downstream operators read. Confined to one thread.
  */
-public final class PartsThroughShuffles {
+final class RequiredColumns {
 
-    /** Longer plans are those of loops, and looking at all their functions for each job would take too long. */
-    private static final int MOST_NODES = 500;
+    /** Larger plans come from loops; analysing all their functions for every job would take too long. */
+    private static final int MAX_NODES = 500;
 
     private final Map<PlanNode, PartsRead> read = new HashMap<>();
 
-    private PartsThroughShuffles() {}
+    private RequiredColumns() {}
 
     /**
-     * The exchanges of a plan that bring records from files as they are, with the function that gives what is looked at of them:
-     * that of the exchange itself where it may be all.
+     * Returns the exchanges that write unchanged file records, each with a value function that selects the required
+     * columns. That is the function of the exchange itself if all are required.
      *
-     * @param readers the functions by which an action looks at the rows of the plan; null if it may look at all there is
+     * @param readers the functions through which the action reads rows; null if it may read every column
      */
-    public static Map<PlanNode, SerializableFunction<Object, Object>> of(
+    static Map<PlanNode, SerializableFunction<Object, Object>> of(
             PlanNode root, @Nullable List<SerializableFunction<Object, Object>> readers) {
         List<PlanNode> nodes = PlanOrder.of(root);
         Map<ExchangeNode, ComponentReads> whole = new LinkedHashMap<>();
@@ -65,8 +64,8 @@ public final class PartsThroughShuffles {
             }
         }
         Map<PlanNode, SerializableFunction<Object, Object>> found = new HashMap<>();
-        if (!whole.isEmpty() && nodes.size() <= MOST_NODES) {
-            Map<PlanNode, PartsRead> read = new PartsThroughShuffles().follow(nodes, readBy(readers));
+        if (!whole.isEmpty() && nodes.size() <= MAX_NODES) {
+            Map<PlanNode, PartsRead> read = new RequiredColumns().follow(nodes, readBy(readers));
             whole.forEach((exchange, reads) -> {
                 Optional<SomeComponents> some = reads.some(read.getOrDefault(exchange, PartsRead.ALL));
                 found.put(exchange, some.isPresent() ? some.get() : exchange.value());
@@ -75,22 +74,13 @@ public final class PartsThroughShuffles {
         return found;
     }
 
-    /** Whether who looks at what one of these functions gives finds it in what another one does. */
-    public static boolean covers(
-            SerializableFunction<Object, Object> written, SerializableFunction<Object, Object> wanted) {
-        return written instanceof SameValue
-                || (written instanceof SomeComponents more
-                        && wanted instanceof SomeComponents some
-                        && more.covers(some));
-    }
-
-    /** Tells of the records of a file that a node gives as they are, or some of them. */
+    /** Returns the analysis of the record class if a node returns file records, at most filtered by pure predicates. */
     private static Optional<ComponentReads> records(PlanNode node) {
-        List<Object> conditions = new ArrayList<>();
+        List<Object> predicates = new ArrayList<>();
         PlanNode at = node;
         while (at instanceof PipeNode || at instanceof CacheNode) {
             if (at instanceof PipeNode pipe && pipe.operator() instanceof FilterOperator<?> filter) {
-                conditions.add(filter.predicate());
+                predicates.add(filter.predicate());
             } else if (at instanceof PipeNode pipe && !(pipe.operator() instanceof NameOperator)) {
                 return Optional.empty();
             }
@@ -100,11 +90,11 @@ public final class PartsThroughShuffles {
                 ? source.source()
                         .recordClass()
                         .flatMap(ComponentReads::of)
-                        .filter(reads -> conditions.stream().allMatch(reads::isPure))
+                        .filter(reads -> predicates.stream().allMatch(reads::isPure))
                 : Optional.empty();
     }
 
-    /** What functions look at; all if there are none. */
+    /** Returns what the functions read; everything for null. */
     private static PartsRead readBy(@Nullable List<SerializableFunction<Object, Object>> functions) {
         if (functions == null) {
             return PartsRead.ALL;
@@ -120,7 +110,7 @@ public final class PartsThroughShuffles {
         return FunctionReads.of(function).read(PartsRead.ALL);
     }
 
-    /** What is looked at of the rows of each node; of exchanges, of the values that they bring. */
+    /** Returns what is read of the rows of each node, or of the values of an exchange. */
     private Map<PlanNode, PartsRead> follow(List<PlanNode> nodes, PartsRead ofLast) {
         read.put(nodes.get(nodes.size() - 1), ofLast);
         for (int i = nodes.size() - 1; i >= 0; i--) {
@@ -128,7 +118,7 @@ public final class PartsThroughShuffles {
             PartsRead ofNode = read.getOrDefault(node, PartsRead.NOTHING);
             if (node instanceof ReduceNode reduce) {
                 for (int side = 0; side < reduce.exchanges().size(); side++) {
-                    add(reduce.exchanges().get(side), brought(reduce.operator(), side, ofNode));
+                    add(reduce.exchanges().get(side), readByReducer(reduce.operator(), side, ofNode));
                 }
             } else if (node instanceof MergeNode merge
                     && merge.operator() instanceof MergeOperator.ReduceInPlace reduce) {
@@ -138,13 +128,13 @@ public final class PartsThroughShuffles {
                             node.inputs().get(side),
                             readBy(keyed.key())
                                     .and(FunctionReads.of(keyed.value())
-                                            .read(brought(reduce.operator(), side, ofNode))));
+                                            .read(readByReducer(reduce.operator(), side, ofNode))));
                 }
             } else {
                 PartsRead ofInputs = node instanceof PipeNode pipe
-                        ? taken(pipe.operator(), ofNode)
+                        ? readByOperator(pipe.operator(), ofNode)
                         : node instanceof ExchangeNode exchange
-                                ? sent(exchange, ofNode)
+                                ? readByExchange(exchange, ofNode)
                                 : node instanceof UnionNode ? ofNode : PartsRead.ALL;
                 node.inputs().forEach(input -> add(input, ofInputs));
             }
@@ -156,7 +146,7 @@ public final class PartsThroughShuffles {
         read.merge(node, more, PartsRead::and);
     }
 
-    private static PartsRead taken(Operator<?, ?> operator, PartsRead ofRows) {
+    private static PartsRead readByOperator(Operator<?, ?> operator, PartsRead ofRows) {
         if (operator instanceof MapOperator<?, ?> map) {
             return FunctionReads.of(map.function()).read(ofRows);
         } else if (operator instanceof FilterOperator<?> filter) {
@@ -167,14 +157,14 @@ public final class PartsThroughShuffles {
         return operator instanceof NameOperator ? ofRows : PartsRead.ALL;
     }
 
-    private static PartsRead sent(ExchangeNode exchange, PartsRead ofValues) {
+    private static PartsRead readByExchange(ExchangeNode exchange, PartsRead ofValues) {
         Optional<Combiner<Object, Object>> combiner = exchange.combiner();
         PartsRead ofValue = combiner.isPresent() ? readBy(CombinerInputs.readers(combiner.get())) : ofValues;
         return readBy(exchange.key()).and(FunctionReads.of(exchange.value()).read(ofValue));
     }
 
-    /** What is looked at of the values that one side of a reduction gets. */
-    private static PartsRead brought(ReduceOperator operator, int side, PartsRead ofRows) {
+    /** Returns what is read of the values on one side of a reduction. */
+    private static PartsRead readByReducer(ReduceOperator operator, int side, PartsRead ofRows) {
         if (operator instanceof ReduceOperator.Join join) {
             PartsRead ofValues = ofRows.value();
             if (!join.type().givesPairs()) {

@@ -1,6 +1,5 @@
-package io.evenkeel.internal.task;
+package io.evenkeel.internal.optimizer;
 
-import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.internal.column.ComponentReads;
 import io.evenkeel.internal.column.RowWork;
@@ -13,6 +12,8 @@ import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.SourceNode;
+import io.evenkeel.internal.rule.OptimizerSettings;
+import io.evenkeel.internal.rule.RuleName;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -22,44 +23,46 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Tells of the sources of a plan that give records which components of these are read, and why all where it is all. Stateless. */
-public final class ReadColumns {
+/** Describes for {@code explain()} which columns each scan of records reads, and why if it reads all. Stateless. */
+final class ScanColumns {
 
-    private ReadColumns() {}
+    private ScanColumns() {}
 
-    /** Who looks at the rows of a node, and how. */
+    /** What one scan reads. */
+    record Scan(String text, boolean isPruned) {}
+
+    /** A consumer of rows, with the functions through which it reads them; none if it takes whole rows. */
     private record Reader(PlanNode node, List<Object> functions) {}
 
-    /** What is read of each source, in words; nothing of sources of other rows. */
-    public static Map<NodeId, String> of(PlanNode root) {
+    /** Returns the scans of an optimized plan, by the id of their source node. */
+    static Map<NodeId, Scan> of(PlanNode root, OptimizerSettings settings) {
         List<PlanNode> nodes = PlanOrder.of(root);
-        Map<PlanNode, SerializableFunction<Object, Object>> partial = PartsThroughShuffles.of(root, null);
+        boolean prunes = settings.isEnabled(RuleName.PRUNE_COLUMNS) && settings.isEnabled(RuleName.VECTORIZE);
         Map<PlanNode, List<Reader>> readers = new HashMap<>();
-        Map<NodeId, String> texts = new HashMap<>();
+        Map<NodeId, Scan> scans = new HashMap<>();
         for (int i = nodes.size() - 1; i >= 0; i--) {
             PlanNode node = nodes.get(i);
             List<Reader> ofNode = readers.getOrDefault(node, List.of());
             node.inputs()
                     .forEach(input -> readers.computeIfAbsent(input, unknown -> new ArrayList<>())
-                            .addAll(below(node, ofNode, partial)));
+                            .addAll(below(node, ofNode)));
             if (node instanceof SourceNode source) {
                 source.source()
                         .recordClass()
-                        .flatMap(record -> ComponentReads.of(record).map(reads -> text(record, reads, ofNode)))
-                        .ifPresent(text -> texts.put(node.id(), text));
+                        .flatMap(record -> ComponentReads.of(record).map(reads -> scan(record, reads, ofNode)))
+                        .ifPresent(scan -> scans.put(node.id(), prunes ? scan : all("")));
             }
         }
-        return texts;
+        return scans;
     }
 
-    /** Who looks at the rows that a node gets. */
-    private static List<Reader> below(
-            PlanNode node, List<Reader> readers, Map<PlanNode, SerializableFunction<Object, Object>> partial) {
+    /** Returns the consumers of the input of a node. */
+    private static List<Reader> below(PlanNode node, List<Reader> readers) {
         if (node instanceof ExchangeNode exchange) {
             List<Object> functions = new ArrayList<>(List.of(exchange.key()));
             Optional<Combiner<Object, Object>> combiner = exchange.combiner();
             List<RowWork.Input> inputs = combiner.flatMap(CombinerInputs::of).orElse(List.of());
-            functions.add(new Taken(partial.getOrDefault(exchange, exchange.value()), inputs));
+            functions.add(new Combined(exchange.value(), inputs));
             return List.of(new Reader(node, functions));
         } else if (node instanceof PipeNode pipe && pipe.operator() instanceof MapOperator<?, ?> map) {
             return List.of(new Reader(node, List.of(map.function())));
@@ -71,32 +74,36 @@ public final class ReadColumns {
         return List.of(new Reader(node, List.of()));
     }
 
-    /** A value, and what is taken from it. */
-    private record Taken(Object value, List<RowWork.Input> inputs) {}
+    /** The value function of an exchange, with the inputs that its combiner derives from the value. */
+    private record Combined(Object value, List<RowWork.Input> inputs) {}
 
-    private static String text(Class<?> record, ComponentReads reads, List<Reader> readers) {
+    private static Scan all(String reason) {
+        return new Scan("reads all columns" + reason, false);
+    }
+
+    private static Scan scan(Class<?> record, ComponentReads reads, List<Reader> readers) {
         RecordComponent[] components = record.getRecordComponents();
         BitSet read = new BitSet();
         for (Reader reader : readers) {
             BitSet some = new BitSet();
             for (Object function : reader.functions()) {
-                BitSet more = function instanceof Taken taken
-                        ? RowWork.componentsRead(reads, taken.value(), taken.inputs())
+                BitSet more = function instanceof Combined combined
+                        ? RowWork.componentsRead(reads, combined.value(), combined.inputs())
                         : reads.components(function);
                 if (more == null) {
-                    return "reads all columns, since " + reader.node().callSite() + " may look at any";
+                    return all(", since " + reader.node().callSite() + " may look at any");
                 }
                 some.or(more);
             }
             if (reader.functions().isEmpty()) {
-                return "reads all columns, since " + reader.node().callSite() + " takes the rows as they are";
+                return all(", since " + reader.node().callSite() + " takes the rows as they are");
             }
             read.or(some);
         }
         if (readers.isEmpty() || read.cardinality() == components.length) {
-            return "reads all columns";
+            return all("");
         }
         String names = read.stream().mapToObj(i -> components[i].getName()).collect(Collectors.joining(", "));
-        return read.isEmpty() ? "reads no column, only rows" : "reads " + names;
+        return new Scan(read.isEmpty() ? "reads no column, only rows" : "reads " + names, true);
     }
 }

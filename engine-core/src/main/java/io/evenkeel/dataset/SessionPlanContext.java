@@ -1,0 +1,111 @@
+package io.evenkeel.dataset;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.id.NodeId;
+import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.internal.dataset.SkewStrategies;
+import io.evenkeel.internal.operator.MapOperator;
+import io.evenkeel.internal.operator.PartitionAction;
+import io.evenkeel.internal.optimizer.PlanContext;
+import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.plan.ExchangeNode;
+import io.evenkeel.internal.plan.JoinType;
+import io.evenkeel.internal.plan.PipeNode;
+import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
+import io.evenkeel.internal.plan.Projections;
+import io.evenkeel.internal.plan.ReduceNode;
+import io.evenkeel.internal.plan.ReduceOperator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the optimizer access to a session and its join strategies. Thread-safe. */
+final class SessionPlanContext implements PlanContext {
+
+    private final EngineSession session;
+    private final @Nullable SkewStrategies strategies;
+
+    /** @param strategies null if the module that implements them is not on the class path */
+    SessionPlanContext(EngineSession session, @Nullable SkewStrategies strategies) {
+        this.session = session;
+        this.strategies = strategies;
+    }
+
+    @Override
+    public NodeId newNode() {
+        return session.newNode();
+    }
+
+    @Override
+    public ExchangeNode exchangeLike(
+            ExchangeNode original, PlanNode input, SerializableFunction<?, ?> key, SerializableFunction<?, ?> value) {
+        return session.exchange(original.callSite(), input, key, value, original.partitioning(), original.combiner());
+    }
+
+    @Override
+    public <R> void run(
+            PlanNode plan,
+            PartitionAction<Object, R> action,
+            List<PartitionIndex> partitions,
+            CallSite site,
+            ResultHandler<R> results) {
+        session.run(plan, action, partitions, site, results);
+    }
+
+    @Override
+    public long[] countRows(PlanNode plan, CallSite site) {
+        TreeMap<PartitionIndex, Long> counts = new TreeMap<>();
+        session.<Object, Long>runAsPlanned(plan, Actions.countEach(), site, counts::put);
+        return counts.values().stream().mapToLong(Long::longValue).toArray();
+    }
+
+    @Override
+    public boolean favorsBroadcast(ReduceNode join, long leftBytes, long rightBytes) {
+        return broadcast(join, leftBytes, rightBytes).isPresent();
+    }
+
+    @Override
+    public BroadcastAttempt broadcastJoin(
+            ReduceNode join, PlanNode leftPairs, PlanNode rightPairs, long leftBytes, long rightBytes) {
+        Skew skew = broadcast(join, leftBytes, rightBytes).orElseThrow();
+        PlanRewriting rewriting = new PlanRewriting(session, join.callSite());
+        KeyedDataset<Object, Object> joined = session.strategies(join.callSite())
+                .join(rewriting, type(join), keyed(leftPairs), keyed(rightPairs), skew);
+        return new BroadcastAttempt(joined.node, rewriting.lastJobPlan());
+    }
+
+    @Override
+    public Optional<PlanNode> filterByKeys(CallSite site, PlanNode pairs, long bytes, PlanNode keyHashes) {
+        return Optional.ofNullable(strategies)
+                .flatMap(found -> found.withKeys(
+                        new PlanRewriting(session, site), keyed(pairs), bytes, new Dataset<long[]>(session, keyHashes)))
+                .map(filtered -> filtered.node);
+    }
+
+    private Optional<Skew> broadcast(ReduceNode join, long leftBytes, long rightBytes) {
+        return Optional.ofNullable(strategies)
+                .flatMap(found -> found.broadcast(
+                        new PlanRewriting(session, join.callSite()), type(join), leftBytes, rightBytes));
+    }
+
+    /** Unfolds the projection, so that a shuffle of these pairs reads keys and values without creating them. */
+    private KeyedDataset<Object, Object> keyed(PlanNode pairs) {
+        if (pairs instanceof PipeNode pipe
+                && pipe.operator() instanceof MapOperator<?, ?> map
+                && map.function() instanceof Projections.ToPair<?, ?, ?> pair) {
+            return KeyedDataset.projected(
+                    session,
+                    pipe.input(),
+                    pipe.callSite(),
+                    Projections.<Object, Object>untyped(pair.key()),
+                    Projections.<Object, Object>untyped(pair.value()));
+        }
+        return KeyedDataset.ofPairs(session, pairs);
+    }
+
+    private static JoinType type(ReduceNode join) {
+        return ((ReduceOperator.Join) join.operator()).type();
+    }
+}

@@ -1,0 +1,113 @@
+package io.evenkeel.internal.optimizer;
+
+import io.evenkeel.internal.optimizer.Estimates.Estimate;
+import io.evenkeel.internal.optimizer.JoinDecisions.Decision;
+import io.evenkeel.internal.optimizer.JoinDecisions.Strategy;
+import io.evenkeel.internal.plan.Determinism;
+import io.evenkeel.internal.plan.ExchangeNode;
+import io.evenkeel.internal.plan.JoinType;
+import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.PlanOrder;
+import io.evenkeel.internal.plan.Projections;
+import io.evenkeel.internal.plan.ReduceNode;
+import io.evenkeel.internal.plan.ReduceOperator;
+import io.evenkeel.internal.rule.OptimizerSettings;
+import io.evenkeel.internal.rule.RuleName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Shuffles the filtered side of a join first, builds a Bloom filter of its keys, and drops rows of the other side that
+ * cannot match before they are shuffled. The keys are read from the shuffle output, which the join reuses, so no user
+ * function runs twice. The rows and partitions of the join do not change. Thread-safe.
+ */
+final class AddRuntimeFilter implements Rule {
+
+    private final PlanContext context;
+    private final Estimates estimates;
+    private final JoinDecisions joins;
+    private final NodeCopies copies;
+    private final NodeCopies filtered;
+
+    AddRuntimeFilter(PlanContext context, Estimates estimates, JoinDecisions joins) {
+        this.context = context;
+        this.estimates = estimates;
+        this.joins = joins;
+        this.copies = new NodeCopies(context, joins);
+        this.filtered = new NodeCopies(context, joins);
+    }
+
+    @Override
+    public String name() {
+        return RuleName.ADD_RUNTIME_FILTER.displayName();
+    }
+
+    @Override
+    public boolean isEnabled(OptimizerSettings settings) {
+        return settings.isEnabled(RuleName.ADD_RUNTIME_FILTER);
+    }
+
+    @Override
+    public boolean produced(PlanNode node) {
+        return joins.has(node, Strategy.RUNTIME_FILTER);
+    }
+
+    @Override
+    public PlanNode apply(PlanNode plan, Request request) {
+        List<PlanNode> nodes = PlanOrder.of(plan);
+        if (nodes.stream().noneMatch(JoinDecisions::isShuffleJoin)) {
+            return plan;
+        }
+        return NodeCopies.rewriteUp(
+                nodes,
+                (node, inputs) -> JoinDecisions.isShuffleJoin(node) && !produced(node)
+                        ? filtered.once(node, inputs, () -> addFilter((ReduceNode) node, inputs))
+                        : copies.withInputs(node, inputs));
+    }
+
+    private PlanNode addFilter(ReduceNode join, List<PlanNode> exchanges) {
+        JoinType type = JoinDecisions.shuffleJoinType(join).orElseThrow();
+        int smaller = filteredBytes(join, 0) <= filteredBytes(join, 1) ? 0 : 1;
+        int source = canSupplyKeys(join, type, smaller) ? smaller : 1 - smaller;
+        Optional<PlanNode> rewritten =
+                canSupplyKeys(join, type, source) ? addFilter(join, type, source, exchanges) : Optional.empty();
+        return rewritten.orElseGet(() -> copies.withInputs(join, exchanges));
+    }
+
+    private Estimate estimate(ReduceNode join, int side) {
+        return estimates.of(join.inputs().get(side));
+    }
+
+    private double filteredBytes(ReduceNode join, int side) {
+        Estimate estimate = estimate(join, side);
+        return estimate.fileBytes().orElse(0) * estimate.keyFraction();
+    }
+
+    /** The keys must be the same when they are recomputed, and the join must drop unmatched rows of the other side. */
+    private boolean canSupplyKeys(ReduceNode join, JoinType type, int side) {
+        boolean keepsOtherSide = side == 0 ? type.keepsRight() : type.keepsLeft();
+        return !keepsOtherSide
+                && join.inputs().get(side).determinism() != Determinism.INDETERMINATE
+                && estimate(join, side).keyFraction() < 1
+                && estimate(join, 1 - side).fileBytes().isPresent();
+    }
+
+    private Optional<PlanNode> addFilter(ReduceNode join, JoinType type, int source, List<PlanNode> exchanges) {
+        ExchangeNode target = (ExchangeNode) exchanges.get(1 - source);
+        PlanNode hashes = copies.reduce(
+                join.callSite(), List.of(exchanges.get(source)), new ReduceOperator.KeyHashes(type, source));
+        long bytes = estimate(join, 1 - source).fileBytes().orElseThrow();
+        return context.filterByKeys(join.callSite(), copies.pairsOf(target), bytes, hashes)
+                .map(pairs -> {
+                    List<PlanNode> both = new ArrayList<>(exchanges);
+                    both.set(
+                            1 - source,
+                            context.exchangeLike(
+                                    target, pairs, new Projections.PairKey<>(), new Projections.PairValue<>()));
+                    PlanNode rewritten = copies.copy(join, both);
+                    joins.put(rewritten, new Decision(Strategy.RUNTIME_FILTER, null));
+                    return rewritten;
+                });
+    }
+}

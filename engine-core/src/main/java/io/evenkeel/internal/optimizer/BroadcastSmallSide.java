@@ -1,0 +1,141 @@
+package io.evenkeel.internal.optimizer;
+
+import io.evenkeel.internal.optimizer.JoinDecisions.Decision;
+import io.evenkeel.internal.optimizer.JoinDecisions.Strategy;
+import io.evenkeel.internal.plan.ExchangeNode;
+import io.evenkeel.internal.plan.JoinType;
+import io.evenkeel.internal.plan.Partitioning;
+import io.evenkeel.internal.plan.PipeNode;
+import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.PlanOrder;
+import io.evenkeel.internal.plan.ReduceNode;
+import io.evenkeel.internal.plan.UnionNode;
+import io.evenkeel.internal.rule.OptimizerSettings;
+import io.evenkeel.internal.rule.RuleName;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * Replaces a shuffle join by a broadcast join if one side comes from small files and the other from large ones. A job
+ * fetches the build side, once per join. The result is partitioned like the probe side, so the rule applies only if
+ * nothing downstream depends on the partitions of the join. Thread-safe.
+ */
+final class BroadcastSmallSide implements Rule {
+
+    private final PlanContext context;
+    private final Estimates estimates;
+    private final JoinDecisions joins;
+    private final SelectivityEstimator selectivity;
+    private final NodeCopies copies;
+    private final NodeCopies broadcasts;
+
+    BroadcastSmallSide(PlanContext context, Estimates estimates, JoinDecisions joins) {
+        this.context = context;
+        this.estimates = estimates;
+        this.joins = joins;
+        this.selectivity = new SelectivityEstimator(context);
+        this.copies = new NodeCopies(context, joins);
+        this.broadcasts = new NodeCopies(context, joins);
+    }
+
+    @Override
+    public String name() {
+        return RuleName.BROADCAST_SMALL_SIDE.displayName();
+    }
+
+    @Override
+    public boolean isEnabled(OptimizerSettings settings) {
+        return settings.isEnabled(RuleName.BROADCAST_SMALL_SIDE);
+    }
+
+    @Override
+    public boolean produced(PlanNode node) {
+        return joins.has(node, Strategy.BROADCAST);
+    }
+
+    @Override
+    public PlanNode apply(PlanNode plan, Request request) {
+        List<PlanNode> nodes = PlanOrder.of(plan);
+        if (nodes.stream().noneMatch(JoinDecisions::isShuffleJoin)) {
+            return plan;
+        }
+        Set<PlanNode> observed = withObservedPartitions(nodes, request.dependsOnPartitions());
+        return NodeCopies.rewriteUp(nodes, (node, inputs) -> {
+            boolean isCandidate = !observed.contains(node)
+                    && JoinDecisions.shuffleJoinType(node)
+                            .filter(JoinType::givesPairs)
+                            .isPresent()
+                    && joins.of(node).isEmpty();
+            Optional<PlanNode> replaced = isCandidate ? broadcast((ReduceNode) node, inputs) : Optional.empty();
+            return replaced.orElseGet(() -> copies.withInputs(node, inputs));
+        });
+    }
+
+    /** Returns the nodes whose partitioning the action or a downstream operator depends on. */
+    private static Set<PlanNode> withObservedPartitions(List<PlanNode> nodes, boolean isRootObserved) {
+        Set<PlanNode> observed = new HashSet<>();
+        if (isRootObserved) {
+            observed.add(nodes.get(nodes.size() - 1));
+        }
+        for (int i = nodes.size() - 1; i >= 0; i--) {
+            PlanNode node = nodes.get(i);
+            if (observesInputs(node, observed.contains(node))) {
+                observed.addAll(node.inputs());
+            }
+        }
+        return observed;
+    }
+
+    private static boolean observesInputs(PlanNode node, boolean isObserved) {
+        if (node instanceof ExchangeNode exchange) {
+            return !(exchange.partitioning() instanceof Partitioning.Hash
+                    || exchange.partitioning() instanceof Partitioning.Range);
+        }
+        return isObserved
+                || (node instanceof PipeNode pipe ? pipe.operator().seesPartitions() : !(node instanceof UnionNode));
+    }
+
+    private Optional<PlanNode> broadcast(ReduceNode join, List<PlanNode> exchanges) {
+        OptionalLong leftFiles = estimates.of(join.inputs().get(0)).fileBytes();
+        OptionalLong rightFiles = estimates.of(join.inputs().get(1)).fileBytes();
+        if (leftFiles.isEmpty() || rightFiles.isEmpty()) {
+            return Optional.empty();
+        }
+        long left = leftFiles.getAsLong();
+        long right = rightFiles.getAsLong();
+        if (context.favorsBroadcast(join, left, right)) {
+            return Optional.of(broadcast(join, exchanges, left, right));
+        }
+        // A large side may be small after its filters. It is sampled only if that could change the decision.
+        long filteredLeft = context.favorsBroadcast(join, 0, right) ? filteredBytes(join, 0, left) : left;
+        if (context.favorsBroadcast(join, filteredLeft, right)) {
+            return Optional.of(broadcast(join, exchanges, filteredLeft, right));
+        }
+        long filteredRight = context.favorsBroadcast(join, left, 0) ? filteredBytes(join, 1, right) : right;
+        return context.favorsBroadcast(join, left, filteredRight)
+                ? Optional.of(broadcast(join, exchanges, left, filteredRight))
+                : Optional.empty();
+    }
+
+    private long filteredBytes(ReduceNode join, int side, long bytes) {
+        return (long) (bytes * selectivity.of(join.exchanges().get(side).input(), join.callSite()));
+    }
+
+    private PlanNode broadcast(ReduceNode join, List<PlanNode> exchanges, long leftBytes, long rightBytes) {
+        return broadcasts.once(join, exchanges, () -> {
+            PlanContext.BroadcastAttempt attempt = context.broadcastJoin(
+                    join, copies.pairsOf(exchanges.get(0)), copies.pairsOf(exchanges.get(1)), leftBytes, rightBytes);
+            PlanNode joined = attempt.joined();
+            joins.put(
+                    joined,
+                    joined instanceof PipeNode
+                            ? new Decision(Strategy.BROADCAST, attempt.buildSide())
+                            : new Decision(Strategy.FALLBACK, null));
+            estimates.inherit(joined, join);
+            return joined;
+        });
+    }
+}

@@ -1,0 +1,83 @@
+package io.evenkeel.internal.optimizer;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.evenkeel.internal.file.FileSource;
+import io.evenkeel.internal.operator.FilterOperator;
+import io.evenkeel.internal.packing.StoredFile;
+import io.evenkeel.internal.plan.PipeNode;
+import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.PlanOrder;
+import io.evenkeel.internal.plan.SourceNode;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.WeakHashMap;
+
+/** Size estimates of plan nodes, derived from the plan alone. Thread-safe: one lock. */
+final class Estimates {
+
+    /** The assumed selectivity of a filter. It only decides which side of a join runs first, so nothing is sampled. */
+    private static final double FILTER_SELECTIVITY = 0.25;
+
+    /**
+     * @param fileBytes the size of the files that the rows come from; empty if some come from elsewhere
+     * @param keyFraction the fraction of their keys that filters are assumed to leave
+     */
+    record Estimate(OptionalLong fileBytes, double keyFraction) {}
+
+    @GuardedBy("this")
+    private final Map<PlanNode, Estimate> known = new WeakHashMap<>();
+
+    synchronized Estimate of(PlanNode root) {
+        Map<PlanNode, Estimate> estimates = known;
+        for (PlanNode node : PlanOrder.of(root, next -> estimates.containsKey(next) ? List.of() : next.inputs())) {
+            if (!estimates.containsKey(node)) {
+                List<Estimate> inputs = node.inputs().stream()
+                        .map(input -> Objects.requireNonNull(estimates.get(input)))
+                        .toList();
+                estimates.put(node, new Estimate(fileBytes(node, inputs), keyFraction(node, inputs)));
+            }
+        }
+        return Objects.requireNonNull(estimates.get(root));
+    }
+
+    /** Gives a replacement the estimate of the original, whose inputs it may no longer show. */
+    synchronized void inherit(PlanNode replacement, PlanNode original) {
+        known.put(replacement, of(original));
+    }
+
+    private static OptionalLong fileBytes(PlanNode node, List<Estimate> inputs) {
+        if (node instanceof SourceNode source) {
+            return source.source() instanceof FileSource<?> files
+                    ? OptionalLong.of(
+                            files.files().stream().mapToLong(StoredFile::size).sum())
+                    : OptionalLong.empty();
+        }
+        long sum = 0;
+        for (Estimate input : inputs) {
+            // A loop of self-joins or unions doubles the sum in every round.
+            if (input.fileBytes().isEmpty() || input.fileBytes().getAsLong() > Long.MAX_VALUE - sum) {
+                return OptionalLong.empty();
+            }
+            sum += input.fileBytes().getAsLong();
+        }
+        return OptionalLong.of(sum);
+    }
+
+    private static double keyFraction(PlanNode node, List<Estimate> inputs) {
+        if (inputs.isEmpty()) {
+            return 1;
+        }
+        DoubleSummaryStatistics fractions =
+                inputs.stream().mapToDouble(Estimate::keyFraction).summaryStatistics();
+        if (node instanceof PipeNode pipe && pipe.operator() instanceof FilterOperator) {
+            return fractions.getMax() * FILTER_SELECTIVITY;
+        }
+        boolean dropsUnmatched = JoinDecisions.shuffleJoinType(node)
+                .filter(type -> !type.keepsLeft() && !type.keepsRight())
+                .isPresent();
+        return dropsUnmatched ? fractions.getMin() * fractions.getMax() : fractions.getMax();
+    }
+}

@@ -1,0 +1,57 @@
+package io.evenkeel.internal.optimizer;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.id.NodeId;
+import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.internal.operator.PartitionAction;
+import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.plan.ExchangeNode;
+import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
+import io.evenkeel.internal.plan.ReduceNode;
+import java.util.List;
+import java.util.Optional;
+
+/** The services of a session that rules use; implemented by the dataset package, which this one cannot import. Thread-safe. */
+public interface PlanContext {
+
+    NodeId newNode();
+
+    /** Returns an exchange with a new shuffle, at the call site and with the partitioning and combiner of another. */
+    ExchangeNode exchangeLike(
+            ExchangeNode original, PlanNode input, SerializableFunction<?, ?> key, SerializableFunction<?, ?> value);
+
+    /** Runs a job on some partitions of a plan. */
+    <R> void run(
+            PlanNode plan,
+            PartitionAction<Object, R> action,
+            List<PartitionIndex> partitions,
+            CallSite site,
+            ResultHandler<R> results);
+
+    /** Runs a job that returns the number of rows in each partition. */
+    long[] countRows(PlanNode plan, CallSite site);
+
+    /** Returns whether a join of inputs with these file sizes should broadcast the smaller one. */
+    boolean favorsBroadcast(ReduceNode join, long leftBytes, long rightBytes);
+
+    /** Runs the job that fetches the smaller side of a join for which {@link #favorsBroadcast} holds. */
+    BroadcastAttempt broadcastJoin(
+            ReduceNode join, PlanNode leftPairs, PlanNode rightPairs, long leftBytes, long rightBytes);
+
+    /**
+     * The outcome of a broadcast.
+     *
+     * @param joined the broadcast join, or a shuffle join if the side turned out to be too large
+     * @param buildSide the plan that was fetched
+     */
+    record BroadcastAttempt(PlanNode joined, PlanNode buildSide) {}
+
+    /**
+     * Returns the pairs whose keys pass a Bloom filter of the given hashes; empty if a filter would not pay. May run a
+     * job.
+     *
+     * @param bytes the size of the files that the pairs come from
+     */
+    Optional<PlanNode> filterByKeys(CallSite site, PlanNode pairs, long bytes, PlanNode keyHashes);
+}

@@ -1,0 +1,101 @@
+package io.evenkeel.internal.optimizer;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.column.SomeComponents;
+import io.evenkeel.internal.plan.ExchangeNode;
+import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.PlanOrder;
+import io.evenkeel.internal.plan.ReduceNode;
+import io.evenkeel.internal.rule.OptimizerSettings;
+import io.evenkeel.internal.rule.RuleName;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
+
+/**
+ * Makes shuffles of file records carry only the columns that downstream operators read. An exchange is written in pruned
+ * form at most once: an action that needs other columns writes whole records, which then serve all later actions. Tasks
+ * apply the other half of the rule, the pruning of scans. Thread-safe: one lock.
+ */
+final class PruneColumns implements Rule {
+
+    private final PlanContext context;
+    private final NodeCopies copies;
+
+    /** The exchanges that a job has run with whole records. */
+    @GuardedBy("this")
+    private final Set<PlanNode> whole = Collections.newSetFromMap(new WeakHashMap<>());
+
+    /** The latest pruned version of each exchange. */
+    @GuardedBy("this")
+    private final Map<PlanNode, ExchangeNode> pruned = new WeakHashMap<>();
+
+    /** The pruned versions that a job has run, as opposed to those that were only explained. */
+    @GuardedBy("this")
+    private final Set<PlanNode> executed = Collections.newSetFromMap(new WeakHashMap<>());
+
+    PruneColumns(PlanContext context, NodeCopies copies) {
+        this.context = context;
+        this.copies = copies;
+    }
+
+    @Override
+    public String name() {
+        return RuleName.PRUNE_COLUMNS.displayName();
+    }
+
+    @Override
+    public boolean isEnabled(OptimizerSettings settings) {
+        return settings.isEnabled(RuleName.PRUNE_COLUMNS);
+    }
+
+    @Override
+    public boolean produced(PlanNode node) {
+        return node instanceof ExchangeNode exchange && exchange.value() instanceof SomeComponents;
+    }
+
+    @Override
+    public PlanNode apply(PlanNode plan, Request request) {
+        Map<PlanNode, SerializableFunction<Object, Object>> required = RequiredColumns.of(plan, request.readers());
+        if (required.isEmpty()) {
+            return plan;
+        }
+        return NodeCopies.rewriteUp(PlanOrder.of(plan), (node, inputs) -> {
+            SerializableFunction<Object, Object> columns = required.get(node);
+            if (columns != null) {
+                ExchangeNode chosen = choose((ExchangeNode) node, columns);
+                request.onExecution(finalPlan -> markExecuted(node, chosen));
+                return chosen;
+            }
+            if (node instanceof ReduceNode reduce && !inputs.equals(node.inputs())) {
+                return copies.once(
+                        node,
+                        inputs,
+                        () -> copies.reduce(
+                                node.callSite(), inputs, reduce.operator().partial()));
+            }
+            return copies.withInputs(node, inputs);
+        });
+    }
+
+    private synchronized ExchangeNode choose(ExchangeNode exchange, SerializableFunction<Object, Object> columns) {
+        if (!(columns instanceof SomeComponents wanted) || whole.contains(exchange)) {
+            return exchange;
+        }
+        ExchangeNode earlier = pruned.get(exchange);
+        if (earlier != null && executed.contains(earlier)) {
+            return ((SomeComponents) earlier.value()).covers(wanted) ? earlier : exchange;
+        }
+        if (earlier == null || !earlier.value().equals(wanted)) {
+            earlier = context.exchangeLike(exchange, exchange.input(), exchange.key(), wanted);
+            pruned.put(exchange, earlier);
+        }
+        return earlier;
+    }
+
+    private synchronized void markExecuted(PlanNode exchange, ExchangeNode chosen) {
+        (chosen.equals(exchange) ? whole : executed).add(chosen);
+    }
+}

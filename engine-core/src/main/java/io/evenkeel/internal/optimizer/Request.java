@@ -1,0 +1,53 @@
+package io.evenkeel.internal.optimizer;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.plan.PlanNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** What one action requires of the plan that is optimized for it. Confined to one thread. */
+final class Request {
+
+    private final @Nullable List<SerializableFunction<Object, Object>> readers;
+    private final boolean dependsOnPartitions;
+    private final boolean isExplain;
+    private final List<Consumer<PlanNode>> onExecution = new ArrayList<>();
+
+    /**
+     * @param readers the functions through which the action reads rows; null if it may read every column
+     * @param dependsOnPartitions whether the action can observe the number or content of partitions
+     * @param isExplain whether the plan is only printed
+     */
+    Request(
+            @Nullable List<SerializableFunction<Object, Object>> readers,
+            boolean dependsOnPartitions,
+            boolean isExplain) {
+        this.readers = readers;
+        this.dependsOnPartitions = dependsOnPartitions;
+        this.isExplain = isExplain;
+    }
+
+    @Nullable
+    List<SerializableFunction<Object, Object>> readers() {
+        return readers;
+    }
+
+    boolean dependsOnPartitions() {
+        return dependsOnPartitions;
+    }
+
+    boolean isExplain() {
+        return isExplain;
+    }
+
+    /** Defers a decision that binds later actions until the final plan is known to run. */
+    void onExecution(Consumer<PlanNode> decision) {
+        onExecution.add(decision);
+    }
+
+    void commit(PlanNode finalPlan) {
+        onExecution.forEach(decision -> decision.accept(finalPlan));
+    }
+}

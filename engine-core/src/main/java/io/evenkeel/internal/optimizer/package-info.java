@@ -1,0 +1,4 @@
+@NullMarked
+package io.evenkeel.internal.optimizer;
+
+import org.jspecify.annotations.NullMarked;
