@@ -6,6 +6,7 @@ import io.evenkeel.internal.lambda.SerializedLambdas;
 import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.RecordComponent;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -89,7 +90,8 @@ public record FunctionKey(ClassLoader loader, Object code, List<Object> held) {
             return false;
         }
         if (ConstantClasses.isValue(value.getClass()) || value instanceof Enum<?>) {
-            held.add(value);
+            // URIs are equal although their strings differ in case
+            held.add(value instanceof URI uri ? List.of(uri, uri.toString()) : value);
             return true;
         } else if (ConstantClasses.isHolder(value.getClass())) {
             held.add(value.getClass());

@@ -145,6 +145,7 @@ final class Calls {
 
     /** Returns the object that a constructor builds. */
     Value construct(Class<?> type, MethodType constructor, List<Value> arguments) {
+        initializeClass(type);
         if (RecordShape.isPlain(type) && RecordShape.of(type).isCanonical(constructor.toMethodDescriptorString())) {
             return values.struct(type, arguments);
         }
@@ -174,8 +175,20 @@ final class Calls {
         } else if (Modifier.isSynchronized(target.getModifiers())) {
             findings.impure("takes a lock");
         }
+        if (Modifier.isStatic(target.getModifiers()) && !target.isSynthetic()) {
+            initializeClass(target.getDeclaringClass()); // the class of a lambda's body is initialised already
+        }
         MethodType type = MethodType.methodType(target.getReturnType(), target.getParameterTypes());
         return follow(target.getDeclaringClass(), target.getName(), type, arguments);
+    }
+
+    /** A call that may be the first use of a class is not skipped, since the static initialiser can throw. */
+    private void initializeClass(Class<?> type) {
+        for (Class<?> at = type; at != null; at = at.getSuperclass()) {
+            if (ClassFiles.code(at, "<clinit>", "()V").isPresent()) {
+                findings.mayThrow();
+            }
+        }
     }
 
     @CanIgnoreReturnValue

@@ -13,6 +13,7 @@ import io.evenkeel.internal.lambda.Value.Special;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.math.MathContext;
+import java.math.RoundingMode;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Type;
@@ -93,7 +95,10 @@ final class JdkCalls {
                 || ConstantClasses.isValue(type)
                 || IMMUTABLE.contains(type)
                 || type == Locale.class
-                || (type.isEnum() && (ClassFiles.isJdk(type) || isPlainEnum(type)));
+                || (type.isEnum()
+                        && (ClassFiles.isJdk(type)
+                                ? type.getName().startsWith("java.time.") || type == RoundingMode.class
+                                : isPlainEnum(type)));
     }
 
     private static boolean isPlainEnum(Class<?> type) {
@@ -133,7 +138,8 @@ final class JdkCalls {
                 return only;
             }
         }
-        if (owner == Enum.class && ENUM_METHODS.contains(name)) {
+        if ((owner == Enum.class && ENUM_METHODS.contains(name))
+                || (owner == TimeUnit.class && name.startsWith("to") && result == long.class)) {
             return pure(result, arguments);
         } else if (isCollectionFactory(Type.getInternalName(owner), name) && areInert(arguments)) {
             arguments.forEach(findings::consume);

@@ -8,6 +8,7 @@ import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.combine.SameValue;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.record.Pair;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -311,6 +312,16 @@ class ColumnWorkTest {
         assertThat(mapped(own, pair -> System.identityHashCode(((Pair<?, ?>) pair).key()))
                         .isMapped())
                 .isTrue();
+    }
+
+    private static Optional<FunctionKey> keyOf(URI captured) {
+        return FunctionKey.of(of(row -> row.word().equals(captured.toString())));
+    }
+
+    @Test
+    void capturedValuesThatAreEqualButDistinguishableShareNoLoop() {
+        assertThat(keyOf(URI.create("a/%2f"))).isPresent().isEqualTo(keyOf(URI.create("a/%2f")));
+        assertThat(keyOf(URI.create("a/%2f"))).isNotEqualTo(keyOf(URI.create("a/%2F")));
     }
 
     record Own(int number) {

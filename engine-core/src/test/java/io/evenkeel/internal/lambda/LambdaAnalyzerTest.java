@@ -11,6 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -165,11 +166,16 @@ class LambdaAnalyzerTest {
                         order -> COUNTRIES.contains(order.country()),
                         order -> CODE.matcher(order.country()).matches(),
                         order -> order.country().split("-")[0].toLowerCase(Locale.ROOT),
+                        order -> TimeUnit.MILLISECONDS.toDays(order.id()),
                         order -> String.format("%d", order.id())))
                 .allMatch(LambdaAnalyzer::isPure);
         assertThat(List.<OfOrder>of(
                         order -> SEEN.contains(order.country()),
                         order -> BUFFER.get(),
+                        order -> {
+                            TimeUnit.MILLISECONDS.sleep(order.id());
+                            return order;
+                        },
                         order -> String.valueOf(order.tag()),
                         order -> "" + order.tag(),
                         order -> String.format("%s", order.tag()),
@@ -179,10 +185,22 @@ class LambdaAnalyzerTest {
         assertThat(LambdaAnalyzer.whyOpaque(function(order -> Math.random()))).contains("calls Math.random");
     }
 
+    static final class WithInitializer {
+        static final int LIMIT = Integer.parseInt("not a number");
+
+        static Object same(Object row) {
+            return row;
+        }
+
+        private WithInitializer() {}
+    }
+
     @Test
     void aCallThatMayThrowIsNotRemovable() {
         assertThat(LambdaAnalyzer.isRemovable((SerializableFunction<Object, Object>) row -> Pair.of(row, 1)))
                 .isTrue();
+        assertThat(LambdaAnalyzer.isRemovable((SerializableFunction<Object, Object>) WithInitializer::same))
+                .isFalse();
         OfOrder divides = order -> 1 / order.id();
         assertThat(LambdaAnalyzer.isPure(divides)).isTrue();
         assertThat(LambdaAnalyzer.isRemovable(divides)).isFalse();
