@@ -158,7 +158,7 @@
       <!-- Generated programs run for milliseconds each, so the optimising compiler costs more time than it saves. -->
       <id>fuzz</id>
       <properties>
-        <test.argLine>-Xmx1g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.argLine>
+        <test.argLine>-Xms1g -Xmx1g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.argLine>
       </properties>
     </profile>
   </profiles>

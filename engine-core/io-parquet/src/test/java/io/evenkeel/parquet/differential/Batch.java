@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Programs that share a run of the compiler, a class loader and sessions. Confined to one thread. */
@@ -86,17 +87,18 @@ final class Batch {
         Trace trace = new Trace();
         session.addListener(trace);
         Outcome actual = Outcome.of(
-                code,
-                session,
-                () -> new EnginePlan(
-                        code,
-                        table -> scans.computeIfAbsent(
-                                new Scan(setup, code.program().input(), table, code.row()),
-                                unused -> tables.read(table, code, session))));
+                code, session, () -> new EnginePlan(code, table -> scan(code, setup, table), trace::explained));
         session.removeListener(trace);
         actual.differenceFrom(expected, code.program())
+                .or(() -> actual.failure() == null ? trace.contradiction(code.program(), setup) : Optional.empty())
                 .ifPresent(difference -> mismatches.add(new Mismatch(code.program(), setup, difference)));
         return trace;
+    }
+
+    private Dataset<Object> scan(Compiled code, Setup setup, Table table) {
+        return scans.computeIfAbsent(
+                new Scan(setup, code.program().input(), table, code.row()),
+                unused -> tables.read(table, code, session(setup)));
     }
 
     private EngineSession session(Setup setup) {

@@ -6,10 +6,20 @@ import java.util.SplittableRandom;
 final class ClassSource {
     private final SplittableRandom random;
     private final StringBuilder members = new StringBuilder();
+    private final boolean mostlyPlain;
     private int names;
 
     ClassSource(long seed) {
         this.random = new SplittableRandom(seed);
+        this.mostlyPlain = random.nextBoolean();
+    }
+
+    /**
+     * Whether the next construct is a plain lambda or arithmetic on components. One opaque function turns off most rules around it,
+     * so half of the classes have few other constructs.
+     */
+    boolean plain() {
+        return mostlyPlain && !oneIn(7);
     }
 
     int below(int bound) {

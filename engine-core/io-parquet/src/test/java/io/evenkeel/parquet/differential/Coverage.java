@@ -11,14 +11,16 @@ final class Coverage {
 
     /** A path, with the smallest share of programs that must take it. */
     enum Path {
-        VECTORIZED(0.3),
+        VECTORIZED(0.35),
         /** Fewer bytes of Parquet files were read than without the optimizer, which implies that columns were skipped. */
-        PRUNED(0.015),
+        PRUNED_SCAN(0.007),
+        /** The explained plan of a {@code collect} names the rule. */
+        PRUNED_PLAN(0.08),
         BROADCAST(0.03),
         RUNTIME_FILTER(0.1),
         MANY_REDUCERS(0.0005),
         IMPURE(0.2),
-        FAILING(0.007);
+        FAILING(0.02);
 
         private final double minShare;
 
@@ -35,7 +37,7 @@ final class Coverage {
         if (expected.failure() != null) {
             paths.add(Path.FAILING);
         } else if (optimized.bytesRead() < plain.bytesRead()) {
-            paths.add(Path.PRUNED);
+            paths.add(Path.PRUNED_SCAN);
         }
         if (expected.calls().stream().anyMatch(calls -> calls.stream().anyMatch(count -> count > 0))) {
             paths.add(Path.IMPURE);

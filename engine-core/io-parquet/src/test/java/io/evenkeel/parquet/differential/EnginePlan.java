@@ -13,8 +13,10 @@ import io.evenkeel.parquet.differential.Program.Kind;
 import io.evenkeel.parquet.differential.Program.Step;
 import io.evenkeel.parquet.differential.Tables.Table;
 import io.evenkeel.record.Pair;
+import io.evenkeel.storage.StorageLevel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -23,15 +25,23 @@ final class EnginePlan implements Evaluation {
     private final Compiled code;
     private final Function<Table, Dataset<Object>> tables;
     private final List<Dataset<Object>> cached = new ArrayList<>();
+    private final Consumer<String> explained;
     private Dataset<Object> rows;
 
-    EnginePlan(Compiled code, Function<Table, Dataset<Object>> tables) {
+    /** @param explained gets the result of {@code explain()} before each {@code collect()} */
+    EnginePlan(Compiled code, Function<Table, Dataset<Object>> tables, Consumer<String> explained) {
+        this.explained = explained;
         this.code = code;
 
         this.tables = tables;
         this.rows = tables.apply(code.program().table());
-        for (Step step : code.program().steps()) {
-            rows = apply(step, step.functions());
+        try {
+            for (Step step : code.program().steps()) {
+                rows = apply(step, step.functions());
+            }
+        } catch (RuntimeException e) {
+            close();
+            throw e;
         }
     }
 
@@ -64,6 +74,7 @@ final class EnginePlan implements Evaluation {
     }
 
     private String collect() throws Exception {
+        explained.accept(rows.explain());
         List<Object> all = rows.collect();
         List<Step> steps = code.program().steps();
         if (!steps.isEmpty() && steps.get(steps.size() - 1).kind() == Kind.SORT) {
@@ -81,8 +92,9 @@ final class EnginePlan implements Evaluation {
             case MAP -> rows.map(function(f, 0));
             case FILTER -> rows.filter(predicate(f, 0));
             case FLAT_MAP -> rows.flatMap(code.<SerializableFunction<Object, List<Object>>>function(f, 0));
-            case CACHE -> {
-                Dataset<Object> kept = rows.cache();
+            case CACHE, SERIALIZED -> {
+                Dataset<Object> kept =
+                        step.kind() == Kind.CACHE ? rows.cache() : rows.persist(StorageLevel.MEMORY_ONLY_SER);
                 cached.add(kept);
                 yield kept;
             }
@@ -122,6 +134,12 @@ final class EnginePlan implements Evaluation {
                         .map(function(f, 5));
             case SUM ->
                 sized(step, keyed(f).aggregate(Aggregators.sumLong(measure(f, 1))))
+                        .map(function(f, 2));
+            case PAIR_SUM ->
+                sized(
+                                step,
+                                rows.mapToPair(code.<SerializableFunction<Object, Pair<Object, Object>>>function(f, 0))
+                                        .reduceByKey(binary(f, 1)))
                         .map(function(f, 2));
             case COGROUP, JOIN, LEFT_JOIN, RIGHT_JOIN, FULL_JOIN, SEMI_JOIN, ANTI_JOIN -> join(step, f);
         };

@@ -2,6 +2,7 @@ package io.evenkeel.parquet.differential;
 
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 
 /** One way to run a program. Results are strings that are equal if and only if the results are. */
@@ -27,7 +28,7 @@ interface Evaluation extends AutoCloseable {
     static String digest(Map<Object, Long> counts) {
         long sum = 0;
         for (Map.Entry<Object, Long> entry : counts.entrySet()) {
-            sum += mix(mix(entry.getKey().hashCode()) + entry.getValue());
+            sum += mix(mix(Objects.hashCode(entry.getKey())) + entry.getValue());
         }
         return counts.size() + " keys with hash " + sum;
     }

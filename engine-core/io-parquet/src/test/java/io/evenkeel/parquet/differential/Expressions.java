@@ -15,9 +15,12 @@ final class Expressions {
 
     /** An expression of type long. */
     String number(String row, int depth) {
-        String expression =
-                depth == 0 || source.oneIn(3) ? field() : source.oneIn(2) ? inline(row, depth - 1) : call(depth - 1);
-        return "((long) (" + expression.replace("@", row) + "))";
+        String expression = depth == 0 || source.oneIn(3)
+                ? field()
+                : source.plain()
+                        ? number(row, depth - 1) + source.pick(" + ", " - ", " * ") + number(row, 0)
+                        : source.oneIn(2) ? inline(row, depth - 1) : call(depth - 1);
+        return (throwing && source.oneIn(6) ? "checked" : "") + "((long) (" + expression.replace("@", row) + "))";
     }
 
     String condition(String row, int depth) {
@@ -108,7 +111,7 @@ final class Expressions {
             case 10 ->
                 source.pick("Math.max(", "Math.min(", "Long.compare(") + number(row, depth) + ", " + number(row, 0)
                         + ")";
-            default -> throwing ? "checked(" + number(row, depth) + ")" : functions.counted(number(row, depth));
+            default -> functions.counted(number(row, depth));
         };
     }
 

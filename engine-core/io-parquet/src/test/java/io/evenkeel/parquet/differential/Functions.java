@@ -66,7 +66,7 @@ final class Functions {
         String method = "(" + in + " r) { return " + body + "; }";
         return factory(
                 type(in, out),
-                switch (source.below(5)) {
+                switch (source.plain() ? -1 : source.below(4)) {
                     case 0 -> capturing(in, out, body);
                     case 1 -> implementing(in, out, method);
                     case 2 -> referring(in, out, method);

@@ -25,9 +25,8 @@ class GeneratedProgramsTest {
     private Path directory;
 
     @Test
-    @Tag("fuzz")
     void some() throws Exception {
-        run("some", 80, 1);
+        run("some", 60, 1);
     }
 
     @Test

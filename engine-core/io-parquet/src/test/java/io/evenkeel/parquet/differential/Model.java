@@ -58,7 +58,7 @@ final class Model {
             static <A, B> B invoke(SerializableFunction<A, B> f, A a) {
               try { return f.apply(a); } catch (RuntimeException e) { throw e; } catch (Exception e) { throw new Error(e); } }
             static Row larger(Row x, Row y) { return x.getAsLong() >= y.getAsLong() ? x : y; }
-            static Row result(Object key, long n) { return new Row(key.hashCode() & 1023, n, 0.25, "s2", "t3", null); }
+            static Row result(Object key, long n) { return new Row(Objects.hashCode(key) & 1023, n, 0.25, "s2", "t3", null); }
             static long checked(long n) { if (n % 97 == 13) throw new UnsupportedOperationException(); return n; }
             """;
 

@@ -80,7 +80,7 @@ final class Oracle implements Evaluation {
                 map(rows, function(f, 0)).stream()
                         .<Object>flatMap(list -> ((List<?>) list).stream())
                         .toList();
-            case CACHE, CACHE_STATEMENT, REPARTITION -> rows;
+            case CACHE, CACHE_STATEMENT, SERIALIZED, REPARTITION -> rows;
             case WRAP -> map(filter(map(rows, function(f, 0)), code.function(f, 1)), function(f, 2));
             case UNION -> filter(Stream.concat(rows.stream(), small.stream()).toList(), code.function(f, 0));
             case KEYS -> {
@@ -107,6 +107,7 @@ final class Oracle implements Evaluation {
                                 f),
                         function(f, 5));
             case SUM -> byKey(f, group -> sum(group, code.function(f, 1)), function(f, 2));
+            case PAIR_SUM -> reducePairs(f);
             case COGROUP, JOIN, LEFT_JOIN, RIGHT_JOIN, FULL_JOIN, SEMI_JOIN, ANTI_JOIN -> join(kind, f);
         };
     }
@@ -137,6 +138,16 @@ final class Oracle implements Evaluation {
             }
         }
         return kind == Kind.SEMI_JOIN || kind == Kind.ANTI_JOIN ? joined : map(joined, function(f, 5));
+    }
+
+    private List<Object> reducePairs(List<String> f) throws Exception {
+        List<Object> reduced = new ArrayList<>();
+        for (var group : group(map(rows, function(f, 0)), pair -> ((Pair<?, ?>) pair).key())
+                .entrySet()) {
+            List<Object> values = map(group.getValue(), pair -> ((Pair<?, ?>) pair).value());
+            reduced.add(Pair.of(group.getKey(), reduce(values, code.function(f, 1))));
+        }
+        return map(reduced, function(f, 2));
     }
 
     /** The missing side of an outer join is one null. */

@@ -36,6 +36,7 @@ record Program(
         FLAT_MAP,
         CACHE,
         CACHE_STATEMENT,
+        SERIALIZED,
         WRAP,
         PARTITIONS,
         UNION,
@@ -51,13 +52,18 @@ record Program(
         AGGREGATE,
         REUSED_BUFFER,
         SUM,
+        PAIR_SUM,
         COGROUP,
         JOIN,
         LEFT_JOIN,
         RIGHT_JOIN,
         FULL_JOIN,
         SEMI_JOIN,
-        ANTI_JOIN
+        ANTI_JOIN;
+
+        boolean caches() {
+            return this == CACHE || this == CACHE_STATEMENT || this == SERIALIZED;
+        }
     }
 
     enum Result {
@@ -91,8 +97,13 @@ record Program(
 
     /** How many counters belong to functions whose results are cached after the first action. */
     int cachedCounters() {
-        List<Kind> kinds = steps.stream().map(Step::kind).toList();
-        return 2 * Math.max(0, Math.max(kinds.lastIndexOf(Kind.CACHE), kinds.lastIndexOf(Kind.CACHE_STATEMENT)));
+        return 2
+                * Math.max(
+                        0,
+                        steps.stream()
+                                .map(step -> step.kind().caches())
+                                .toList()
+                                .lastIndexOf(true));
     }
 
     @Override

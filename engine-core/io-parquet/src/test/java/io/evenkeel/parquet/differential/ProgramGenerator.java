@@ -30,7 +30,7 @@ final class ProgramGenerator {
         effect = source.pick(Effect.NONE, Effect.NONE, Effect.NONE, Effect.STATIC_STATE, Effect.ACCUMULATOR);
         side = source.oneIn(4) ? Table.SMALL : Table.TINY;
         functions = new Functions(source, effect);
-        expressions = new Expressions(source, functions, source.oneIn(6));
+        expressions = new Expressions(source, functions, source.oneIn(10));
     }
 
     static Program generate(long seed) {
@@ -39,17 +39,20 @@ final class ProgramGenerator {
 
     private Program program(long seed) {
         List<Step> steps = new ArrayList<>();
-        for (int i = 0, count = source.pick(0, 1, 1, 1, 2, 2, 2, 2, 3, 3, 4, 5); i < count; i++) {
+        for (int i = 0, count = source.pick(0, 1, 1, 1, 1, 1, 2, 2, 2, 2, 3, 3, 4, 5); i < count; i++) {
             Kind kind = source.oneIn(2)
                     ? source.pick(Kind.values())
                     : source.pick(Kind.MAP, Kind.MAP, Kind.FILTER, Kind.FILTER, Kind.CACHE, Kind.JOIN);
+            if (i > 0 && kind.caches() && steps.get(i - 1).kind().caches()) {
+                kind = Kind.MAP; // the storage level of a dataset cannot be changed
+            }
             functions.countIn(2 * i);
             steps.add(
                     new Step(kind, functions(kind, 2 * i + 1), source.oneIn(300) ? 1030 : source.pick(0, 0, 0, 1, 3)));
         }
         functions.countIn(Program.COUNTERS - 1);
         List<Action> actions = new ArrayList<>();
-        for (int left = source.pick(1, 1, 1, 2, 2, 3); left > 0; left--) {
+        for (int left = source.pick(1, 1, 1, 1, 1, 1, 2, 2, 2, 3); left > 0; left--) {
             Result result = source.oneIn(4) ? Result.COLLECT : source.pick(Result.values());
             actions.add(new Action(result, functions(result)));
         }
@@ -65,7 +68,7 @@ final class ProgramGenerator {
                 model,
                 text,
                 source.pick(Input.values()),
-                source.oneIn(4) ? Table.LARGE : Table.MEDIUM,
+                source.oneIn(5) ? Table.LARGE : Table.MEDIUM,
                 side,
                 effect,
                 steps,
@@ -82,7 +85,7 @@ final class ProgramGenerator {
                         "List<Row>",
                         expressions.condition("r", 1) + " ? List.of(r) : r.a() % 2 == 0 ? List.of(r, "
                                 + expressions.row("r", "r") + ") : List.<Row>of()"));
-            case CACHE, CACHE_STATEMENT, DISTINCT, REPARTITION -> List.of();
+            case CACHE, CACHE_STATEMENT, SERIALIZED, DISTINCT, REPARTITION -> List.of();
             case WRAP ->
                 List.of(
                         source.oneIn(2)
@@ -115,6 +118,24 @@ final class ProgramGenerator {
                 List.of(
                         key(),
                         measure(),
+                        functions.operator("Pair<Object, Long>", "Row", "result(r.key(), r.value())"));
+            case PAIR_SUM ->
+                List.of(
+                        functions.operator(
+                                "Row",
+                                "Pair<Object, Long>",
+                                source.pick("Pair.of(", "new Pair<>(")
+                                        + source.pick(
+                                                "r.s()",
+                                                "r.t()",
+                                                "r.n()",
+                                                "r.b()",
+                                                "new Tag(r)",
+                                                expressions.number("r", 1) + " % 50")
+                                        + ", " + expressions.number("r", 1) + " % 999)"),
+                        functions.literal(
+                                "SerializableBiFunction<Long, Long, Long>",
+                                source.pick("Long::sum", "Math::max", "(x, y) -> x + y")),
                         functions.operator("Pair<Object, Long>", "Row", "result(r.key(), r.value())"));
             case COGROUP, JOIN, LEFT_JOIN, RIGHT_JOIN, FULL_JOIN, SEMI_JOIN, ANTI_JOIN -> join(kind, sideCounter);
         };
@@ -282,8 +303,9 @@ final class ProgramGenerator {
     }
 
     private String key() {
-        return switch (source.below(6)) {
+        return switch (source.below(7)) {
             case 0 -> functions.literal(Functions.type("Row", "Tag"), "Tag::new");
+            case 2 -> functions.literal(Functions.type("Row", "Integer"), "Row::n");
             case 1 -> joinKey(source.below(6));
             default -> comparableKey();
         };

@@ -2,7 +2,9 @@ package io.evenkeel.parquet.differential;
 
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.SessionBuilder;
+import io.evenkeel.parquet.differential.Coverage.Path;
 import java.util.Map;
+import java.util.Set;
 
 /** The settings that a program runs with. Thresholds are lowered so that the rules apply to small files. */
 enum Setup {
@@ -37,6 +39,17 @@ enum Setup {
                         WITHOUT_VECTORIZATION)
                 : random.pick(
                         ALL_RULES, ALL_RULES, ALL_RULES, ALL_RULES, NO_SMALL_SIDE, NO_SMALL_SIDE, ABANDONED_BROADCAST);
+    }
+
+    Set<Path> forbiddenPaths() {
+        return switch (this) {
+            case OPTIMIZER_OFF -> Set.of(Path.VECTORIZED, Path.PRUNED_PLAN, Path.BROADCAST, Path.RUNTIME_FILTER);
+            case NO_SMALL_SIDE, WITHOUT_BROADCAST -> Set.of(Path.BROADCAST);
+            case WITHOUT_PRUNING -> Set.of(Path.PRUNED_PLAN);
+            case WITHOUT_RUNTIME_FILTER -> Set.of(Path.RUNTIME_FILTER);
+            case WITHOUT_VECTORIZATION -> Set.of(Path.VECTORIZED);
+            case ALL_RULES, ABANDONED_BROADCAST, WITHOUT_EXCHANGE_REMOVAL, WITHOUT_CALL_ELIMINATION -> Set.of();
+        };
     }
 
     SessionBuilder builder() {
