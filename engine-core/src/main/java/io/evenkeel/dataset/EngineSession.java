@@ -334,6 +334,15 @@ public final class EngineSession implements AutoCloseable {
         return node;
     }
 
+    /** Returns a {@link #cache} whose input is optimized by the first job, and so reads what is persisted until then. */
+    CacheNode lazyCache(CallSite site, PlanNode input, StorageLevel level) {
+        releaseWhatHasGone();
+        CacheNode node = new CacheNode(newNode(), site, input, level);
+        announce(node);
+        caches.track(optimizer.caches().registerTemporary(node), node.id());
+        return node;
+    }
+
     /** Returns the cache of a dataset, which every plan that contains the dataset reads from now on. */
     CacheNode persist(CallSite site, PlanNode dataset, StorageLevel level) {
         requireMemory(level, site);

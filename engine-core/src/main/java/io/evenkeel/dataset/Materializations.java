@@ -2,6 +2,8 @@ package io.evenkeel.dataset;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.id.NodeId;
+import io.evenkeel.internal.optimizer.CacheRegistry;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;
@@ -15,6 +17,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 
@@ -45,7 +48,7 @@ final class Materializations {
 
     /** The rows for several readers within one action, which share its shuffles. The first reader fills the cache. */
     PlanNode forOneAction(CallSite site, PlanNode rows, Lifetime lifetime) {
-        return isPure(rows, false) ? rows : cache(site, rows, lifetime);
+        return isPure(rows, false) ? rows : register(session.lazyCache(site, rows, StorageLevel.DISK_ONLY), lifetime);
     }
 
     /**
@@ -56,13 +59,22 @@ final class Materializations {
         if (isPure(rows, true)) {
             return rows;
         }
-        CacheNode cached = cache(site, rows, lifetime);
+        CacheNode cached = register(session.cache(site, rows, StorageLevel.DISK_ONLY), lifetime);
         return fill(cached) ? cached : rows;
     }
 
     /** Whether a node is a temporary cache that has not been removed. */
     boolean isTemporary(PlanNode node) {
-        return temporary.containsKey(node);
+        return registered(node).isPresent();
+    }
+
+    /** Returns the temporary cache that a node is, or is the optimizer's copy of. */
+    private Optional<PlanNode> registered(PlanNode node) {
+        synchronized (temporary) {
+            return temporary.keySet().stream()
+                    .filter(cache -> cache.id().equals(node.id()))
+                    .findFirst();
+        }
     }
 
     /** Notes that no later job is expected to read a node, if it is a temporary cache. */
@@ -72,9 +84,9 @@ final class Materializations {
 
     /** Removes a node's rows now, if it is a temporary cache. */
     void release(PlanNode node) {
-        if (temporary.remove(node) != null) {
-            session.unpersist((CacheNode) node);
-        }
+        registered(node)
+                .filter(cache -> temporary.remove(cache) != null)
+                .ifPresent(cache -> session.unpersist((CacheNode) cache));
     }
 
     /** Fills the inputs of cartesian products: tasks that run at the same time would each compute the same partition. */
@@ -101,10 +113,11 @@ final class Materializations {
             return;
         }
         List<PlanNode> nodes = PlanOrder.of(plan);
-        Set<PlanNode> shuffled = new HashSet<>();
+        Set<NodeId> shuffled = new HashSet<>();
         for (int i = nodes.size() - 1; i >= 0; i--) {
-            if (nodes.get(i) instanceof ExchangeNode || shuffled.contains(nodes.get(i))) {
-                shuffled.addAll(nodes.get(i).inputs());
+            if (nodes.get(i) instanceof ExchangeNode
+                    || shuffled.contains(nodes.get(i).id())) {
+                nodes.get(i).inputs().forEach(input -> shuffled.add(input.id()));
             }
         }
         Map<PlanNode, Lifetime> present;
@@ -113,7 +126,7 @@ final class Materializations {
         }
         present.forEach((node, lifetime) -> {
             boolean hasEnded = switch (lifetime) {
-                case UNTIL_SHUFFLED -> shuffled.contains(node);
+                case UNTIL_SHUFFLED -> shuffled.contains(node.id());
                 case UNTIL_UNUSED -> !nodes.contains(node);
                 case OF_DATASET -> false;
             };
@@ -123,8 +136,7 @@ final class Materializations {
         });
     }
 
-    private CacheNode cache(CallSite site, PlanNode rows, Lifetime lifetime) {
-        CacheNode cached = session.cache(site, rows, StorageLevel.DISK_ONLY);
+    private CacheNode register(CacheNode cached, Lifetime lifetime) {
         temporary.put(cached, lifetime);
         return cached;
     }
@@ -148,14 +160,15 @@ final class Materializations {
 
     /** Whether recomputing the rows calls only pure functions. The program's own caches are trusted to hold their rows. */
     private boolean isPure(PlanNode rows, boolean acrossShuffles) {
-        List<PlanNode> recomputed = PlanOrder.of(session.optimizer().withCachedData(rows), node -> {
-            boolean isStored = node instanceof CacheNode cached && session.isKept(cached);
+        CacheRegistry caches = session.optimizer().caches();
+        List<PlanNode> recomputed = PlanOrder.of(rows, node -> {
+            boolean isStored = caches.isPersisted(node) || (node instanceof CacheNode cached && session.isKept(cached));
             return isStored
                     ? List.of()
                     : node.inputs().stream()
                             .filter(input -> acrossShuffles || !(input instanceof ExchangeNode))
                             .toList();
         });
-        return recomputed.stream().allMatch(Purity::hasPureFunctions);
+        return recomputed.stream().allMatch(node -> caches.isPersisted(node) || Purity.hasPureFunctions(node));
     }
 }

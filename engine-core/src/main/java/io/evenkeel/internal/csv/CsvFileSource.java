@@ -76,7 +76,7 @@ public final class CsvFileSource<R> implements FileSource<R> {
 
     @Override
     public boolean updatesAccumulators() {
-        return badRows instanceof BadRows.Collect || badRows instanceof BadRows.Counted;
+        return badRows.isCollected();
     }
 
     @Override

@@ -13,6 +13,12 @@ public sealed interface BadRows extends Serializable {
     /** Takes one. */
     void take(BadRow row);
 
+    /** Returns whether the rows are added to an accumulator of the program. */
+    default boolean isCollected() {
+        return this instanceof Collect
+                || (this instanceof Counted counted && counted.rows().isCollected());
+    }
+
     /** The job fails with {@link ErrorCode#MALFORMED_INPUT}, naming file, place, column and value. */
     record Refuse() implements BadRows {
         @Override

@@ -48,7 +48,7 @@ public record JdbcSource<R>(ConnectionFactory connections, String query, QueryCu
 
     @Override
     public boolean isColumnar() {
-        return true;
+        return maker instanceof ResultMaker.OfRecords;
     }
 
     @Override

@@ -112,7 +112,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
 
     @Override
     public boolean updatesAccumulators() {
-        return badRows instanceof BadRows.Collect || badRows instanceof BadRows.Counted;
+        return badRows.isCollected();
     }
 
     @Override

@@ -30,7 +30,7 @@ public interface RowSource<T> extends Serializable {
         return recordClass().isPresent();
     }
 
-    /** Returns whether reading adds to accumulators, so that an extra read would be observable. */
+    /** Returns whether reading adds to an accumulator of the program, so that an extra read would be observable. */
     default boolean updatesAccumulators() {
         return false;
     }

@@ -9,7 +9,7 @@ import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of {@code persist}: the identity of its blocks, shared by all cache nodes that stand for it. It refers to plan
+ * One cache: the identity of its blocks, shared by all cache nodes that stand for it. It refers to plan
  * nodes only weakly, so that it can be the value of a weak map with those nodes as keys. Guarded by the lock of the
  * {@link CacheRegistry}.
  */
@@ -18,11 +18,13 @@ final class CacheEntry {
     private final NodeId id;
     private final CallSite site;
     private final StorageLevel level;
+    private final boolean isTemporary;
     private final WeakReference<CacheNode> declared;
     private WeakReference<@Nullable CacheNode> planned = new WeakReference<>(null);
     private boolean isActive;
 
-    CacheEntry(CacheNode node) {
+    CacheEntry(CacheNode node, boolean isTemporary) {
+        this.isTemporary = isTemporary;
         this.id = node.id();
         this.site = node.callSite();
         this.level = node.level();
@@ -36,6 +38,11 @@ final class CacheEntry {
 
     StorageLevel level() {
         return level;
+    }
+
+    /** Returns whether the engine created the cache, and not the program. */
+    boolean isTemporary() {
+        return isTemporary;
     }
 
     /** Returns false after {@code unpersist}. */

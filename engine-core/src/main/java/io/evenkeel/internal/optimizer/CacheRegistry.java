@@ -61,7 +61,7 @@ public final class CacheRegistry {
      * @return an object that stays reachable for as long as a plan can read the cached rows
      */
     public synchronized Object register(CacheNode node) {
-        CacheEntry entry = new CacheEntry(node);
+        CacheEntry entry = new CacheEntry(node, false);
         byCacheNode.put(node, entry);
         List<CacheEntry> entries = byDataset.computeIfAbsent(node.input(), dataset -> new ArrayList<>());
         entries.removeIf(earlier -> !earlier.isActive());
@@ -77,6 +77,22 @@ public final class CacheRegistry {
             keyed.add(new WeakKeyedEntry(entry, pipe.callSite(), new WeakReference<>(key), new WeakReference<>(value)));
         }
         return entry;
+    }
+
+    /**
+     * Records a cache that only its own consumers read, so that its input is optimized when a job first needs it.
+     *
+     * @return an object that stays reachable for as long as a plan can read the cached rows
+     */
+    public synchronized Object registerTemporary(CacheNode node) {
+        CacheEntry entry = new CacheEntry(node, true);
+        byCacheNode.put(node, entry);
+        return entry;
+    }
+
+    /** Returns whether a dataset is persisted now. */
+    public boolean isPersisted(PlanNode dataset) {
+        return activeEntry(dataset).isPresent();
     }
 
     /**
@@ -119,7 +135,7 @@ public final class CacheRegistry {
                 .reduce((earlier, later) -> later);
     }
 
-    /** Returns the entry of a cache node; empty for the caches of checkpoints and samples. */
+    /** Returns the entry of a cache node; empty for a cache whose input was optimized when it was built. */
     synchronized Optional<CacheEntry> entryOf(CacheNode node) {
         return Optional.ofNullable(byCacheNode.get(node));
     }

@@ -61,7 +61,9 @@ final class UseCachedData implements Rule {
     public boolean produced(PlanNode node) {
         synchronized (registry) {
             return node instanceof CacheNode cache
-                    && registry.entryOf(cache).filter(CacheEntry::isActive).isPresent();
+                    && registry.entryOf(cache)
+                            .filter(entry -> entry.isActive() && !entry.isTemporary())
+                            .isPresent();
         }
     }
 

@@ -59,7 +59,7 @@ public final class Purity {
         } else if (node instanceof MergeNode merge) {
             return isPureOperator(merge.operator());
         }
-        return true;
+        return !(node instanceof SourceNode source && source.source().updatesAccumulators());
     }
 
     private static boolean isPureOperator(Operator<?, ?> operator) {

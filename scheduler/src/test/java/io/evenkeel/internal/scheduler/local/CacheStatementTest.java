@@ -74,6 +74,21 @@ class CacheStatementTest {
     }
 
     @Test
+    void operationsThatReadTheirInputTwiceUseALaterCache() {
+        Dataset<Long> rows = rows();
+        Dataset<Long> sorted = rows.sortBy(n -> -n);
+        Dataset<?> product = rows.cartesian(session.range(0, 4));
+        rows.cache();
+        assertThat(sorted.first()).isEqualTo(ROWS - 1L);
+        assertThat(session.storage())
+                .as("the temporary cache of the sort is gone")
+                .hasSize(2);
+        assertThat(product.count()).isEqualTo(4 * ROWS);
+        assertThat(rows.sortBy(n -> n).explain()).doesNotContain("DISK_ONLY");
+        assertThat(calls.value()).isEqualTo(ROWS);
+    }
+
+    @Test
     void keyedDatasetsCacheTheirKeysAndValues() {
         LongAccumulator functions = session.longAccumulator("functions");
         KeyedDataset<Long, Long> keyed = rows().keyBy(n -> {

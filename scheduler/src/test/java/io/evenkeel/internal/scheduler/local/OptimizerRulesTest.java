@@ -8,6 +8,7 @@ import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.file.BadRow;
 import io.evenkeel.stats.CollectionAccumulator;
+import io.evenkeel.stats.LongAccumulator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,6 +125,23 @@ class OptimizerRulesTest {
             } else {
                 assertThat(explained).contains("shuffle join").doesNotContain("broadcast");
             }
+        }
+    }
+
+    @Test
+    void explainRunsTheImpureFunctionsOfNestedBroadcastSidesOnce() {
+        try (TestCluster cluster = cluster(Switch.ON, "", "evenkeel.join.broadcast.minOtherFiles", "1k")) {
+            LongAccumulator calls = cluster.session().longAccumulator("calls");
+            KeyedDataset<Integer, Shop> shops = shops(cluster).keyBy(shop -> {
+                calls.add(1);
+                return shop.shop();
+            });
+            Dataset<?> joined = sales(cluster)
+                    .keyBy(Sale::shop)
+                    .join(shops.join(shops(cluster).keyBy(Shop::shop)).mapToPair(row -> row));
+            explainAndRun(cluster, joined, SALES, Switch.ON, "BroadcastSmallSide");
+            assertThat(joined.count()).isEqualTo(SALES);
+            assertThat(calls.value()).isEqualTo(SHOPS);
         }
     }
 
@@ -252,6 +270,10 @@ class OptimizerRulesTest {
             assertThat(all.keyBy(Sale::shop).join(some.keyBy(Sale::shop)).count())
                     .isEqualTo(1);
             assertThat(bad.value()).hasSize(1);
+            assertThat(some.sortBy(Sale::cents).count()).isEqualTo(1);
+            assertThat(bad.value())
+                    .as("once more, though the sort samples its keys")
+                    .hasSize(2);
         }
     }
 
@@ -260,6 +282,8 @@ class OptimizerRulesTest {
         try (TestCluster cluster = cluster(Switch.ON, "")) {
             List<Integer> mutable = new ArrayList<>(List.of(1));
             assertThat(sales(cluster).filter(sale -> sale.shop() > 1).explain()).doesNotContain("Row by row");
+            assertThat(sales(cluster).filter(sale -> Math.random() < 2).explain())
+                    .containsPattern("called for every row, since it calls .*random");
             assertThat(sales(cluster)
                             .filter(sale -> mutable.contains(sale.shop()))
                             .mapPartitions(rows -> rows)

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What is written of records that go through a shuffle, and how often. */
 @Timeout(120)
-class PartialShufflesTest {
+class PruneColumnsTest {
 
     private static final int ROWS = 4_000;
 

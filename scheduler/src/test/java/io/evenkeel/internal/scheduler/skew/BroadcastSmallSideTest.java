@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Joins of large files with small ones, which go without a shuffle where nobody sees it, against nested loops. */
-class SmallSidesTest {
+class BroadcastSmallSideTest {
 
     @TempDir
     Path directory;
@@ -48,7 +48,7 @@ class SmallSidesTest {
 
     @Test
     void rowsAreThoseOfTheJoin() {
-        Seeds.each("SmallSidesTest", 5, seed -> {
+        Seeds.each("BroadcastSmallSideTest", 5, seed -> {
             Random random = new Random(seed);
             List<Sale> sales = new ArrayList<>();
             for (int i = 0; i < 3_000; i++) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How many rows are shuffled for a join one side of which conditions leave a part of. */
-class FilteredJoinsTest {
+class AddRuntimeFilterTest {
 
     private static final int SALES = 40_000;
     private static final int SHOPS = 10_000;
