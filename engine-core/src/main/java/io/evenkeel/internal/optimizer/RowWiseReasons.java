@@ -2,15 +2,20 @@ package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.internal.column.ComponentReads;
 import io.evenkeel.internal.column.FunctionKey;
+import io.evenkeel.internal.column.SomeComponents;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.operator.FilterOperator;
 import io.evenkeel.internal.operator.MapOperator;
 import io.evenkeel.internal.operator.NameOperator;
 import io.evenkeel.internal.operator.Operator;
 import io.evenkeel.internal.operator.RowSource;
 import io.evenkeel.internal.plan.ExchangeNode;
+import io.evenkeel.internal.plan.MergeNode;
+import io.evenkeel.internal.plan.MergeOperator.KeyedSide;
+import io.evenkeel.internal.plan.MergeOperator.ReduceInPlace;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
-import io.evenkeel.internal.plan.Purity;
+import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.SourceNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,11 +39,19 @@ final class RowWiseReasons {
         if (node instanceof SourceNode source) {
             return reason(source.source());
         } else if (node instanceof ExchangeNode exchange) {
-            return reason("key function", exchange.key()).or(() -> reason("value function", exchange.value()));
+            return reason(new KeyedSide(exchange.key(), exchange.value()));
+        } else if (node instanceof MergeNode merge && merge.operator() instanceof ReduceInPlace reduce) {
+            return reduce.sides().stream()
+                    .flatMap(side -> reason(side).stream())
+                    .findFirst();
         } else if (node instanceof PipeNode pipe) {
             return reason(pipe.operator());
         }
         return Optional.empty();
+    }
+
+    private static Optional<String> reason(KeyedSide side) {
+        return reason("key function", side.key()).or(() -> reason("value function", side.value()));
     }
 
     private static Optional<String> reason(RowSource<?> source) {
@@ -63,9 +76,20 @@ final class RowWiseReasons {
     }
 
     private static Optional<String> reason(String role, Object function) {
-        if (FunctionKey.of(function).isEmpty()) {
-            return Optional.of("the " + role + " captures an object that may be mutable");
+        return Projections.userFunctions(function).stream()
+                .filter(part -> !(part instanceof SomeComponents))
+                .flatMap(part -> problem(part).stream())
+                .findFirst()
+                .map(problem -> "the " + role + " " + problem);
+    }
+
+    private static Optional<String> problem(Object function) {
+        if (FunctionKey.of(function).isPresent()) {
+            return LambdaAnalyzer.whyOpaque(function).map(cause -> "is called for every row, since it " + cause);
         }
-        return Purity.whyOpaque(function).map(cause -> "the " + role + " is called for every row, since it " + cause);
+        return Optional.of(
+                function.getClass().isHidden() || function instanceof Record
+                        ? "captures an object that may be mutable"
+                        : "is neither a lambda nor a record, so it may be mutable");
     }
 }

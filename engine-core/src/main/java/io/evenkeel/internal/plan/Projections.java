@@ -190,7 +190,7 @@ public final class Projections {
     }
 
     /** The user functions that a function consists of: itself, unless it is one of this class. */
-    static List<Object> userFunctions(Object function) {
+    public static List<Object> userFunctions(Object function) {
         List<?> parts;
         if (function instanceof Then<?, ?, ?> then) {
             parts = List.of(then.first(), then.second());

@@ -13,7 +13,6 @@ import io.evenkeel.internal.operator.MapMultiOperator;
 import io.evenkeel.internal.operator.MapOperator;
 import io.evenkeel.internal.operator.Operator;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Determines whether the user functions in a plan are proven pure, so that running them again or not at all is unobservable.
@@ -26,13 +25,6 @@ public final class Purity {
     /** Whether a function, which may be composed by {@link Projections}, is deterministic and has no side effects. */
     public static boolean isPure(Object function) {
         return Projections.userFunctions(function).stream().allMatch(LambdaAnalyzer::isPure);
-    }
-
-    /** Returns why such a function is not proven pure, as a phrase such as "calls Math.random". */
-    public static Optional<String> whyOpaque(Object function) {
-        return Projections.userFunctions(function).stream()
-                .flatMap(part -> LambdaAnalyzer.whyOpaque(part).stream())
-                .findFirst();
     }
 
     /** Whether such a function is pure and can't throw. */

@@ -2,6 +2,7 @@ package io.evenkeel.internal.scheduler.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.CsvWriter;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.KeyedDataset;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each rule fires when it is on and only then, and {@code explain()} prints what the events of the job report. */
 class OptimizerRulesTest {
@@ -121,7 +123,7 @@ class OptimizerRulesTest {
             if (state == Switch.ON) {
                 assertThat(explained)
                         .contains("right side broadcast", "shops.csv", "reads shop\n", "reads shop, city\n")
-                        .doesNotContain("exchange");
+                        .doesNotContain("exchange", "Row by row");
             } else {
                 assertThat(explained).contains("shuffle join").doesNotContain("broadcast");
             }
@@ -274,6 +276,26 @@ class OptimizerRulesTest {
             assertThat(bad.value())
                     .as("once more, though the sort samples its keys")
                     .hasSize(2);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRowByRowSectionAgreesWithTheRowCounters(boolean capturesMutable) {
+        try (TestCluster cluster = cluster(Switch.ON, "")) {
+            List<Integer> excluded = capturesMutable ? new ArrayList<>(List.of(1)) : List.of(1);
+            Dataset<?> sums = sales(cluster)
+                    .filter(sale -> !excluded.contains(sale.shop()))
+                    .keyBy(Sale::shop)
+                    .aggregate(Aggregators.sumLong(Sale::cents));
+            assertThat(sums.explain().contains("Row by row")).as(sums::explain).isEqualTo(capturesMutable);
+            assertThat(sums.collect()).hasSize(SHOPS - 1);
+            long vectorized = cluster.events(EngineEvent.TaskRowsCounted.class)
+                    .mapToLong(EngineEvent.TaskRowsCounted::vectorizedRows)
+                    .sum();
+            assertThat(vectorized < SALES / 2)
+                    .as("%d vectorized rows", vectorized)
+                    .isEqualTo(capturesMutable);
         }
     }
 
