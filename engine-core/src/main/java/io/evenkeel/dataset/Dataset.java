@@ -1,6 +1,5 @@
 package io.evenkeel.dataset;
 
-import io.evenkeel.dataset.Materializations.Lifetime;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableBiConsumer;
@@ -223,9 +222,7 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
 
     /** These rows as an input that is read once for each partition of another dataset. */
     private PlanNode readPerPartitionOf(Dataset<?> other, CallSite site) {
-        return other.node.partitions() == 1
-                ? node
-                : session.materializations().forOneAction(site, node, Lifetime.OF_DATASET);
+        return other.node.partitions() == 1 ? node : session.materializations().forCartesian(site, node);
     }
 
     /**

@@ -3,7 +3,6 @@ package io.evenkeel.dataset;
 import io.evenkeel.aggregate.Aggregator;
 import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.aggregate.Statistics;
-import io.evenkeel.dataset.Materializations.Lifetime;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableBiFunction;
@@ -427,7 +426,7 @@ public abstract sealed class DatasetActions<T> permits Dataset {
             throw new EngineException(ErrorCode.INVALID_ARGUMENT, site + ": needs at least one range, not " + ranges);
         }
         PlanNode numbers = mappedRows(site, row -> number.applyAsDouble(row)).node;
-        PlanNode cached = session.materializations().forSeveralJobs(site, numbers, Lifetime.OF_DATASET);
+        PlanNode cached = session.materializations().forUnrelatedJobs(site, numbers);
         if (cached == numbers) {
             return evenHistogram(site, number, ranges);
         }

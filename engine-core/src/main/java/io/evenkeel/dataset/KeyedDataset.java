@@ -2,7 +2,6 @@ package io.evenkeel.dataset;
 
 import io.evenkeel.aggregate.Aggregator;
 import io.evenkeel.aggregate.Aggregators;
-import io.evenkeel.dataset.Materializations.Lifetime;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.Partitioner;
@@ -219,7 +218,7 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
 
     /** The same pairs for an exchange by range, which reads them twice: first to sample the keys. */
     KeyedDataset<K, V> forRangeSampling(CallSite site) {
-        PlanNode pairs = session.materializations().forOneAction(site, node, Lifetime.UNTIL_SHUFFLED);
+        PlanNode pairs = session.materializations().forRangeExchange(site, node);
         return pairs == node ? this : ofPairs(session, pairs);
     }
 

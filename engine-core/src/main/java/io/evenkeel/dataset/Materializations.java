@@ -12,6 +12,8 @@ import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.Purity;
+import io.evenkeel.internal.plan.ReduceNode;
+import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.storage.StorageLevel;
 import java.util.Collections;
 import java.util.HashSet;
@@ -46,19 +48,37 @@ final class Materializations {
         this.session = session;
     }
 
-    /** The rows for several readers within one action, which share its shuffles. The first reader fills the cache. */
-    PlanNode forOneAction(CallSite site, PlanNode rows, Lifetime lifetime) {
-        return isPure(rows, false) ? rows : register(session.lazyCache(site, rows, StorageLevel.DISK_ONLY), lifetime);
+    /** The input of an exchange by range. The job that samples the keys shares the action's shuffles, and fills the cache. */
+    PlanNode forRangeExchange(CallSite site, PlanNode rows) {
+        return isPure(rows, false) ? rows : replaceableCache(site, rows);
+    }
+
+    /** A cache that does not keep the optimizer from rewriting its input. It is announced when a job first uses it. */
+    CacheNode replaceableCache(CallSite site, PlanNode rows) {
+        return new CacheNode(session.newNode(), site, rows, StorageLevel.DISK_ONLY, true);
+    }
+
+    /** An input of a cartesian product, whose partitions are each read by several tasks. */
+    PlanNode forCartesian(CallSite site, PlanNode rows) {
+        return isPure(rows, false)
+                ? rows
+                : register(session.lazyCache(site, rows, StorageLevel.DISK_ONLY), Lifetime.OF_DATASET);
     }
 
     /**
-     * The rows for several jobs that are planned separately, and so may not share shuffles. Fills the cache at once; rows
-     * that can't be serialized are recomputed.
+     * The rows for a job that runs now and reads whole rows, and for later jobs. Fills the cache at once; rows that can't
+     * be serialized are recomputed. The jobs share their shuffles.
      */
     PlanNode forSeveralJobs(CallSite site, PlanNode rows, Lifetime lifetime) {
-        if (isPure(rows, true)) {
-            return rows;
-        }
+        return isPure(rows, false) ? rows : filled(site, rows, lifetime);
+    }
+
+    /** The same for jobs that may share no shuffle, because they prune different columns. The caller releases the cache. */
+    PlanNode forUnrelatedJobs(CallSite site, PlanNode rows) {
+        return isPure(rows, true) ? rows : filled(site, rows, Lifetime.OF_DATASET);
+    }
+
+    private PlanNode filled(CallSite site, PlanNode rows, Lifetime lifetime) {
         CacheNode cached = register(session.cache(site, rows, StorageLevel.DISK_ONLY), lifetime);
         return fill(cached) ? cached : rows;
     }
@@ -89,13 +109,18 @@ final class Materializations {
                 .ifPresent(cache -> session.unpersist((CacheNode) cache));
     }
 
-    /** Fills the inputs of cartesian products: tasks that run at the same time would each compute the same partition. */
+    /**
+     * Registers the replaceable caches of an optimized plan, and fills the inputs of cartesian products: tasks that run at
+     * the same time would each compute the same partition.
+     */
     void beforeJob(PlanNode plan) {
-        if (temporary.isEmpty()) {
-            return;
-        }
         for (PlanNode node : PlanOrder.of(plan)) {
-            if (node instanceof MergeNode merge && merge.operator() instanceof MergeOperator.Cartesian) {
+            if (node instanceof CacheNode cached && cached.isReplaceable() && session.isKept(cached)) {
+                if (temporary.putIfAbsent(cached, Lifetime.UNTIL_SHUFFLED) == null) {
+                    session.announce(cached);
+                    session.track(cached);
+                }
+            } else if (node instanceof MergeNode merge && merge.operator() instanceof MergeOperator.Cartesian) {
                 for (PlanNode input : merge.inputs()) {
                     if (input instanceof CacheNode cached
                             && isTemporary(cached)
@@ -158,17 +183,25 @@ final class Materializations {
         }
     }
 
-    /** Whether recomputing the rows calls only pure functions. The program's own caches are trusted to hold their rows. */
+    /**
+     * Whether reading the rows again calls only pure functions. The program's own caches are trusted to hold their rows.
+     *
+     * @param acrossShuffles whether shuffles may run again, too
+     */
     private boolean isPure(PlanNode rows, boolean acrossShuffles) {
         CacheRegistry caches = session.optimizer().caches();
         List<PlanNode> recomputed = PlanOrder.of(rows, node -> {
-            boolean isStored = caches.isPersisted(node) || (node instanceof CacheNode cached && session.isKept(cached));
-            return isStored
-                    ? List.of()
-                    : node.inputs().stream()
-                            .filter(input -> acrossShuffles || !(input instanceof ExchangeNode))
-                            .toList();
+            boolean isStored = node instanceof CacheNode cached
+                    ? session.isKept(cached) && !cached.isReplaceable()
+                    : node instanceof ReduceNode reduce && !acrossShuffles && !mayBeBroadcast(reduce);
+            return isStored || caches.isPersisted(node) ? List.of() : node.inputs();
         });
         return recomputed.stream().allMatch(node -> caches.isPersisted(node) || Purity.hasPureFunctions(node));
+    }
+
+    /** The optimizer may remove the shuffles of such a join. */
+    private static boolean mayBeBroadcast(ReduceNode reduce) {
+        return reduce.operator() instanceof ReduceOperator.Join join
+                && join.type().givesPairs();
     }
 }

@@ -59,7 +59,7 @@ final class RangeBounds {
         CallSite site = new CallSite(
                 "sample for " + exchange.callSite().operation(),
                 exchange.callSite().place());
-        session.<Object, KeySample>run(input, sampling(exchange.key(), size), site, (partition, part) -> {
+        session.<Object, KeySample>runAsPlanned(input, sampling(exchange.key(), size), site, (partition, part) -> {
             double weight = part.keys().isEmpty()
                     ? 0
                     : (double) part.rows() / part.keys().size();

@@ -7,6 +7,7 @@ import io.evenkeel.internal.dataset.SkewStrategies;
 import io.evenkeel.internal.operator.MapOperator;
 import io.evenkeel.internal.operator.PartitionAction;
 import io.evenkeel.internal.optimizer.PlanContext;
+import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.JoinType;
@@ -36,6 +37,11 @@ final class SessionPlanContext implements PlanContext {
     @Override
     public NodeId newNode() {
         return session.newNode();
+    }
+
+    @Override
+    public CacheNode cacheLike(CacheNode original, PlanNode input) {
+        return session.materializations().replaceableCache(original.callSite(), input);
     }
 
     @Override

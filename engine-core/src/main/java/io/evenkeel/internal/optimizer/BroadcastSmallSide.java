@@ -2,6 +2,7 @@ package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.internal.optimizer.JoinDecisions.Decision;
 import io.evenkeel.internal.optimizer.JoinDecisions.Strategy;
+import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.plan.Partitioning;
@@ -93,6 +94,9 @@ final class BroadcastSmallSide implements Rule {
         if (node instanceof ExchangeNode exchange) {
             return !(exchange.partitioning() instanceof Partitioning.Hash
                     || exchange.partitioning() instanceof Partitioning.Range);
+        }
+        if (node instanceof CacheNode cache && cache.isReplaceable()) {
+            return isObserved;
         }
         return isObserved
                 || (node instanceof PipeNode pipe ? pipe.operator().seesPartitions() : !(node instanceof UnionNode));

@@ -51,7 +51,7 @@ final class NodeCopies {
     }
 
     /**
-     * Returns the nodes that a rule may replace: all but sources, caches and the nodes upstream of a cache.
+     * Returns the nodes that a rule may replace: all but sources, shared caches and the nodes upstream of these.
      *
      * @param nodes a plan in {@link PlanOrder}
      */
@@ -60,7 +60,9 @@ final class NodeCopies {
         Set<PlanNode> replaceable = new HashSet<>();
         for (int i = nodes.size() - 1; i >= 0; i--) {
             PlanNode node = nodes.get(i);
-            if (node instanceof SourceNode || node instanceof CacheNode || fixed.contains(node)) {
+            if (node instanceof SourceNode
+                    || (node instanceof CacheNode cache && !cache.isReplaceable())
+                    || fixed.contains(node)) {
                 fixed.addAll(node.inputs());
             } else {
                 replaceable.add(node);
@@ -125,6 +127,8 @@ final class NodeCopies {
             copy = new UnionNode(context.newNode(), node.callSite(), inputs);
         } else if (node instanceof MergeNode merge) {
             copy = new MergeNode(context.newNode(), node.callSite(), inputs, merge.operator());
+        } else if (node instanceof CacheNode cache) {
+            copy = context.cacheLike(cache, inputs.get(0));
         } else if (node instanceof ExchangeNode exchange) {
             copy = context.exchangeLike(exchange, inputs.get(0), exchange.key(), exchange.value());
         } else {

@@ -4,6 +4,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.operator.PartitionAction;
+import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PlanNode;
@@ -16,6 +17,9 @@ import java.util.Optional;
 public interface PlanContext {
 
     NodeId newNode();
+
+    /** Returns a new temporary cache that takes the place of a {@linkplain CacheNode#isReplaceable replaceable} one. */
+    CacheNode cacheLike(CacheNode original, PlanNode input);
 
     /** Returns an exchange with a new shuffle, at the call site and with the partitioning and combiner of another. */
     ExchangeNode exchangeLike(

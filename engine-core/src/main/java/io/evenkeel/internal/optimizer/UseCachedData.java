@@ -109,7 +109,7 @@ final class UseCachedData implements Rule {
         if (node instanceof ExchangeNode) {
             return Optional.of(exchanges.getOrDefault(node, node)).filter(executed::contains);
         }
-        if (node instanceof CacheNode cache) {
+        if (node instanceof CacheNode cache && !cache.isReplaceable()) {
             Optional<CacheEntry> entry = registry.entryOf(cache);
             return entry.isEmpty()
                     ? Optional.of(node)
@@ -124,7 +124,7 @@ final class UseCachedData implements Rule {
     }
 
     private PlanNode withInputs(PlanNode node, List<PlanNode> inputs) {
-        if (node instanceof CacheNode cache) {
+        if (node instanceof CacheNode cache && !cache.isReplaceable()) {
             CacheEntry entry = registry.entryOf(cache).orElseThrow();
             return isSuperseded(cache, entry) ? inputs.get(0) : cacheOn(entry, inputs.get(0));
         }

@@ -12,6 +12,7 @@ import java.util.List;
 public final class CacheNode extends PlanNode {
 
     private final StorageLevel level;
+    private final boolean isReplaceable;
 
     /**
      * Keeps the rows of a node.
@@ -19,8 +20,23 @@ public final class CacheNode extends PlanNode {
      * @param level where and how they are kept
      */
     public CacheNode(NodeId id, CallSite callSite, PlanNode input, StorageLevel level) {
+        this(id, callSite, input, level, false);
+    }
+
+    /**
+     * Caches the rows of a node.
+     *
+     * @param isReplaceable whether optimizer rules may replace it by a new cache on a rewritten input: only one operation
+     *     reads it, and nothing depends on which partitions it has
+     */
+    public CacheNode(NodeId id, CallSite callSite, PlanNode input, StorageLevel level, boolean isReplaceable) {
         super(id, callSite, List.of(input), input.partitions(), input.determinism());
         this.level = level;
+        this.isReplaceable = isReplaceable;
+    }
+
+    public boolean isReplaceable() {
+        return isReplaceable;
     }
 
     public PlanNode input() {

@@ -12,6 +12,7 @@ import io.evenkeel.internal.operator.FlatMapOperator;
 import io.evenkeel.internal.operator.MapMultiOperator;
 import io.evenkeel.internal.operator.MapOperator;
 import io.evenkeel.internal.operator.Operator;
+import java.lang.reflect.Field;
 import java.util.List;
 
 /**
@@ -24,7 +25,30 @@ public final class Purity {
 
     /** Whether a function, which may be composed by {@link Projections}, is deterministic and has no side effects. */
     public static boolean isPure(Object function) {
-        return Projections.userFunctions(function).stream().allMatch(LambdaAnalyzer::isPure);
+        return Projections.userFunctions(function).stream()
+                .allMatch(part -> isPureAggregatorStep(part) || LambdaAnalyzer.isPure(part));
+    }
+
+    /**
+     * Whether a function is a lambda of the built-in aggregators that captures only pure functions. These lambdas modify
+     * nothing but their own partial results, which the analysis can't prove.
+     */
+    private static boolean isPureAggregatorStep(Object function) {
+        Class<?> type = function.getClass();
+        if (!type.isHidden() || !type.getPackageName().equals("io.evenkeel.aggregate")) {
+            return false;
+        }
+        try {
+            for (Field field : type.getDeclaredFields()) {
+                Object captured = field.trySetAccessible() ? field.get(function) : null;
+                if (captured == null || !(captured instanceof double[] || isPure(captured))) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IllegalAccessException e) {
+            return false;
+        }
     }
 
     /** Whether such a function is pure and can't throw. */

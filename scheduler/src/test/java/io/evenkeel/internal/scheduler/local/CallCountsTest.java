@@ -119,6 +119,13 @@ class CallCountsTest {
         all.put("in place", rows -> rows.partitionByHash().join(other).count());
         all.put("zipWithIndex", rows -> rows.zipWithIndex().count());
         all.put("join, zipWithIndex", rows -> rows.join(other).zipWithIndex().count());
+        all.put("sort, zipWithIndex", rows -> rows.sortByKey().zipWithIndex().count());
+        all.put(
+                "group, hint",
+                rows -> rows.groupByKey()
+                        .withSkew(Skew.splitKeys())
+                        .semiJoin(other)
+                        .count());
         all.put("cartesian, left", rows -> rows.cartesian(other).count());
         all.put("cartesian, right", rows -> other.cartesian(rows).count());
         all.put("sample", rows -> rows.sample(false, 0.01, 1).count());
@@ -281,6 +288,47 @@ class CallCountsTest {
     }
 
     @Test
+    void aJoinBeforeAMaterializedSortIsStillBroadcast() throws IOException {
+        SoftAssertions softly = new SoftAssertions();
+        CALLS.set(0);
+        try (TestCluster own = cluster("evenkeel.join.broadcast.minOtherFiles", "1k")) {
+            KeyedDataset<Long, Row> small = csv(own.session(), 100).keyBy(Row::id);
+            Dataset<Row> large = csv(own.session(), ROWS);
+            LongAccumulator seen = own.session().longAccumulator("seen");
+            Dataset<Long> sorted = large.keyBy(Row::group)
+                    .join(small)
+                    .map(row -> counted(seen, row.value().left().id()))
+                    .sortBy(id -> id);
+            assertThat(sorted.collect()).hasSize(ROWS).isSorted();
+            assertThat(sorted.count()).isEqualTo(ROWS);
+            assertCalls(softly, "sorted", seen, ROWS);
+            assertThat(own.events(EngineEvent.WriterChosen.class))
+                    .as("shuffles")
+                    .hasSize(1);
+            assertThat(own.session().storage()).as("temporary caches").isEmpty();
+
+            Map<String, Consumer<KeyedDataset<Long, Pair<Row, Row>>>> all = new LinkedHashMap<>();
+            all.put("cached sort", joined -> joined.sortByKey().cache().count());
+            all.put("sort", joined -> joined.sortByKey().count());
+            all.put("zipWithIndex", joined -> joined.zipWithIndex().count());
+            all.put("hint", joined -> joined.withSkew(Skew.auto()).countByKey());
+            all.put("histogram", joined -> joined.histogram(Pair::key, 2));
+            all.put("explain", joined -> {
+                Dataset<?> explained = joined.sortByKey();
+                assertThat(explained.explain()).contains("broadcast");
+                explained.count();
+            });
+            all.forEach((name, operation) -> {
+                LongAccumulator before = own.session().longAccumulator(name);
+                operation.accept(
+                        large.keyBy(row -> counted(before, row.group())).join(small));
+                assertCalls(softly, name, before, ROWS);
+            });
+        }
+        softly.assertAll();
+    }
+
+    @Test
     void randomKeysAreSortedAndGrouped() {
         assertThat(file.keyBy(row -> UUID.randomUUID()).sortByKey().keys().collect())
                 .hasSize(ROWS)
@@ -311,6 +359,10 @@ class CallCountsTest {
                 .mapValues(Row::id)
                 .reduceByKey((a, b) -> a + b)
                 .sortBy(Pair::value)
+                .count();
+        file.keyBy(Row::group)
+                .aggregate(Aggregators.countDistinct())
+                .sortByKey()
                 .count();
         assertThat(cluster.events(EngineEvent.DatasetPersisted.class)).isEmpty();
     }
