@@ -289,6 +289,10 @@ public final class CodecRegistry {
         return Modifier.isFinal(type.getModifiers());
     }
 
+    ClassLoader loader() {
+        return loader;
+    }
+
     TaggedCodec tags() {
         return tagged;
     }

@@ -1,9 +1,5 @@
 package io.evenkeel.internal.codec;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,9 +7,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The codecs of the JDK's plain collections. What is read back is an {@link ArrayList}, {@link LinkedHashSet} or
- * {@link LinkedHashMap} with the same elements in the same order. None is canonical: elements may have several classes
- * with equal values, and sets and maps have no order.
+ * The codecs of the JDK's plain collections. What is read back has the same elements in the same order and the same {@link
+ * CollectionKind}. None is canonical: elements may have several classes with equal values, and sets and maps have no order.
+ *
+ * <pre>
+ * 0x80, 0x00, kind      left out for a mutable collection; no element count is written as these two bytes
+ * the elements          of a map: all keys, then all values in the same order
+ *                       of a wrapper: see {@link WrappedCollections}
+ * </pre>
  */
 final class CollectionCodecs {
 
@@ -29,9 +30,12 @@ final class CollectionCodecs {
 
     private abstract static class CollectionCodec implements Codec<Object> {
 
+        private static final byte KIND_FOLLOWS = (byte) 0x80;
+
         private final int number;
         private final String descriptor;
         private final CodecRegistry registry;
+        private final WrappedCollections wrapped;
         final ElementsCodec elements;
 
         CollectionCodec(int number, String descriptor, CodecRegistry registry, ElementsCodec elements) {
@@ -39,6 +43,7 @@ final class CollectionCodecs {
             this.descriptor = descriptor;
             this.registry = registry;
             this.elements = elements;
+            this.wrapped = new WrappedCollections(registry, elements);
         }
 
         @Override
@@ -56,14 +61,58 @@ final class CollectionCodecs {
             return value != null && registry.forClass(value.getClass()) == this;
         }
 
-        @Override
-        public void skip(ByteReader in) {
+        abstract void writeElements(Object value, ByteWriter out);
+
+        abstract Object readElements(CollectionKind kind, ByteReader in);
+
+        void skipElements(ByteReader in) {
             elements.skip(in);
+        }
+
+        @Override
+        @SuppressWarnings("EnumOrdinal") // the stored number
+        public final void write(Object value, ByteWriter out) {
+            CollectionKind kind = CollectionKind.of(value);
+            if (kind != CollectionKind.MUTABLE) {
+                out.writeByte(KIND_FOLLOWS);
+                out.writeByte(0);
+                out.writeByte(kind.ordinal());
+            }
+            if (kind == CollectionKind.WRAPPER) {
+                wrapped.write(value, out);
+            } else {
+                writeElements(value, out);
+            }
+        }
+
+        @Override
+        public final Object read(ByteReader in) {
+            CollectionKind kind = readKind(in);
+            return kind == CollectionKind.WRAPPER ? wrapped.read(in) : readElements(kind, in);
+        }
+
+        @Override
+        public final void skip(ByteReader in) {
+            CollectionKind kind = readKind(in);
+            if (kind == CollectionKind.WRAPPER) {
+                wrapped.skip(in);
+            } else {
+                skipElements(in);
+            }
         }
 
         @Override
         public final boolean canonical() {
             return false;
+        }
+
+        private static CollectionKind readKind(ByteReader in) {
+            byte[] bytes = in.array();
+            if (in.remaining() < 2 || bytes[in.position()] != KIND_FOLLOWS || bytes[in.position() + 1] != 0) {
+                return CollectionKind.MUTABLE;
+            }
+            in.skip(2);
+            return CollectionKind.withNumber(in.readByte());
         }
     }
 
@@ -74,13 +123,13 @@ final class CollectionCodecs {
         }
 
         @Override
-        public void write(Object value, ByteWriter out) {
+        void writeElements(Object value, ByteWriter out) {
             elements.write((List<?>) value, out);
         }
 
         @Override
-        public Object read(ByteReader in) {
-            return new ArrayList<>(Arrays.asList(elements.read(in)));
+        Object readElements(CollectionKind kind, ByteReader in) {
+            return kind.list(elements.read(in));
         }
     }
 
@@ -91,23 +140,16 @@ final class CollectionCodecs {
         }
 
         @Override
-        public void write(Object value, ByteWriter out) {
+        void writeElements(Object value, ByteWriter out) {
             elements.write((Set<?>) value, out);
         }
 
         @Override
-        public Object read(ByteReader in) {
-            @Nullable Object[] values = elements.read(in);
-            Set<@Nullable Object> set = new LinkedHashSet<>(Arrays.asList(values));
-            if (set.size() != values.length) {
-                throw new MalformedEncodingException("a set of " + values.length + " elements, of which only "
-                        + set.size() + " differ; classes of elements need equals and hashCode that last");
-            }
-            return set;
+        Object readElements(CollectionKind kind, ByteReader in) {
+            return kind.set(elements.read(in));
         }
     }
 
-    /** All keys, then all values in the same order. */
     private static final class MapCodec extends CollectionCodec {
 
         MapCodec(CodecRegistry registry, ElementsCodec elements) {
@@ -115,29 +157,19 @@ final class CollectionCodecs {
         }
 
         @Override
-        public void write(Object value, ByteWriter out) {
+        void writeElements(Object value, ByteWriter out) {
             Map<?, ?> map = (Map<?, ?>) value;
             elements.write(map.keySet(), out);
             elements.write(map.values(), out);
         }
 
         @Override
-        public Object read(ByteReader in) {
-            @Nullable Object[] keys = elements.read(in);
-            @Nullable Object[] values = elements.read(in);
-            Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>(keys.length * 2);
-            for (int i = 0; i < Math.min(keys.length, values.length); i++) {
-                map.put(keys[i], values[i]);
-            }
-            if (map.size() != keys.length || keys.length != values.length) {
-                throw new MalformedEncodingException("a map of " + keys.length + " keys and " + values.length
-                        + " values has " + map.size() + " entries; classes of keys need equals and hashCode that last");
-            }
-            return map;
+        Object readElements(CollectionKind kind, ByteReader in) {
+            return kind.map(elements.read(in), elements.read(in));
         }
 
         @Override
-        public void skip(ByteReader in) {
+        void skipElements(ByteReader in) {
             elements.skip(in);
             elements.skip(in);
         }

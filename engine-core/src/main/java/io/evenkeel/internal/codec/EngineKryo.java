@@ -1,19 +1,16 @@
 package io.evenkeel.internal.codec;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
+import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.Serializer;
+import com.esotericsoftware.kryo.kryo5.objenesis.instantiator.ObjectInstantiator;
 import com.esotericsoftware.kryo.kryo5.objenesis.strategy.StdInstantiatorStrategy;
 import com.esotericsoftware.kryo.kryo5.serializers.ClosureSerializer;
-import com.esotericsoftware.kryo.kryo5.serializers.CollectionSerializer;
 import com.esotericsoftware.kryo.kryo5.serializers.EnumNameSerializer;
-import com.esotericsoftware.kryo.kryo5.serializers.JavaSerializer;
-import com.esotericsoftware.kryo.kryo5.serializers.MapSerializer;
 import com.esotericsoftware.kryo.kryo5.util.DefaultClassResolver;
-import com.esotericsoftware.kryo.kryo5.util.DefaultInstantiatorStrategy;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
-import java.io.Serializable;
-import java.lang.reflect.Modifier;
+import java.lang.reflect.Constructor;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -38,12 +35,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kryo as the engine wants it: it never drops part of a value without a word. Where its own way would (fields of classes
- * that extend collections, hidden classes of the JDK, exceptions) Java serialisation does that part.
+ * The Kryo configuration that all stored formats share: class numbers, class lookup and instantiation. Subclasses choose the
+ * serializers.
  *
  * <p>Confined to one thread at a time.
  */
-final class EngineKryo extends Kryo {
+abstract sealed class EngineKryo extends Kryo permits LosslessKryo, LegacyKryo {
 
     /**
      * Numbers that stand for classes in encodings, behind those that Kryo gives itself. The application's classes follow in
@@ -83,7 +80,7 @@ final class EngineKryo extends Kryo {
 
     private static final int CLOSURE = 9;
 
-    private EngineKryo() {
+    EngineKryo() {
         super(new ClassesByStoredName(), null);
     }
 
@@ -112,13 +109,24 @@ final class EngineKryo extends Kryo {
      */
     static Kryo create(ClassLoader loader, CodecSettings settings) {
         withoutUnsafe();
-        EngineKryo kryo = new EngineKryo();
+        return configure(new LosslessKryo(), loader, settings);
+    }
+
+    /** A new instance for reading values that have no format marker. */
+    static Kryo createLegacy(ClassLoader loader, CodecSettings settings) {
+        withoutUnsafe();
+        return configure(new LegacyKryo(), loader, settings);
+    }
+
+    /** The serializer of lambdas. */
+    abstract Serializer<?> closureSerializer();
+
+    private static Kryo configure(EngineKryo kryo, ClassLoader loader, CodecSettings settings) {
         kryo.setClassLoader(loader);
         kryo.setReferences(true);
         kryo.setOptimizedGenerics(false);
-        kryo.setInstantiatorStrategy(new DefaultInstantiatorStrategy(new StdInstantiatorStrategy()));
         kryo.addDefaultSerializer(Enum.class, EnumNameSerializer.class);
-        kryo.register(ClosureSerializer.Closure.class, new JavaSerializer(), CLOSURE);
+        kryo.register(ClosureSerializer.Closure.class, kryo.closureSerializer(), CLOSURE);
         REGISTERED.forEach((number, type) -> kryo.register(type, number));
         kryo.setRegistrationRequired(settings.kryoRegistrationRequired());
         for (String name : settings.kryoClassesToRegister()) {
@@ -145,34 +153,26 @@ final class EngineKryo extends Kryo {
         }
     }
 
+    /**
+     * Calls the no-argument constructor if there is one, and no constructor otherwise. Kryo's default generates a class in
+     * another class loader, which has no access to a non-public class.
+     */
     @Override
     @SuppressWarnings("rawtypes") // as Kryo declares it
-    public Serializer getDefaultSerializer(Class type) {
-        Serializer<?> usual = super.getDefaultSerializer(type);
-        boolean generic = usual.getClass() == CollectionSerializer.class || usual.getClass() == MapSerializer.class;
-        if (!generic || (isOfJdk(type) && Modifier.isPublic(type.getModifiers()))) {
-            return usual;
+    protected ObjectInstantiator newInstantiator(Class raw) {
+        Class<?> type = raw;
+        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
+            if (constructor.getParameterCount() == 0 && constructor.trySetAccessible()) {
+                Object[] noArguments = {};
+                return () -> {
+                    try {
+                        return constructor.newInstance(noArguments);
+                    } catch (ReflectiveOperationException e) {
+                        throw new KryoException("the constructor of " + type.getName() + " failed", e);
+                    }
+                };
+            }
         }
-        if (!Serializable.class.isAssignableFrom(type)) {
-            throw new EngineException(
-                    ErrorCode.VALUE_NOT_SERIALIZABLE,
-                    type.getName() + " is a collection that may have fields of its own; let it implement"
-                            + " java.io.Serializable");
-        }
-        return new JavaSerializer();
-    }
-
-    @Override
-    @SuppressWarnings("rawtypes") // as Kryo declares it
-    protected Serializer newDefaultSerializer(Class type) {
-        boolean closed = isOfJdk(type) || Throwable.class.isAssignableFrom(type);
-        return closed && Serializable.class.isAssignableFrom(type)
-                ? new JavaSerializer()
-                : super.newDefaultSerializer(type);
-    }
-
-    private static boolean isOfJdk(Class<?> type) {
-        String module = type.getModule().getName();
-        return module != null && (module.startsWith("java.") || module.startsWith("jdk."));
+        return new StdInstantiatorStrategy().newInstantiatorOf(type);
     }
 }

@@ -10,10 +10,27 @@ import java.io.InputStream;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
+import java.io.Serializable;
 import java.lang.reflect.Proxy;
+import java.util.Optional;
 
 /** Java serialisation, with classes found by the application's class loader. Thread-safe: keeps no state. */
 final class JavaCodec extends SerializerCodec {
+
+    /** For each class, a field of the application that Java serialisation would drop without being told to. */
+    private static final ClassValue<Optional<String>> DROPPED_FIELD = new ClassValue<>() {
+        @Override
+        protected Optional<String> computeValue(Class<?> type) {
+            if (!Serializable.class.isAssignableFrom(type)
+                    || ClassTraits.has(type, "writeObject", ObjectOutputStream.class)) {
+                return Optional.empty();
+            }
+            return ClassTraits.skippedByJava(type).stream()
+                    .filter(field -> !ClassTraits.isOfJdk(field.getDeclaringClass()))
+                    .map(field -> field.getDeclaringClass().getName() + "." + field.getName())
+                    .findFirst();
+        }
+    };
 
     private final ClassLoader loader;
 
@@ -25,7 +42,7 @@ final class JavaCodec extends SerializerCodec {
     @Override
     void serialize(Object value, Content content) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+        try (ObjectOutputStream out = new CheckingStream(bytes)) {
             out.writeObject(value);
         } catch (IOException | RuntimeException | StackOverflowError e) {
             throw new EngineException(
@@ -50,7 +67,28 @@ final class JavaCodec extends SerializerCodec {
         }
     }
 
-    private static final class LoaderStream extends ObjectInputStream {
+    /** Rejects objects that would lose the fields of a non-serializable superclass. */
+    private static final class CheckingStream extends ObjectOutputStream {
+
+        CheckingStream(ByteArrayOutputStream out) throws IOException {
+            super(out);
+            enableReplaceObject(true);
+        }
+
+        @Override
+        protected Object replaceObject(Object object) throws IOException {
+            Class<?> type = object.getClass();
+            Optional<String> dropped = DROPPED_FIELD.get(type);
+            if (dropped.isPresent()) {
+                throw new IOException(type.getName() + " would lose the field " + dropped.get()
+                        + ", whose class is not serializable");
+            }
+            return object;
+        }
+    }
+
+    /** Finds classes by the application's class loader. */
+    static class LoaderStream extends ObjectInputStream {
 
         private final ClassLoader loader;
 

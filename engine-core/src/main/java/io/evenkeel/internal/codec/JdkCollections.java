@@ -1,5 +1,6 @@
 package io.evenkeel.internal.codec;
 
+import java.io.Serializable;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,10 +19,9 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which classes are plain collections of the JDK: those that a program can't tell from the {@link ArrayList}, {@link
- * LinkedHashSet} or {@link LinkedHashMap} that its codec reads back. Besides these and the two hash collections they are
- * the JDK's hidden ones ({@code List.of}, {@code Collections.unmodifiableMap}, …), but not those with a public type of
- * their own: a {@code TreeMap} has to stay one.
+ * Which JDK classes the list, set and map codecs take: {@link ArrayList}, the hash sets and hash maps, and the non-public
+ * classes ({@code List.of}, {@code Collections.unmodifiableMap}, views) that offer no more than a list, a set or a map. {@link
+ * CollectionKind} tells their behaviours apart. Stateless.
  */
 final class JdkCollections {
 
@@ -48,12 +48,24 @@ final class JdkCollections {
         return isHidden(type) ? kind(type) : null;
     }
 
+    static boolean isWrapper(Class<?> type) {
+        return CollectionKind.ofClass(type) == CollectionKind.WRAPPER;
+    }
+
+    /** Whether the class is a view of another collection that can only be written as a copy of its elements. */
+    static boolean isView(Class<?> type) {
+        return isInternal(type) && !Serializable.class.isAssignableFrom(type);
+    }
+
     private static boolean isHidden(Class<?> type) {
+        return isInternal(type) && WITH_OWN_TYPE.stream().noneMatch(own -> own.isAssignableFrom(type));
+    }
+
+    private static boolean isInternal(Class<?> type) {
         return type.getModule() == Object.class.getModule()
                 && type.getPackageName().startsWith("java.util")
                 && !(Modifier.isPublic(type.getModifiers()) || Modifier.isProtected(type.getModifiers()))
-                && !comparesByIdentity(type)
-                && WITH_OWN_TYPE.stream().noneMatch(own -> own.isAssignableFrom(type));
+                && !comparesByIdentity(type);
     }
 
     /** Views of identity maps and sets made from maps may hold elements that are equal. */

@@ -14,19 +14,36 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  *
  * <p>Thread-safe: each use takes an instance of Kryo for itself and gives it back after it went well. Kryo's classes are
  * loaded at the first use.
+ *
+ * <pre>
+ * 0, 1, the value as {@link LosslessKryo} writes it
+ * 0, 2, a Java stream       for cycles that only Java serialization can rebuild
+ * no leading 0              a value for {@link LegacyKryo}; never written
+ * </pre>
+ *
+ * <p>To Kryo a leading 0 means null, which this codec never writes, so legacy values don't start with it.
  */
 final class KryoCodec extends SerializerCodec {
 
     private static final int BUFFER_BYTES = 4096;
     private static final int MAX_KEPT_BUFFER_BYTES = 1 << 20;
 
+    private static final byte MARKER = 0;
+    private static final byte LOSSLESS = 1;
+    private static final byte JAVA = 2;
+    private static final int HEADER_BYTES = 2;
+
+    private final JavaCodec java;
     private final ClassLoader loader;
     private final CodecSettings settings;
     /** Each instance is taken out by one thread, which sees all that the one before did to it. */
     private final ConcurrentLinkedQueue<Instance> idle = new ConcurrentLinkedQueue<>();
 
+    private final ConcurrentLinkedQueue<Kryo> idleLegacy = new ConcurrentLinkedQueue<>();
+
     KryoCodec(CodecRegistry registry, ClassLoader loader, CodecSettings settings) {
         super(29, "kryo", registry);
+        this.java = new JavaCodec(registry, loader);
         this.loader = loader;
         this.settings = settings;
     }
@@ -38,17 +55,32 @@ final class KryoCodec extends SerializerCodec {
     void serialize(Object value, Content content) {
         Instance instance = take();
         Output output = instance.output();
-        output.reset();
+        start(output, LOSSLESS);
         try {
             instance.kryo().writeClassAndObject(output, value);
         } catch (RuntimeException | StackOverflowError e) {
-            throw notSerializable(value, e);
+            if (!isCycleForJava(e)) {
+                throw notSerializable(value, e);
+            }
+            start(output, JAVA);
+            java.serialize(value, (bytes, length) -> output.writeBytes(bytes, 0, length));
         }
         content.put(output.getBuffer(), output.position());
         if (output.getBuffer().length > MAX_KEPT_BUFFER_BYTES) {
             output.setBuffer(new byte[BUFFER_BYTES], -1);
         }
         idle.add(instance);
+    }
+
+    private static void start(Output output, byte format) {
+        output.reset();
+        output.writeByte(MARKER);
+        output.writeByte(format);
+    }
+
+    private static boolean isCycleForJava(Throwable failure) {
+        return Thrown.causes(failure).stream()
+                .anyMatch(cause -> cause instanceof LosslessKryo.CycleException cycle && cycle.resolvedByJava());
     }
 
     private EngineException notSerializable(Object value, Throwable cause) {
@@ -70,9 +102,28 @@ final class KryoCodec extends SerializerCodec {
 
     @Override
     Object deserialize(byte[] bytes, int offset, int length) {
+        if (length < HEADER_BYTES || bytes[offset] != MARKER) {
+            return readLegacy(new Input(bytes, offset, length));
+        }
+        byte format = bytes[offset + 1];
+        if (format == JAVA) {
+            return java.deserialize(bytes, offset + HEADER_BYTES, length - HEADER_BYTES);
+        }
+        if (format != LOSSLESS) {
+            throw new MalformedEncodingException("no Kryo format has the number " + format
+                    + ": the data is damaged, or written by a newer version of Evenkeel");
+        }
         Instance instance = take();
-        Object value = read(instance.kryo(), new Input(bytes, offset, length));
+        Object value = read(instance.kryo(), new Input(bytes, offset + HEADER_BYTES, length - HEADER_BYTES));
         idle.add(instance);
+        return value;
+    }
+
+    private Object readLegacy(Input input) {
+        Kryo pooled = idleLegacy.poll();
+        Kryo kryo = pooled == null ? EngineKryo.createLegacy(loader, settings) : pooled;
+        Object value = read(kryo, input);
+        idleLegacy.add(kryo);
         return value;
     }
 
@@ -86,6 +137,11 @@ final class KryoCodec extends SerializerCodec {
         } catch (EngineException e) {
             throw e;
         } catch (RuntimeException e) {
+            for (Throwable cause : Thrown.causes(e)) {
+                if (cause instanceof EngineException known && known.code() == ErrorCode.VALUE_NOT_SERIALIZABLE) {
+                    throw known;
+                }
+            }
             throw new MalformedEncodingException("Kryo can't read a value: " + Thrown.textOf(e), e);
         }
     }

@@ -45,7 +45,7 @@ public abstract class RecordBytes {
             code.visitInsn(Opcodes.RETURN);
         });
         made.method("read", MethodType.methodType(Object.class, ByteReader.class), code -> {
-            made.makeRecord(code, shape, component -> {
+            made.makeRecord(code, shape, RecordConstructors.checked(shape), component -> {
                 Codec<Object> codec = parts.get(component).codec();
                 if (codec != null) {
                     made.load(code, codec, Codec.class);

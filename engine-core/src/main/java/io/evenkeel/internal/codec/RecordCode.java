@@ -93,7 +93,12 @@ public final class RecordCode {
      * stack.
      */
     public void makeRecord(MethodVisitor code, RecordShape shape, Consumer<Integer> arguments) {
-        MethodType type = shape.constructor().type();
+        makeRecord(code, shape, shape.constructor(), arguments);
+    }
+
+    /** The same by a handle of the type of the canonical constructor. */
+    void makeRecord(MethodVisitor code, RecordShape shape, MethodHandle constructor, Consumer<Integer> arguments) {
+        MethodType type = constructor.type();
         if (shape.type() == Pair.class) {
             arguments.accept(0);
             arguments.accept(1);
@@ -108,7 +113,7 @@ public final class RecordCode {
         for (int i = 0; i < type.parameterCount(); i++) {
             type = type.changeParameterType(i, argument(shape, i));
         }
-        load(code, shape.constructor().asType(type), MethodHandle.class);
+        load(code, constructor.asType(type), MethodHandle.class);
         for (int i = 0; i < type.parameterCount(); i++) {
             arguments.accept(i);
         }

@@ -18,6 +18,7 @@ import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.promise.PromiseList;
+import io.evenkeel.testing.stored.JdkValues;
 import io.evenkeel.testing.stored.StoredRows;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +58,16 @@ class StoredRowsPromisesTest {
         String classes = StoredRows.Visit.class.getName() + "," + StoredRows.Colour.class.getName();
 
         check("kryo", StoredRows.serialized(), Map.of("evenkeel.kryo.classesToRegister", classes));
+    }
+
+    @Test
+    void kryoValuesWithoutAFormatMarkerAreRead() throws Exception {
+        compare(STORED.resolve("legacy-kryo"), List.of(List.of(), JdkValues.rows()), Map.of());
+    }
+
+    @Test
+    void kryoValuesWithAFormatMarkerAreRead() throws Exception {
+        check("jdk-values", List.of(JdkValues.rows()), Map.of());
     }
 
     @Test

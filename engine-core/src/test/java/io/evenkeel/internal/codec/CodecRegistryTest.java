@@ -157,7 +157,7 @@ class CodecRegistryTest {
     void collectionsKeepElementsAndOrder() {
         List<Object> values = Arrays.asList(
                 "a", 1, null, 2.5, List.of(1, 2), Set.of(TimeUnit.DAYS), new Order("", 0, 1, TimeUnit.HOURS, null));
-        assertThat(roundTrip(values)).isEqualTo(values).isExactlyInstanceOf(ArrayList.class);
+        assertThat(roundTrip(values)).isEqualTo(values).hasSameClassAs(values);
         Map<Object, Object> map = new HashMap<>();
         map.put(null, new BigDecimal("1.50"));
         map.put(new Unit(), null);

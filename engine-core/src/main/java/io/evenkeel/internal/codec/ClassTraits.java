@@ -1,0 +1,67 @@
+package io.evenkeel.internal.codec;
+
+import java.io.Externalizable;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The properties of a class that decide how its instances can be serialized. Stateless. */
+final class ClassTraits {
+
+    private ClassTraits() {}
+
+    static boolean isOfJdk(Class<?> type) {
+        String module = type.getModule().getName();
+        return module != null && (module.startsWith("java.") || module.startsWith("jdk."));
+    }
+
+    /** The class and its superclasses, without {@code Object}. */
+    static Stream<Class<?>> hierarchy(Class<?> type) {
+        return Stream.<Class<?>>iterate(type, owner -> owner != null && owner != Object.class, Class::getSuperclass);
+    }
+
+    /** The instance fields that a class declares itself. */
+    static Stream<Field> fields(Class<?> type) {
+        return Arrays.stream(type.getDeclaredFields()).filter(field -> !Modifier.isStatic(field.getModifiers()));
+    }
+
+    /** Whether the class is serializable and takes part in its own Java serialization. */
+    static boolean customizesSerialization(Class<?> type) {
+        return Serializable.class.isAssignableFrom(type)
+                && (Externalizable.class.isAssignableFrom(type)
+                        || has(type, "writeObject", ObjectOutputStream.class)
+                        || has(type, "readObject", ObjectInputStream.class)
+                        || has(type, "writeReplace")
+                        || has(type, "readResolve"));
+    }
+
+    /** Whether the class or a superclass declares this method. */
+    static boolean has(Class<?> type, String name, Class<?>... parameters) {
+        return hierarchy(type).anyMatch(owner -> {
+            try {
+                return !Modifier.isStatic(
+                        owner.getDeclaredMethod(name, parameters).getModifiers());
+            } catch (NoSuchMethodException e) {
+                return false;
+            }
+        });
+    }
+
+    /** The fields that Java serialization skips although they are not transient: those of non-serializable superclasses. */
+    static List<Field> skippedByJava(Class<?> type) {
+        if (Externalizable.class.isAssignableFrom(type) || has(type, "writeReplace")) {
+            return List.of();
+        }
+        return hierarchy(type)
+                .filter(owner -> !Serializable.class.isAssignableFrom(owner))
+                .flatMap(owner -> fields(owner).sorted(Comparator.comparing(Field::getName)))
+                .filter(field -> !Modifier.isTransient(field.getModifiers()))
+                .toList();
+    }
+}

@@ -1,0 +1,78 @@
+package io.evenkeel.internal.codec;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.error.Thrown;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Encodes the unmodifiable, synchronized and checked wrappers of {@link Collections} with the collection that they wrap, which
+ * decides how keys are looked up. Only Java serialization has access to that collection. Immutable.
+ *
+ * <pre>
+ * the objects that the wrapper refers to, as {@link ElementsCodec} writes them
+ * varint length, the wrapper's {@link ShallowJava} stream; empty for an unmodifiable map
+ * </pre>
+ */
+final class WrappedCollections {
+
+    /** The stream of an unmodifiable map. The rows of all untyped readers are such maps, so it is not written. */
+    private static final byte[] UNMODIFIABLE_MAP =
+            streamOf(Collections.unmodifiableMap(new HashMap<>()), new ArrayList<>());
+
+    private final CodecRegistry registry;
+    private final ElementsCodec elements;
+
+    WrappedCollections(CodecRegistry registry, ElementsCodec elements) {
+        this.registry = registry;
+        this.elements = elements;
+    }
+
+    private static byte[] streamOf(Object value, List<Object> nested) {
+        try {
+            return ShallowJava.write(value, nested::add);
+        } catch (IOException e) {
+            throw new EngineException(
+                    ErrorCode.VALUE_NOT_SERIALIZABLE,
+                    "a value of " + value.getClass().getName() + " can't be serialised: " + Thrown.textOf(e)
+                            + "; copy it into a plain collection",
+                    e);
+        }
+    }
+
+    void write(Object value, ByteWriter out) {
+        List<Object> nested = new ArrayList<>();
+        byte[] stream = streamOf(value, nested);
+        elements.write(nested, out);
+        int length = Arrays.equals(stream, UNMODIFIABLE_MAP) ? 0 : stream.length;
+        out.writeVarInt(length);
+        out.writeBytes(stream, 0, length);
+    }
+
+    @SuppressWarnings("NullAway") // nested objects are never null
+    Object read(ByteReader in) {
+        List<Object> nested = Arrays.asList(elements.read(in));
+        int length = in.readVarInt();
+        InputStream stream = new ByteArrayInputStream(in.array(), in.skip(length), length);
+        try {
+            return length == 0
+                    ? Collections.unmodifiableMap((Map<?, ?>) nested.get(0))
+                    : ShallowJava.read(stream, nested, registry.loader());
+        } catch (IOException | ClassNotFoundException | RuntimeException e) {
+            throw new MalformedEncodingException("a wrapped collection can't be read: " + Thrown.textOf(e), e);
+        }
+    }
+
+    void skip(ByteReader in) {
+        elements.skip(in);
+        in.skip(in.readVarInt());
+    }
+}
