@@ -13,11 +13,15 @@ import io.evenkeel.internal.combine.Combiners;
 import io.evenkeel.internal.combine.ObjectCombiner;
 import io.evenkeel.internal.combine.SameValue;
 import io.evenkeel.internal.combine.SingleGroup;
+import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.operator.PartitionAction;
 import io.evenkeel.internal.operator.RowCount;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.PulledRows;
+import io.evenkeel.internal.task.DriverHeap;
+import io.evenkeel.internal.task.ResultBudget;
+import io.evenkeel.internal.task.ResultWriter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -28,14 +32,19 @@ import java.util.PriorityQueue;
 final class Actions {
 
     private static final int CHECK_EVERY = 1 << 12;
+    private static final int MIN_KEPT_ROW_BYTES = 64;
 
     private Actions() {}
 
     static <T> PartitionAction<T, List<T>> collect() {
+        DriverHeap driver = DriverHeap.current();
         return PartitionAction.ofAnyPartitions((rows, context) -> {
-            List<T> collected = new ArrayList<>();
-            rows.forEachRemaining(row -> collected.add(lasting(row)));
-            return collected;
+            ResultWriter<T> collected = new ResultWriter<>(context.codecs(), driver);
+            rows.forEachRemaining(row -> {
+                collected.add(lasting(row));
+                return true;
+            });
+            return collected.finish();
         });
     }
 
@@ -54,24 +63,28 @@ final class Actions {
     }
 
     static <T> PartitionAction<T, List<T>> take(int most) {
+        DriverHeap driver = DriverHeap.current();
         return (rows, context) -> {
-            List<T> taken = new ArrayList<>();
+            ResultWriter<T> taken = new ResultWriter<>(context.codecs(), driver);
             if (most > 0) {
                 rows.forEachRemaining(row -> {
                     taken.add(lasting(row));
                     return taken.size() < most;
                 });
             }
-            return taken;
+            return taken.finish();
         };
     }
 
     /** The first rows in an order, sorted. */
     static <T> PartitionAction<T, List<T>> smallest(int most, SerializableComparator<? super T> order) {
+        DriverHeap driver = DriverHeap.current();
         return (rows, context) -> {
+            ResultBudget budget = new ResultBudget("the result of one partition", driver.bytes());
             PriorityQueue<T[]> kept = new PriorityQueue<>((left, right) -> order.compare(right[0], left[0]));
             rows.forEachRemaining(row -> {
                 if (kept.size() < most) {
+                    budget.allocate(MIN_KEPT_ROW_BYTES + Math.max(0, ObjectSizes.flat(row)));
                     kept.add(boxed(ValueCopier.copy(lasting(row))));
                 } else if (most > 0 && order.compare(row, kept.element()[0]) < 0) {
                     kept.remove();
@@ -82,7 +95,9 @@ final class Actions {
             List<T> sorted = new ArrayList<>();
             kept.forEach(box -> sorted.add(box[0]));
             sorted.sort(order);
-            return sorted;
+            ResultWriter<T> smallest = new ResultWriter<>(context.codecs(), driver);
+            sorted.forEach(smallest::add);
+            return smallest.finish();
         };
     }
 

@@ -72,13 +72,7 @@ public abstract sealed class DatasetActions<T> permits Dataset {
 
     /** What the partitions answer in lists, put together. */
     final <R> List<R> answersOf(CallSite site, PartitionAction<T, List<R>> action) {
-        return joined(answers(site, action));
-    }
-
-    private static <R> List<R> joined(List<List<R>> parts) {
-        List<R> rows = new ArrayList<>();
-        parts.forEach(rows::addAll);
-        return rows;
+        return Results.toList(site, answers(site, action));
     }
 
     private static void requireNotNegative(CallSite site, int rows) {
@@ -90,15 +84,15 @@ public abstract sealed class DatasetActions<T> permits Dataset {
     /**
      * All rows, in the order of partitions. They must fit into the driver's memory.
      *
-     * @throws EngineException with {@link ErrorCode#RESULT_TOO_LARGE} if they have more bytes, encoded, than
-     *     {@code evenkeel.driver.maxResultSize} (1 GB) allows
+     * @throws EngineException with {@link ErrorCode#RESULT_TOO_LARGE} if they don't fit into the heap, or have more
+     *     bytes, encoded, than {@code evenkeel.driver.maxResultSize} (1 GB) allows
      */
     public List<T> collect() {
         return collect(CallSites.of("collect"));
     }
 
     private List<T> collect(CallSite site) {
-        return joined(answers(site, Actions.<T>collect()));
+        return answersOf(site, Actions.<T>collect());
     }
 
     /** {@link #collect}, without waiting. Cancelling the future cancels the job. */
@@ -126,14 +120,14 @@ public abstract sealed class DatasetActions<T> permits Dataset {
     }
 
     private List<T> part(CallSite site, int partition) {
-        List<T> rows = new ArrayList<>();
+        List<List<T>> parts = new ArrayList<>();
         session.run(
                 node,
                 Actions.<T>collect(),
                 List.of(new PartitionIndex(partition)),
                 site,
-                (index, part) -> rows.addAll(part));
-        return rows;
+                (index, part) -> parts.add(part));
+        return Results.toList(site, parts);
     }
 
     /** How many rows there are. */
@@ -203,20 +197,26 @@ public abstract sealed class DatasetActions<T> permits Dataset {
 
     private List<T> take(CallSite site, int rows) {
         requireNotNegative(site, rows);
-        List<T> taken = new ArrayList<>();
+        List<List<T>> taken = new ArrayList<>();
+        long found = 0;
         int next = 0;
         int width = 1;
-        while (taken.size() < rows && next < node.partitions()) {
+        while (found < rows && next < node.partitions()) {
             int end = (int) Math.min(node.partitions(), (long) next + width);
             List<PartitionIndex> some =
                     IntStream.range(next, end).mapToObj(PartitionIndex::new).toList();
             TreeMap<PartitionIndex, List<T>> parts = new TreeMap<>();
-            session.run(node, Actions.<T>take(rows - taken.size()), some, site, parts::put);
-            parts.values().forEach(part -> taken.addAll(part.subList(0, Math.min(part.size(), rows - taken.size()))));
+            session.run(node, Actions.<T>take((int) (rows - found)), some, site, parts::put);
+            for (List<T> part : parts.values()) {
+                if (found < rows) {
+                    taken.add(part.size() <= rows - found ? part : part.subList(0, (int) (rows - found)));
+                    found += part.size();
+                }
+            }
             next = end;
             width = Math.multiplyExact(Math.min(width, 1 << 20), 4);
         }
-        return taken;
+        return Results.toList(site, taken);
     }
 
     /** The smallest rows in an order, smallest first; of equal ones any. */
@@ -274,7 +274,7 @@ public abstract sealed class DatasetActions<T> permits Dataset {
 
     private List<T> smallest(CallSite site, int rows, SerializableComparator<? super T> order) {
         requireNotNegative(site, rows);
-        List<T> sorted = joined(answers(site, Actions.<T>smallest(rows, order)));
+        List<T> sorted = answersOf(site, Actions.<T>smallest(rows, order));
         DriverFunctions.sort(site, sorted, order);
         return new ArrayList<>(sorted.subList(0, Math.min(rows, sorted.size())));
     }
@@ -288,8 +288,9 @@ public abstract sealed class DatasetActions<T> permits Dataset {
         requireNotNegative(site, rows);
         PlanNode drawn = new DrawnRows(session, site, node)
                 .draw(new TakeSampleOperator<T>(withReplacement, rows, seed, new RowPlaces()));
-        List<Pair<Double, T>> timed = new ArrayList<>();
-        session.run(drawn, Actions.<Pair<Double, T>>collect(), site, (partition, part) -> timed.addAll(part));
+        List<List<Pair<Double, T>>> parts = new ArrayList<>();
+        session.run(drawn, Actions.<Pair<Double, T>>collect(), site, (partition, part) -> parts.add(part));
+        List<Pair<Double, T>> timed = Results.toList(site, parts);
         timed.sort(Comparator.comparing(Pair::key));
         List<T> first = new ArrayList<>();
         timed.subList(0, Math.min(rows, timed.size())).forEach(row -> first.add(row.value()));
@@ -336,7 +337,7 @@ public abstract sealed class DatasetActions<T> permits Dataset {
     /** All rows combined two by two; none where there are none. The function must be associative. */
     public Optional<T> reduce(SerializableBiFunction<T, T, T> function) {
         CallSite site = checked("reduce", function);
-        return DriverFunctions.reduce(site, joined(answers(site, Actions.reduce(function))), function);
+        return DriverFunctions.reduce(site, answersOf(site, Actions.reduce(function)), function);
     }
 
     /** {@link #reduce} where what the partitions give is first combined by tasks, so that the driver has less to do. */
@@ -345,7 +346,7 @@ public abstract sealed class DatasetActions<T> permits Dataset {
     /** All rows combined with a first value, which is taken in once. The function must be associative. */
     public T fold(T zero, SerializableBiFunction<T, T, T> function) {
         CallSite site = checked("fold", function);
-        Optional<T> reduced = DriverFunctions.reduce(site, joined(answers(site, Actions.reduce(function))), function);
+        Optional<T> reduced = DriverFunctions.reduce(site, answersOf(site, Actions.reduce(function)), function);
         return reduced.isEmpty() ? zero : DriverFunctions.apply(site, function, ValueCopier.copy(zero), reduced.get());
     }
 
@@ -361,7 +362,7 @@ public abstract sealed class DatasetActions<T> permits Dataset {
             SerializableBiFunction<A, ? super T, A> add,
             SerializableBiFunction<A, A, A> merge) {
         CallSite site = checked("aggregate", (Serializable) List.of(zero, add, merge));
-        return DriverFunctions.reduce(site, joined(answers(site, Actions.aggregate(zero, add))), merge)
+        return DriverFunctions.reduce(site, answersOf(site, Actions.aggregate(zero, add)), merge)
                 .orElseThrow();
     }
 
@@ -380,7 +381,7 @@ public abstract sealed class DatasetActions<T> permits Dataset {
     private <R> Optional<R> summarize(CallSite site, Aggregator<? super T, R> aggregator) {
         PartitionAction<T, List<Object>> combine = (PartitionAction<T, List<Object>>)
                 (PartitionAction<?, ?>) Actions.combine(aggregator.input(), aggregator.combiner());
-        return DriverFunctions.reduce(site, joined(answers(site, combine)), aggregator.combiner()::merge)
+        return DriverFunctions.reduce(site, answersOf(site, combine), aggregator.combiner()::merge)
                 .map(combined -> (R) DriverFunctions.apply(site, aggregator.finish(), combined));
     }
 

@@ -37,7 +37,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -710,9 +709,8 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
      * are compared as {@link java.util.HashMap} does.
      */
     public Map<K, V> collectAsMap() {
-        Map<K, V> map = new LinkedHashMap<>();
-        answersOf(CallSites.of("collectAsMap"), Actions.collect()).forEach(pair -> map.put(pair.key(), pair.value()));
-        return map;
+        CallSite site = CallSites.of("collectAsMap");
+        return Results.toMap(site, answers(site, Actions.collect()));
     }
 
     /** How many pairs each key has; the keys must fit into the driver's memory. */
@@ -722,9 +720,7 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
 
     final Map<K, Long> counted(CallSite site) {
         KeyedDataset<K, Long> counts = combined(site, new LongCombiner<Object>(LongCombiner.Kind.COUNT));
-        Map<K, Long> map = new LinkedHashMap<>();
-        counts.answersOf(site, Actions.collect()).forEach(pair -> map.put(pair.key(), pair.value()));
-        return map;
+        return Results.toMap(site, counts.answers(site, Actions.collect()));
     }
 
     /** One pair per key with about how many different values it has; see {@link Aggregators#approxCountDistinct}. */
@@ -736,8 +732,6 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     public Map<K, V> reduceByKeyLocally(SerializableBiFunction<V, V, V> function) {
         CallSite site = checked("reduceByKeyLocally", function);
         KeyedDataset<K, V> reduced = combined(site, Combiners.reducing(function));
-        Map<K, V> map = new LinkedHashMap<>();
-        reduced.answersOf(site, Actions.collect()).forEach(pair -> map.put(pair.key(), pair.value()));
-        return map;
+        return Results.toMap(site, reduced.answers(site, Actions.collect()));
     }
 }

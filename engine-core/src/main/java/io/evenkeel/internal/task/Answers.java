@@ -13,10 +13,15 @@ import org.jspecify.annotations.Nullable;
 public final class Answers {
 
     private static final String ONE = "one:";
+    private static final String CHUNKS = "chunks";
+    private static final String DROPPED = "dropped";
 
     private Answers() {}
 
     static EncodedRows encode(@Nullable Object answer, CodecRegistry codecs) {
+        if (answer instanceof ResultRows<?> rows) {
+            return new EncodedRows(CHUNKS, rows.size(), rows.bytes());
+        }
         if (answer instanceof List<?> rows) {
             return EncodedRows.encode(rows, codecs);
         }
@@ -24,8 +29,19 @@ public final class Answers {
         return new EncodedRows(ONE + one.codec(), 1, one.bytes());
     }
 
+    /** Stands for an answer that the driver had no room to receive. Decoding it fails. */
+    public static EncodedRows dropped() {
+        return new EncodedRows(DROPPED, 0, new byte[0]);
+    }
+
     /** The answer as the action gave it. */
     public static @Nullable Object decode(EncodedRows answer, CodecRegistry codecs) {
+        if (answer.codec().equals(DROPPED)) {
+            throw ResultBudget.ofAction("the action").heapIsFull();
+        }
+        if (answer.codec().equals(CHUNKS)) {
+            return new ResultRows<>(answer.rows(), answer.bytes(), codecs);
+        }
         if (!answer.codec().startsWith(ONE)) {
             return answer.decode(codecs);
         }

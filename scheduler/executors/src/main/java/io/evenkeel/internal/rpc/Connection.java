@@ -4,13 +4,14 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Serializable;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,8 +52,10 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
     private final Map<Long, CompletableFuture<@Nullable Object>> asked = new ConcurrentHashMap<>();
     private final AtomicLong nextNumber = new AtomicLong();
 
-    /** Of a message whose last frame has not come. */
-    private final ByteArrayOutputStream begun = new ByteArrayOutputStream();
+    /** The frames of a message whose last one has not come. A growing buffer would take up to twice their size. */
+    private final List<byte[]> begun = new ArrayList<>();
+
+    private int begunBytes;
 
     @GuardedBy("this")
     private long unsent;
@@ -150,14 +153,27 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) throws IOException {
         boolean isLast = frame.readByte() == 1;
-        if (begun.size() + (long) frame.readableBytes() > Integer.MAX_VALUE - Long.BYTES) {
+        if (begunBytes + (long) frame.readableBytes() > Integer.MAX_VALUE - Long.BYTES) {
             throw new IOException("a message of more than 2 GB");
         }
-        frame.readBytes(begun, frame.readableBytes());
+        begunBytes += frame.readableBytes();
+        begun.add(ByteBufUtil.getBytes(frame));
         if (isLast) {
-            byte[] message = begun.toByteArray();
-            begun.reset();
-            take(message);
+            take(joinFrames());
+        }
+    }
+
+    private byte[] joinFrames() {
+        try {
+            if (begun.size() == 1) {
+                return begun.get(0);
+            }
+            ByteBuffer message = ByteBuffer.allocate(begunBytes);
+            begun.forEach(message::put);
+            return message.array();
+        } finally {
+            begun.clear();
+            begunBytes = 0;
         }
     }
 

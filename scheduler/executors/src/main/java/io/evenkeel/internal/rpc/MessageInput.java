@@ -20,7 +20,9 @@ public final class MessageInput extends DataInputStream {
         if (length > available()) {
             throw new IOException("a message that ends before its " + length + " bytes do");
         }
-        return readNBytes(length);
+        byte[] bytes = new byte[length];
+        readFully(bytes);
+        return bytes;
     }
 
     /**

@@ -7,6 +7,8 @@ import io.evenkeel.internal.error.Thrown;
 import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
 import io.evenkeel.internal.scheduler.task.SchedulingSettings;
 import io.evenkeel.internal.task.Answers;
+import io.evenkeel.internal.task.ResultBudget;
+import io.evenkeel.internal.task.ResultRows;
 import io.evenkeel.stats.Accumulator;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ public final class JobWait<R> {
     private final CodecRegistry codecs;
     private final Consumer<String> cancel;
     private final Runnable noNews;
+    private final ResultBudget budget;
     private @Nullable Throwable handlerFailure;
     private boolean interrupted;
 
@@ -40,6 +43,7 @@ public final class JobWait<R> {
         this.codecs = codecs;
         this.cancel = cancel;
         this.noNews = noNews;
+        this.budget = ResultBudget.ofAction(job.description());
     }
 
     /** Returns when the job has succeeded, throws when it has failed. */
@@ -102,7 +106,12 @@ public final class JobWait<R> {
             return;
         }
         try {
-            results.accept(answer.partition(), (R) Answers.decode(answer.rows(), codecs));
+            Object result = Answers.decode(answer.rows(), codecs);
+            if (result instanceof ResultRows<?> rows) {
+                budget.expect(rows.decodedBytes());
+                budget.allocate(answer.rows().bytes().length);
+            }
+            results.accept(answer.partition(), (R) result);
         } catch (Throwable e) { // an Error too: the job must have ended when the caller hears of it
             handlerFailure = e;
             cancel.accept("its result could not be taken: " + Thrown.textOf(e));

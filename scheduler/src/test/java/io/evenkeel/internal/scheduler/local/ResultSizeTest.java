@@ -3,10 +3,12 @@ package io.evenkeel.internal.scheduler.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.stats.CollectionAccumulator;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -53,6 +55,40 @@ final class ResultSizeTest {
                     .isEqualTo(ErrorCode.RESULT_TOO_LARGE);
             assertThat(rows.count()).isEqualTo(ROWS);
             assertThat(rows.take(10)).isEqualTo(all().subList(0, 10));
+        }
+    }
+
+    /** Each row is a few bytes encoded and a megabyte decoded. */
+    private static final class Inflating {
+        private final transient long[] buffer = new long[1 << 17];
+
+        int length() {
+            return buffer.length;
+        }
+    }
+
+    @Test
+    void aResultLargerThanTheHeapIsRejectedBeforeItIsDecoded() {
+        try (TestCluster cluster = cluster("0")) {
+            Broadcast<Inflating> row = cluster.session().broadcast(new Inflating());
+            long count = Runtime.getRuntime().maxMemory() >> 17;
+            Dataset<Inflating> rows = cluster.session().range(0, count).map(n -> row.value());
+            EngineException refused = catchThrowableOfType(EngineException.class, () -> rows.collect());
+            assertThat(refused.code()).isEqualTo(ErrorCode.RESULT_TOO_LARGE);
+            assertThat(refused)
+                    .hasMessageContainingAll("more than the driver's heap", "toLocalIterator", "--driver-memory");
+            assertThat(rows.first().length()).isEqualTo(1 << 17);
+        }
+    }
+
+    @Test
+    void rowsOfChangingClassesSpanChunks() {
+        try (TestCluster cluster = cluster("0")) {
+            SerializableFunction<Long, Object> row = n -> n % 7_000 == 3 ? (Object) n : "row".repeat(100) + n;
+            assertThat(cluster.session().range(0, ROWS).map(row).collect())
+                    .isEqualTo(all().stream()
+                            .map(n -> n % 7_000 == 3 ? (Object) n : "row".repeat(100) + n)
+                            .toList());
         }
     }
 

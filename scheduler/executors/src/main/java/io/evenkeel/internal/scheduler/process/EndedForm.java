@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.EncodedRows;
 import io.evenkeel.internal.rpc.MessageForm;
 import io.evenkeel.internal.rpc.MessageInput;
 import io.evenkeel.internal.rpc.MessageOutput;
+import io.evenkeel.internal.task.Answers;
 import io.evenkeel.internal.task.RowCounts;
 import io.evenkeel.stats.TaskMetrics;
 import java.io.IOException;
@@ -48,10 +49,19 @@ final class EndedForm implements MessageForm<ToDriver.Ended> {
         RowCounts rows = FiguresForm.read(RowCounts.class, in);
         List<?> made = in.readRare(List.class);
         ToDriver.End end = in.readBoolean()
-                ? new ToDriver.Answered(
-                        new EncodedRows(in.readUTF(), in.readInt(), Objects.requireNonNull(in.readBytesOrNull())),
-                        Map.of())
+                ? new ToDriver.Answered(readAnswer(in), Map.of())
                 : Objects.requireNonNull(in.readRare(ToDriver.End.class));
         return new ToDriver.Ended(attempt, end, metrics, rows, made == null ? List.of() : (List) made);
+    }
+
+    /** An answer that finds no room fails its job; if the message were lost instead, the job would wait for ever. */
+    private static EncodedRows readAnswer(MessageInput in) throws IOException {
+        String codec = in.readUTF();
+        int rows = in.readInt();
+        try {
+            return new EncodedRows(codec, rows, Objects.requireNonNull(in.readBytesOrNull()));
+        } catch (OutOfMemoryError e) {
+            return Answers.dropped();
+        }
     }
 }
