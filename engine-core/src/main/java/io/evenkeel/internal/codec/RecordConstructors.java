@@ -46,8 +46,10 @@ final class RecordConstructors {
             RecordShape.Component component = shape.components().get(i);
             if (isScalar(component.type())) {
                 String name = shape.type().getRecordComponents()[i].getName();
-                MethodHandle check = MethodHandles.insertArguments(check(), 0, shape.type(), name);
-                MethodHandle getter = component.getter().asType(MethodType.genericMethodType(1));
+                Class<?> compared =
+                        component.type() == long.class || component.type() == int.class ? long.class : Object.class;
+                MethodHandle check = MethodHandles.insertArguments(check(compared), 0, shape.type(), name);
+                MethodHandle getter = component.getter().asType(MethodType.methodType(compared, Object.class));
                 check = MethodHandles.filterArguments(check, 0, getter)
                         .asType(MethodType.methodType(void.class, Object.class, component.type()));
                 checks = MethodHandles.foldArguments(
@@ -57,15 +59,21 @@ final class RecordConstructors {
         return MethodHandles.foldArguments(checks, constructor);
     }
 
-    private static MethodHandle check() {
+    private static MethodHandle check(Class<?> compared) {
         try {
             return MethodHandles.lookup()
                     .findStatic(
                             RecordConstructors.class,
                             "requireUnchanged",
-                            MethodType.methodType(void.class, Class.class, String.class, Object.class, Object.class));
+                            MethodType.methodType(void.class, Class.class, String.class, compared, compared));
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("requireUnchanged", e);
+        }
+    }
+
+    static void requireUnchanged(Class<?> type, String component, long built, long written) {
+        if (built != written) {
+            requireUnchanged(type, component, (Object) built, (Object) written);
         }
     }
 
