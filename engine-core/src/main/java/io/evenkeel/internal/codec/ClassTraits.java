@@ -38,7 +38,10 @@ final class ClassTraits {
                         || has(type, "writeObject", ObjectOutputStream.class)
                         || has(type, "readObject", ObjectInputStream.class)
                         || has(type, "writeReplace")
-                        || has(type, "readResolve"));
+                        || has(type, "readResolve")
+                        || hierarchy(type)
+                                .flatMap(owner -> Arrays.stream(owner.getDeclaredFields()))
+                                .anyMatch(field -> field.getName().equals("serialPersistentFields")));
     }
 
     /** Whether the class or a superclass declares this method. */

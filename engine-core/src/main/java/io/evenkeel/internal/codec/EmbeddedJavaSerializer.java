@@ -60,19 +60,22 @@ final class EmbeddedJavaSerializer extends Serializer<Object> {
         if (!(value instanceof Serializable)) {
             String remedy;
             if (kryo.isClosure(type)) {
-                remedy = "give the lambda a serializable type, such as SerializableFunction or SerializableComparator";
+                remedy = "give the lambda a serializable type, such as SerializableFunction or SerializableComparator"
+                        + " (SerializableComparator.comparing instead of Comparator.comparing)";
             } else if (ClassTraits.isOfJdk(type)) {
                 remedy = "keep its data instead of the object, or make the field transient";
             } else {
                 remedy = "let it implement java.io.Serializable";
             }
-            throw new KryoException(type.getName() + " is not serializable and its state is not accessible; " + remedy);
+            throw new LosslessKryo.RejectedException(
+                    type.getName() + " is not serializable and its state is not accessible; " + remedy);
         }
         if (!accessible
                 && !ClassTraits.isOfJdk(type)
                 && !ClassTraits.has(type, "writeObject", ObjectOutputStream.class)) {
-            throw new KryoException(type.getName() + " inherits state from a class that is not serializable; give it"
-                    + " writeObject and readObject methods that save that state");
+            throw new LosslessKryo.RejectedException(
+                    type.getName() + " inherits state from a class that is not serializable; give it"
+                            + " writeObject and readObject methods that save that state");
         }
     }
 

@@ -63,7 +63,8 @@ final class JdkCollections {
 
     private static boolean isInternal(Class<?> type) {
         return type.getModule() == Object.class.getModule()
-                && type.getPackageName().startsWith("java.util")
+                && (type.getPackageName().startsWith("java.util")
+                        || type.getName().startsWith("java.lang.ProcessEnvironment"))
                 && !(Modifier.isPublic(type.getModifiers()) || Modifier.isProtected(type.getModifiers()))
                 && !comparesByIdentity(type);
     }

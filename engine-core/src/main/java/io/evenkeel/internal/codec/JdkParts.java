@@ -12,8 +12,11 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.AbstractMap;
 import java.util.Arrays;
+import java.util.Calendar;
 import java.util.Collection;
+import java.util.Date;
 import java.util.DoubleSummaryStatistics;
+import java.util.GregorianCalendar;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -22,8 +25,10 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TimeZone;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** How JDK classes are split into parts and rebuilt through their public methods. Stateless. */
@@ -109,6 +114,35 @@ final class JdkParts {
             return new PartsSerializer<>(JdkParts::splitBuffer, JdkParts::buildBuffer);
         }
         return ofStatistics(type);
+    }
+
+    /** Whether the calendar is fully described by its time, its week rules and the ID of its zone. */
+    static boolean isPlainCalendar(GregorianCalendar calendar) {
+        TimeZone zone = calendar.getTimeZone();
+        return calendar.isLenient()
+                && IntStream.range(0, Calendar.FIELD_COUNT).allMatch(calendar::isSet)
+                && TimeZone.getTimeZone(zone.getID()).equals(zone);
+    }
+
+    @SuppressWarnings("JavaUtilDate") // the calendar offers nothing else
+    static Serializer<?> ofPlainCalendar() {
+        return new PartsSerializer<GregorianCalendar>(
+                calendar -> new Object[] {
+                    calendar.getTimeZone().getID(),
+                    calendar.getGregorianChange().getTime(),
+                    calendar.getFirstDayOfWeek(),
+                    calendar.getMinimalDaysInFirstWeek(),
+                    calendar.getTimeInMillis()
+                },
+                parts -> {
+                    GregorianCalendar calendar = new GregorianCalendar(TimeZone.getTimeZone((String) parts[0]));
+                    calendar.setGregorianChange(new Date((Long) parts[1]));
+                    calendar.setFirstDayOfWeek((Integer) parts[2]);
+                    calendar.setMinimalDaysInFirstWeek((Integer) parts[3]);
+                    calendar.clear();
+                    calendar.setTimeInMillis((Long) parts[4]);
+                    return calendar;
+                });
     }
 
     private static @Nullable Serializer<?> ofStatistics(Class<?> type) {

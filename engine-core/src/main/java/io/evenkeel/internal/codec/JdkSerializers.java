@@ -25,9 +25,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Currency;
 import java.util.Date;
 import java.util.EnumSet;
+import java.util.GregorianCalendar;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Hashtable;
@@ -112,6 +114,16 @@ final class JdkSerializers {
     /** Families that only the JDK can extend, or whose members are identified by name. */
     private static final List<Class<?>> COMPLETE_FAMILIES = List.of(EnumSet.class, ZoneId.class, Charset.class);
 
+    private static final ClassValue<Boolean> HAS_NO_FIELDS = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return ClassTraits.hierarchy(type)
+                    .flatMap(ClassTraits::fields)
+                    .findAny()
+                    .isEmpty();
+        }
+    };
+
     private JdkSerializers() {}
 
     /**
@@ -126,15 +138,15 @@ final class JdkSerializers {
         if (type == LinkedHashMap.class) {
             return new Conditional<LinkedHashMap<?, ?>>(type, map -> !CollectionKind.isAccessOrdered(map), usual.get());
         }
-        // Kryo inserts the elements again, and a comparator may depend on objects that are not read yet.
+        // Kryo inserts the elements again, and a comparator with fields may depend on objects that are not read yet.
         if (type == TreeMap.class || type == ConcurrentSkipListMap.class) {
-            return new Conditional<SortedMap<?, ?>>(type, map -> map.comparator() == null, usual.get());
+            return new Conditional<SortedMap<?, ?>>(type, map -> isStateless(map.comparator()), usual.get());
         }
         if (type == TreeSet.class) {
-            return new Conditional<TreeSet<?>>(type, set -> set.comparator() == null, usual.get());
+            return new Conditional<TreeSet<?>>(type, set -> isStateless(set.comparator()), usual.get());
         }
         if (type == PriorityQueue.class) {
-            return new Conditional<PriorityQueue<?>>(type, queue -> queue.comparator() == null, usual.get());
+            return new Conditional<PriorityQueue<?>>(type, queue -> isStateless(queue.comparator()), usual.get());
         }
         if (type == Locale.class) {
             return new Conditional<Locale>(
@@ -144,11 +156,18 @@ final class JdkSerializers {
                             locale -> new Object[] {locale.getLanguage(), locale.getCountry(), locale.getVariant()},
                             parts -> new Locale((String) parts[0], (String) parts[1], (String) parts[2])));
         }
+        if (type == GregorianCalendar.class) {
+            return new Conditional<GregorianCalendar>(type, JdkParts::isPlainCalendar, JdkParts.ofPlainCalendar());
+        }
         if (type == UUID.class) {
             return new DefaultSerializers.UUIDSerializer();
         }
         Serializer<?> container = JdkParts.ofContainer(type);
         return container != null ? container : JdkParts.ofValue(type);
+    }
+
+    private static boolean isStateless(@Nullable Comparator<?> comparator) {
+        return comparator == null || comparator instanceof Enum<?> || HAS_NO_FIELDS.get(comparator.getClass());
     }
 
     /** A fast serializer for the values that it keeps unchanged, and Java serialization for the others. */

@@ -84,13 +84,16 @@ final class KryoCodec extends SerializerCodec {
     }
 
     private EngineException notSerializable(Object value, Throwable cause) {
+        String subject = "a value of " + value.getClass().getName() + " can't be serialised: ";
+        for (Throwable inner : Thrown.causes(cause)) {
+            if (inner instanceof LosslessKryo.RejectedException) {
+                return new EngineException(ErrorCode.VALUE_NOT_SERIALIZABLE, subject + inner.getMessage(), cause);
+            }
+        }
         String wayOut = settings.kryoRegistrationRequired()
                 ? "register its class with " + CodecSettings.KRYO_CLASSES_TO_REGISTER.key() + ", or make it a record"
                 : "make it a record, or set " + CodecSettings.SERIALIZER.key() + " to java";
-        return new EngineException(
-                ErrorCode.VALUE_NOT_SERIALIZABLE,
-                "a value of " + value.getClass().getName() + " can't be serialised: " + withRoot(cause) + "; " + wayOut,
-                cause);
+        return new EngineException(ErrorCode.VALUE_NOT_SERIALIZABLE, subject + withRoot(cause) + "; " + wayOut, cause);
     }
 
     /** Kryo wraps what went wrong, often without saying what it was. */

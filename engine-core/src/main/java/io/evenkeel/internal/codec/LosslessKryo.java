@@ -45,8 +45,18 @@ final class LosslessKryo extends EngineKryo {
         });
     }
 
+    /** A value that can't be preserved. The message names its class and the remedy. */
+    static class RejectedException extends KryoException {
+
+        private static final long serialVersionUID = 1;
+
+        RejectedException(String message) {
+            super(message);
+        }
+    }
+
     /** A reference to an object that does not exist yet when the reference is read. Kryo would read null. */
-    static final class CycleException extends KryoException {
+    static final class CycleException extends RejectedException {
 
         private static final long serialVersionUID = 1;
 

@@ -152,7 +152,6 @@ final class RecordCodec implements Codec<Object> {
         try {
             if (parts.isEmpty()) {
                 in.readByte();
-                return (Object) shape.constructor().invokeExact();
             }
             return bytes().read(in);
         } catch (EngineException | Error e) {

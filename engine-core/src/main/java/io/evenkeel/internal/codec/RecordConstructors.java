@@ -2,9 +2,11 @@ package io.evenkeel.internal.codec;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import java.io.Serializable;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Objects;
@@ -32,8 +34,26 @@ final class RecordConstructors {
                 || type.getPackageName().equals("java.time");
     }
 
-    /** The canonical constructor, failing if it changes a scalar component. */
+    /** The canonical constructor, failing if it changes a scalar component, followed by the record's {@code readResolve}. */
     static MethodHandle checked(RecordShape shape) {
+        MethodHandle constructor = unchanging(shape);
+        Class<?> type = shape.type();
+        if (!Serializable.class.isAssignableFrom(type) || !ClassTraits.has(type, "readResolve")) {
+            return constructor;
+        }
+        try {
+            Method resolve = type.getDeclaredMethod("readResolve");
+            resolve.setAccessible(true);
+            Class<?> result = constructor.type().returnType();
+            return MethodHandles.filterReturnValue(
+                    constructor,
+                    MethodHandles.lookup().unreflect(resolve).asType(MethodType.methodType(result, result)));
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("readResolve of " + type.getName(), e);
+        }
+    }
+
+    private static MethodHandle unchanging(RecordShape shape) {
         MethodHandle constructor = shape.constructor();
         if (shape.compilersConstructor() || shape.components().isEmpty()) {
             return constructor;

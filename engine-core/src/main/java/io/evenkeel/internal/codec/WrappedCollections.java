@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Encodes the unmodifiable, synchronized and checked wrappers of {@link Collections} with the collection that they wrap, which
@@ -19,14 +21,15 @@ import java.util.Map;
  *
  * <pre>
  * the objects that the wrapper refers to, as {@link ElementsCodec} writes them
- * varint length, the wrapper's {@link ShallowJava} stream; empty for an unmodifiable map
+ * varint length, the wrapper's {@link ShallowJava} stream; empty for an unmodifiable map or set
  * </pre>
  */
 final class WrappedCollections {
 
-    /** The stream of an unmodifiable map. The rows of all untyped readers are such maps, so it is not written. */
-    private static final byte[] UNMODIFIABLE_MAP =
-            streamOf(Collections.unmodifiableMap(new HashMap<>()), new ArrayList<>());
+    /** The common wrappers, which are rebuilt without a stream. The rows of all untyped readers are such maps. */
+    private static final Set<Class<?>> UNMODIFIABLE = Set.of(
+            Collections.unmodifiableMap(new HashMap<>()).getClass(),
+            Collections.unmodifiableSet(new HashSet<>()).getClass());
 
     private final CodecRegistry registry;
     private final ElementsCodec elements;
@@ -38,6 +41,10 @@ final class WrappedCollections {
 
     private static byte[] streamOf(Object value, List<Object> nested) {
         try {
+            if (UNMODIFIABLE.contains(value.getClass())) {
+                nested.addAll(ShallowJava.fieldValues(value));
+                return new byte[0];
+            }
             return ShallowJava.write(value, nested::add);
         } catch (IOException e) {
             throw new EngineException(
@@ -52,9 +59,8 @@ final class WrappedCollections {
         List<Object> nested = new ArrayList<>();
         byte[] stream = streamOf(value, nested);
         elements.write(nested, out);
-        int length = Arrays.equals(stream, UNMODIFIABLE_MAP) ? 0 : stream.length;
-        out.writeVarInt(length);
-        out.writeBytes(stream, 0, length);
+        out.writeVarInt(stream.length);
+        out.writeBytes(stream, 0, stream.length);
     }
 
     @SuppressWarnings("NullAway") // nested objects are never null
@@ -63,9 +69,12 @@ final class WrappedCollections {
         int length = in.readVarInt();
         InputStream stream = new ByteArrayInputStream(in.array(), in.skip(length), length);
         try {
-            return length == 0
-                    ? Collections.unmodifiableMap((Map<?, ?>) nested.get(0))
-                    : ShallowJava.read(stream, nested, registry.loader());
+            if (length > 0) {
+                return ShallowJava.read(stream, nested, registry.loader());
+            }
+            return nested.get(0) instanceof Map<?, ?> map
+                    ? Collections.unmodifiableMap(map)
+                    : Collections.unmodifiableSet((Set<?>) nested.get(0));
         } catch (IOException | ClassNotFoundException | RuntimeException e) {
             throw new MalformedEncodingException("a wrapped collection can't be read: " + Thrown.textOf(e), e);
         }

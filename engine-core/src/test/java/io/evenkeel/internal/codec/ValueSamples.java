@@ -2,6 +2,7 @@ package io.evenkeel.internal.codec;
 
 import java.io.IOException;
 import java.io.ObjectInputStream;
+import java.io.ObjectStreamField;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.net.InetAddress;
@@ -36,6 +37,7 @@ import java.util.Currency;
 import java.util.Date;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.GregorianCalendar;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -66,6 +68,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -187,6 +190,12 @@ final class ValueSamples {
 
     private void otherCollections() {
         collection("TreeSet", () -> filled(new TreeSet<>(ignoringCase())));
+        collection("empty PriorityQueue", () -> new PriorityQueue<>(ignoringCase()));
+        collection(
+                "comparator with fields",
+                () -> filled(new TreeSet<>(ignoringCase().reversed())));
+        collection("unmodifiable Set.of", () -> Collections.unmodifiableSet(Set.of("a")));
+        add("environment", System::getenv, Map::size);
         collection("descendingSet", () -> filled(new TreeSet<>()).descendingSet());
         collection("skip list set", () -> filled(new ConcurrentSkipListSet<>(ignoringCase())));
         collection("PriorityQueue", () -> filled(new PriorityQueue<>(ignoringCase())));
@@ -251,6 +260,12 @@ final class ValueSamples {
         equal(overlap.getZone(), java.time.chrono.JapaneseDate.of(2020, 1, 1));
         equal(Timestamp.valueOf("2024-01-01 12:00:00.123456789"), Timestamp.valueOf("1960-01-01 12:00:00.999999001"));
         equal(new Date(-1), new java.sql.Date(5), new java.sql.Time(5), new SimpleTimeZone(1234, "own"));
+        calendar("plain", day -> {});
+        calendar("week rules", day -> day.setMinimalDaysInFirstWeek(6));
+        calendar("Julian", day -> day.setGregorianChange(new Date(Long.MAX_VALUE)));
+        calendar("strict", day -> day.setLenient(false));
+        calendar("pending field", day -> day.set(Calendar.MONTH, 14));
+        calendar("own zone", day -> day.setTimeZone(new SimpleTimeZone(1234, "Asia/Tokyo")));
         add("TimeZone", () -> TimeZone.getTimeZone("Asia/Tokyo"), TimeZone::getRawOffset);
         add(
                 "Calendar",
@@ -259,6 +274,24 @@ final class ValueSamples {
                         .setInstant(0)
                         .build(),
                 day -> day.get(Calendar.YEAR));
+    }
+
+    private void calendar(String name, Consumer<GregorianCalendar> change) {
+        add(
+                name + " calendar",
+                () -> {
+                    GregorianCalendar day = new GregorianCalendar(TimeZone.getTimeZone("Asia/Tokyo"));
+                    day.setTimeInMillis(1_700_000_000_123L);
+                    change.accept(day);
+                    return day;
+                },
+                day -> List.of(
+                        day.getTimeInMillis(),
+                        day.isLenient(),
+                        day.getTimeZone(),
+                        IntStream.range(0, Calendar.FIELD_COUNT)
+                                .mapToObj(day::get)
+                                .toList()));
     }
 
     private void values() {
@@ -314,6 +347,9 @@ final class ValueSamples {
         add("captured variable", () -> capturing("captured"), Object::toString);
         add("view lambda", ValueSamples::ignoringCase, order -> order.compare("a", "B"));
         add("readResolve", () -> Singleton.INSTANCE, Singleton.INSTANCE::equals);
+        add("record with readResolve", () -> Interned.ONE, copy -> copy == Interned.ONE);
+        add("empty record with readResolve", () -> Nothing.INSTANCE, copy -> copy == Nothing.INSTANCE);
+        add("serialPersistentFields", () -> new Listed(3), listed -> listed.number);
         add("readObject", () -> new Restored(3), restored -> restored.doubled + " " + restored.id);
         add("subclass of TreeMap", () -> filled(new Named("name")), map -> map.name + map);
         add("subclass of Date", () -> new Labelled("label"), date -> date.label + date.getTime());
@@ -425,6 +461,35 @@ final class ValueSamples {
 
         private Object readResolve() {
             return INSTANCE;
+        }
+    }
+
+    record Interned(int number) implements Serializable {
+        static final Interned ONE = new Interned(1);
+
+        private Object readResolve() {
+            return number == 1 ? ONE : this;
+        }
+    }
+
+    record Nothing() implements Serializable {
+        static final Nothing INSTANCE = new Nothing();
+
+        private Object readResolve() {
+            return INSTANCE;
+        }
+    }
+
+    static final class Listed implements Serializable {
+        private static final long serialVersionUID = 1;
+
+        @SuppressWarnings("UnusedVariable") // Java serialization reads it
+        private static final ObjectStreamField[] serialPersistentFields = {new ObjectStreamField("number", int.class)};
+
+        private final transient int number;
+
+        Listed(int number) {
+            this.number = number;
         }
     }
 
