@@ -38,12 +38,7 @@ final class BeanSerializer<T> extends FieldSerializer<T> {
                 fields[i] = new InheritedField(getKryo(), field);
             }
         }
-        // In a cycle, an object is added to a set or a map before all its fields are read. Those that its hashCode is
-        // likely to use come first.
-        Arrays.sort(
-                fields,
-                Comparator.comparing(
-                        field -> !RecordConstructors.isScalar(field.getField().getType())));
+        Arrays.sort(fields, Comparator.comparing(CachedField::getField, ClassTraits.FILL_ORDER));
     }
 
     /** A public field of a non-public superclass, which Kryo's generated accessors are not allowed to reach. */

@@ -9,10 +9,23 @@ import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Queue;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /** The properties of a class that decide how its instances can be serialized. Stateless. */
 final class ClassTraits {
+
+    /**
+     * The order in which the fields of a copy are filled. In a cycle, an object is used before all its fields are set. Its
+     * {@code hashCode} most likely needs the scalar fields, so they come first. The comparator of a sorted collection or queue
+     * may read any field of its outer instance, so those come last.
+     */
+    static final Comparator<Field> FILL_ORDER = Comparator.<Field, Boolean>comparing(
+                    field -> !RecordConstructors.isScalar(field.getType()))
+            .thenComparing(field -> Stream.of(Queue.class, SortedSet.class, SortedMap.class)
+                    .anyMatch(sorted -> sorted.isAssignableFrom(field.getType())));
 
     private ClassTraits() {}
 

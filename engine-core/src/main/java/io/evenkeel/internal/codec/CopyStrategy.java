@@ -101,6 +101,7 @@ record CopyStrategy(Kind kind, List<Field> fields, @Nullable ObjectInstantiator<
                     .filter(field -> !Modifier.isStatic(field.getModifiers()))
                     .forEach(fields::add);
         }
+        fields.sort(ClassTraits.FILL_ORDER);
         return List.copyOf(fields);
     }
 

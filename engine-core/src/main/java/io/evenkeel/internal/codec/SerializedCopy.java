@@ -12,8 +12,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
-/** Copies an object by Java serialization within one JVM. Parts that are not serializable go to {@link ValueCopier}. Stateless. */
+/** Copies an object by Java serialization within one JVM. Parts that are not serializable are copied by the caller. Stateless. */
 final class SerializedCopy {
 
     private SerializedCopy() {}
@@ -22,11 +25,11 @@ final class SerializedCopy {
     private record Placeholder(int index) implements Serializable {}
 
     /** The copy, or the value itself if its class refuses to be serialized. */
-    static Object of(Object value) {
+    static Object of(Object value, Function<Object, @Nullable Object> copyPart) {
         Map<String, Class<?>> classes = new HashMap<>();
         List<Object> parts = new ArrayList<>();
         try {
-            return read(write(value, classes, parts), classes, parts);
+            return read(write(value, classes, parts), classes, index -> copyPart.apply(parts.get(index)));
         } catch (NotSerializableException e) {
             return value;
         } catch (IOException | ClassNotFoundException e) {
@@ -60,7 +63,7 @@ final class SerializedCopy {
         return bytes.toByteArray();
     }
 
-    private static Object read(byte[] bytes, Map<String, Class<?>> classes, List<Object> parts)
+    private static Object read(byte[] bytes, Map<String, Class<?>> classes, IntFunction<@Nullable Object> parts)
             throws IOException, ClassNotFoundException {
         try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(bytes)) {
             {
@@ -74,10 +77,8 @@ final class SerializedCopy {
             }
 
             @Override
-            protected Object resolveObject(Object part) {
-                return part instanceof Placeholder placeholder
-                        ? ValueCopier.copy(parts.get(placeholder.index()))
-                        : part;
+            protected @Nullable Object resolveObject(Object part) {
+                return part instanceof Placeholder placeholder ? parts.apply(placeholder.index()) : part;
             }
         }) {
             return in.readObject();

@@ -175,7 +175,9 @@ public final class ValueCopier {
         } else if (type == CopyStrategy.ARRAY_VIEW) {
             return Arrays.asList((Object[]) copyArray(((List<?>) value).toArray()));
         }
-        return ConstantClasses.isHolder(type) ? copyUnmodifiable(value) : remember(value, SerializedCopy.of(value));
+        return ConstantClasses.isHolder(type)
+                ? copyUnmodifiable(value)
+                : remember(value, SerializedCopy.of(value, this::copyPart));
     }
 
     private Object fill(Object original, Collection<Object> copy) {

@@ -47,6 +47,16 @@ class ValueCopierTest {
     }
 
     @Test
+    void aComparatorReadsTheCopyOfItsOuterInstance() {
+        ValueSamples.Ranking original = new ValueSamples.Ranking("b", "c", "a");
+        ValueSamples.Ranking copy = ValueCopier.copy(original);
+        copy.scores.put("d", -1);
+        copy.heap.add("d");
+        assertThat(List.of(copy.heap.remove(), copy.heap.remove())).containsExactly("d", "b");
+        assertThat(original.heap).hasSize(3);
+    }
+
+    @Test
     void immutableValuesAreNotCopied() {
         for (Object value : List.of(
                 "a",

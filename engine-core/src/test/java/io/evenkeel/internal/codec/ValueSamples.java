@@ -343,6 +343,10 @@ final class ValueSamples {
     private void applicationClasses() {
         add("non-public bean", () -> new Bean(7), bean -> bean.id);
         add("shadowed and inherited fields", Shadowing::filled, Object::toString);
+        add(
+                "comparator that reads its outer instance",
+                () -> new Ranking("b", "c", "a"),
+                ranking -> ranking.heap.peek());
         add("inner class", () -> new Bean(7).new Inner(), Bean.Inner::id);
         add("captured variable", () -> capturing("captured"), Object::toString);
         add("view lambda", ValueSamples::ignoringCase, order -> order.compare("a", "B"));
@@ -526,6 +530,23 @@ final class ValueSamples {
         Labelled(String label) {
             super(5);
             this.label = label;
+        }
+    }
+
+    static final class Ranking {
+        final PriorityQueue<String> heap = new PriorityQueue<>(new Comparator<>() {
+            @Override
+            public int compare(String left, String right) {
+                return scores.get(left) - scores.get(right);
+            }
+        });
+        final Map<String, Integer> scores = new HashMap<>();
+
+        Ranking(String... bestFirst) {
+            for (String name : bestFirst) {
+                scores.put(name, scores.size());
+                heap.add(name);
+            }
         }
     }
 
