@@ -1,6 +1,7 @@
 package io.evenkeel.dataset;
 
 import io.evenkeel.file.Compression;
+import io.evenkeel.file.SaveMode;
 import io.evenkeel.internal.csv.CsvFormat;
 import io.evenkeel.internal.csv.CsvLook;
 import io.evenkeel.internal.plan.CallSite;
@@ -33,7 +34,12 @@ public final class CsvWriter<T> {
         this.look = look;
     }
 
-    /** Whether a directory that is there is replaced, once the job has succeeded; unless said it is an error. */
+    /** What happens to a directory that exists; by default it is an error. */
+    public CsvWriter<T> mode(SaveMode mode) {
+        return new CsvWriter<>(save.withMode(mode), look);
+    }
+
+    /** Short for {@link #mode} with {@link SaveMode#OVERWRITE}, or with {@link SaveMode#ERROR_IF_EXISTS} if false. */
     public CsvWriter<T> overwrite(boolean replace) {
         return new CsvWriter<>(save.withOverwrite(replace), look);
     }

@@ -2,6 +2,7 @@ package io.evenkeel.dataset;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.file.SaveMode;
 import io.evenkeel.function.SerializableBiConsumer;
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableFunction;
@@ -569,8 +570,13 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
      * @param partitionColumns those of rows that are records or maps, which the format leaves out
      */
     public void saveFiles(String directory, RowFormat<T> format, boolean overwrite, List<String> partitionColumns) {
+        saveFiles(directory, format, partitionColumns, overwrite ? SaveMode.OVERWRITE : SaveMode.ERROR_IF_EXISTS);
+    }
+
+    /** The same with any save mode. */
+    public void saveFiles(String directory, RowFormat<T> format, List<String> partitionColumns, SaveMode mode) {
         new FileSave<>(this, directory)
-                .withOverwrite(overwrite)
+                .withMode(mode)
                 .withPartitionColumns(partitionColumns)
                 .run(format, CallSites.of("saveFiles"));
     }

@@ -1,10 +1,15 @@
 package io.evenkeel.dataset;
 
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.Compression;
+import io.evenkeel.file.SaveMode;
 import io.evenkeel.internal.file.FileSource;
 import io.evenkeel.internal.file.JobOutput;
+import io.evenkeel.internal.file.OutputSettings;
 import io.evenkeel.internal.file.RowFormat;
 import io.evenkeel.internal.file.RowPath;
+import io.evenkeel.internal.file.TableUpdate;
 import io.evenkeel.internal.file.WrittenPart;
 import io.evenkeel.internal.operator.PartitionAction;
 import io.evenkeel.internal.packing.StoredFile;
@@ -21,26 +26,30 @@ import java.util.Set;
 /**
  * The job that writes a dataset to a directory, whatever the format. Immutable.
  *
- * @param overwrite whether a directory that is there is replaced, once the job has succeeded
+ * @param mode what happens to a directory that exists
  * @param partitionColumns those that stand in the paths of the files and not in these; none for files side by side
  */
 record FileSave<T>(
-        Dataset<T> rows, String directory, boolean overwrite, Compression compression, List<String> partitionColumns) {
+        Dataset<T> rows, String directory, SaveMode mode, Compression compression, List<String> partitionColumns) {
 
     FileSave(Dataset<T> rows, String directory) {
-        this(rows, directory, false, Compression.NONE, List.of());
+        this(rows, directory, SaveMode.ERROR_IF_EXISTS, Compression.NONE, List.of());
     }
 
-    FileSave<T> withOverwrite(boolean changed) {
+    FileSave<T> withOverwrite(boolean overwrite) {
+        return withMode(overwrite ? SaveMode.OVERWRITE : SaveMode.ERROR_IF_EXISTS);
+    }
+
+    FileSave<T> withMode(SaveMode changed) {
         return new FileSave<>(rows, directory, changed, compression, partitionColumns);
     }
 
     FileSave<T> withCompression(Compression changed) {
-        return new FileSave<>(rows, directory, overwrite, changed, partitionColumns);
+        return new FileSave<>(rows, directory, mode, changed, partitionColumns);
     }
 
     FileSave<T> withPartitionColumns(List<String> changed) {
-        return new FileSave<>(rows, directory, overwrite, compression, List.copyOf(changed));
+        return new FileSave<>(rows, directory, mode, compression, List.copyOf(changed));
     }
 
     /** Runs the job. Either the directory is complete in the end, or everything is as it was. */
@@ -56,7 +65,7 @@ record FileSave<T>(
     void run(RowFormat<T> format, List<String> fields, CallSite site) {
         RowPath<T> path = new RowPath<>(partitionColumns, fields);
         MovingPositions positions = MovingPositions.of(rows.node);
-        JobOutput output = JobOutput.prepare(directory, overwrite, inputs());
+        JobOutput output = prepare(format, positions);
         try {
             PlanNode node = plan(path, site);
             PartitionAction<T, WrittenPart> writer = partitionColumns.isEmpty()
@@ -84,12 +93,37 @@ record FileSave<T>(
         return partitionColumns.isEmpty() ? rows.node : rows.gathered(site, path);
     }
 
-    /** The files that the rows are read from. */
+    private JobOutput prepare(RowFormat<T> format, MovingPositions positions) {
+        boolean replacesPartitions = replacesPartitions();
+        if (replacesPartitions && partitionColumns.isEmpty()) {
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "OVERWRITE_PARTITIONS needs partitionBy; use OVERWRITE to replace all of " + directory);
+        }
+        if (replacesPartitions && !positions.all().isEmpty()) {
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "dynamic partition overwrite would delete the rows that earlier runs of " + positions.names()
+                            + " wrote to the same partitions, and they are not read again; use SaveMode.APPEND");
+        }
+        return replacesPartitions || mode == SaveMode.APPEND
+                ? JobOutput.prepare(directory, new TableUpdate(replacesPartitions, partitionColumns, format.suffix()))
+                : JobOutput.prepare(directory, mode == SaveMode.OVERWRITE, inputs());
+    }
+
+    private boolean replacesPartitions() {
+        boolean isDynamic = rows.session.configuration().get(OutputSettings.PARTITION_OVERWRITE_MODE)
+                == OutputSettings.PartitionOverwriteMode.DYNAMIC;
+        return mode == SaveMode.OVERWRITE_PARTITIONS
+                || (mode == SaveMode.OVERWRITE && isDynamic && !partitionColumns.isEmpty());
+    }
+
+    /** What the rows are read from, and an overwrite must not replace. */
     private Set<StoredFile> inputs() {
         Set<StoredFile> inputs = new LinkedHashSet<>();
         for (PlanNode node : PlanOrder.of(rows.node)) {
             if (node instanceof SourceNode source && source.source() instanceof FileSource<?> files) {
-                inputs.addAll(files.files());
+                inputs.addAll(files.protectedPaths());
             }
         }
         return inputs;

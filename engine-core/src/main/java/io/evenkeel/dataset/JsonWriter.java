@@ -1,6 +1,7 @@
 package io.evenkeel.dataset;
 
 import io.evenkeel.file.Compression;
+import io.evenkeel.file.SaveMode;
 import io.evenkeel.internal.json.JsonFormat;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.text.TextSettings;
@@ -21,7 +22,12 @@ public final class JsonWriter<T> {
         this.save = save;
     }
 
-    /** Whether a directory that is there is replaced, once the job has succeeded; unless said it is an error. */
+    /** What happens to a directory that exists; by default it is an error. */
+    public JsonWriter<T> mode(SaveMode mode) {
+        return new JsonWriter<>(save.withMode(mode));
+    }
+
+    /** Short for {@link #mode} with {@link SaveMode#OVERWRITE}, or with {@link SaveMode#ERROR_IF_EXISTS} if false. */
     public JsonWriter<T> overwrite(boolean replace) {
         return new JsonWriter<>(save.withOverwrite(replace));
     }

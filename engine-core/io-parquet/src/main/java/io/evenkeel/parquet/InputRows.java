@@ -4,7 +4,6 @@ import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.FilePiece;
 import io.evenkeel.internal.file.Findings;
 import io.evenkeel.internal.file.SplitPlan;
-import io.evenkeel.internal.packing.StoredFile;
 import io.evenkeel.internal.text.WantedFiles;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,14 +23,13 @@ import org.apache.parquet.schema.MessageType;
  * @param files all that the input names
  * @param findings what the files are, and what is left out unread, in words
  */
-record InputRows<R>(RowShape<R> shape, List<StoredFile> files, List<ParquetSource.Split> splits, String findings) {
+record InputRows<R>(RowShape<R> shape, WantedFiles files, List<ParquetSource.Split> splits, String findings) {
 
     /** A row group with the bytes of the columns that are read of it. */
     private record Sized(RowGroups group, long bytes) {}
 
-    /** Copies the lists. */
+    /** Copies the list. */
     InputRows {
-        files = List.copyOf(files);
         splits = List.copyOf(splits);
     }
 
@@ -78,7 +76,7 @@ record InputRows<R>(RowShape<R> shape, List<StoredFile> files, List<ParquetSourc
         String skippedGroups = " and " + (all - groups.size()) + " of " + all + " row groups of the others";
         return new InputRows<>(
                 known,
-                wanted.stored(),
+                wanted,
                 SplitPlan.pack(
                                 groups,
                                 group -> group.bytes() + SplitPlan.OPEN_BYTES,

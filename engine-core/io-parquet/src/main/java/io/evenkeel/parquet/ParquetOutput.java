@@ -4,6 +4,7 @@ import io.evenkeel.config.ByteSize;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.file.SaveMode;
 import java.util.List;
 
 /** Says how Parquet files are written; ends with {@link #saveRecords}. Immutable: each call gives a new one. */
@@ -14,20 +15,20 @@ public final class ParquetOutput<R> {
 
     private final Dataset<R> rows;
     private final String directory;
-    private final boolean overwrite;
+    private final SaveMode mode;
     private final ParquetCompression compression;
     private final ByteSize rowGroup;
     private final List<String> partitionColumns;
     private final boolean sparkCompatible;
 
     ParquetOutput(Dataset<R> rows, String directory) {
-        this(rows, directory, false, ParquetCompression.SNAPPY, ROW_GROUP, List.of(), false);
+        this(rows, directory, SaveMode.ERROR_IF_EXISTS, ParquetCompression.SNAPPY, ROW_GROUP, List.of(), false);
     }
 
     private ParquetOutput(
             Dataset<R> rows,
             String directory,
-            boolean overwrite,
+            SaveMode mode,
             ParquetCompression compression,
             ByteSize rowGroup,
             List<String> partitionColumns,
@@ -35,15 +36,20 @@ public final class ParquetOutput<R> {
         this.sparkCompatible = sparkCompatible;
         this.rows = rows;
         this.directory = directory;
-        this.overwrite = overwrite;
+        this.mode = mode;
         this.compression = compression;
         this.rowGroup = rowGroup;
         this.partitionColumns = partitionColumns;
     }
 
-    /** Whether a directory that is there is replaced, once the job has succeeded; unless said it is an error. */
+    /** What happens to a directory that exists; by default it is an error. */
+    public ParquetOutput<R> mode(SaveMode chosen) {
+        return new ParquetOutput<>(rows, directory, chosen, compression, rowGroup, partitionColumns, sparkCompatible);
+    }
+
+    /** Short for {@link #mode} with {@link SaveMode#OVERWRITE}, or with {@link SaveMode#ERROR_IF_EXISTS} if false. */
     public ParquetOutput<R> overwrite(boolean replace) {
-        return new ParquetOutput<>(rows, directory, replace, compression, rowGroup, partitionColumns, sparkCompatible);
+        return mode(replace ? SaveMode.OVERWRITE : SaveMode.ERROR_IF_EXISTS);
     }
 
     /**
@@ -52,8 +58,7 @@ public final class ParquetOutput<R> {
      * task. {@link ParquetInput} reads the columns again from the directory.
      */
     public ParquetOutput<R> partitionBy(String... columns) {
-        return new ParquetOutput<>(
-                rows, directory, overwrite, compression, rowGroup, List.of(columns), sparkCompatible);
+        return new ParquetOutput<>(rows, directory, mode, compression, rowGroup, List.of(columns), sparkCompatible);
     }
 
     /** Returns the plan that saving runs, with all its shuffles; see {@link Dataset#explain}. */
@@ -63,12 +68,12 @@ public final class ParquetOutput<R> {
 
     /** Writes {@code UUID} and {@code LocalTime} as strings, because Spark rejects their Parquet types. */
     public ParquetOutput<R> sparkCompatible() {
-        return new ParquetOutput<>(rows, directory, overwrite, compression, rowGroup, partitionColumns, true);
+        return new ParquetOutput<>(rows, directory, mode, compression, rowGroup, partitionColumns, true);
     }
 
     /** How the pages of columns are packed; by Snappy unless said. */
     public ParquetOutput<R> compression(ParquetCompression chosen) {
-        return new ParquetOutput<>(rows, directory, overwrite, chosen, rowGroup, partitionColumns, sparkCompatible);
+        return new ParquetOutput<>(rows, directory, mode, chosen, rowGroup, partitionColumns, sparkCompatible);
     }
 
     /**
@@ -81,7 +86,7 @@ public final class ParquetOutput<R> {
         if (size.bytes() < MIN_ROW_GROUP_BYTES) {
             throw new EngineException(ErrorCode.INVALID_ARGUMENT, "row groups have at least 1 KB, not " + size);
         }
-        return new ParquetOutput<>(rows, directory, overwrite, compression, size, partitionColumns, sparkCompatible);
+        return new ParquetOutput<>(rows, directory, mode, compression, size, partitionColumns, sparkCompatible);
     }
 
     /**
@@ -94,6 +99,6 @@ public final class ParquetOutput<R> {
     public void saveRecords(Class<R> type) {
         ParquetFormat<R> format =
                 new ParquetFormat<>(type, compression, rowGroup.bytes(), partitionColumns, sparkCompatible);
-        rows.saveFiles(directory, format, overwrite, partitionColumns);
+        rows.saveFiles(directory, format, partitionColumns, mode);
     }
 }

@@ -7,6 +7,7 @@ import io.evenkeel.internal.file.FilePiece;
 import io.evenkeel.internal.file.FileSource;
 import io.evenkeel.internal.packing.StoredFile;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.text.WantedFiles;
 import io.evenkeel.operator.TaskContext;
 import java.io.Serializable;
 import java.util.List;
@@ -27,7 +28,7 @@ final class ParquetSource<R> implements FileSource<R> {
     private final int partitions;
     private final String findings;
     private final transient @Nullable List<Split> splits;
-    private final transient @Nullable List<StoredFile> files;
+    private final transient @Nullable WantedFiles files;
 
     /** What one partition reads. */
     record Split(List<RowGroups> parts) implements Serializable {
@@ -124,8 +125,13 @@ final class ParquetSource<R> implements FileSource<R> {
 
     /** Also those that have no wanted rows: an output that replaces them would lose them. */
     @Override
+    public List<StoredFile> protectedPaths() {
+        return files == null ? List.of() : files.protectedPaths();
+    }
+
+    @Override
     public List<StoredFile> files() {
-        return files == null ? List.of() : files;
+        return files == null ? List.of() : files.stored();
     }
 
     @Override

@@ -76,12 +76,6 @@ public final class SparkOnly {
 
     /** Settings without which the result may be another. */
     private static final Map<String, Refusal> REFUSED = Map.of(
-            "spark.sql.sources.partitionOverwriteMode",
-            new Refusal(
-                    "(?i)\\s*static\\s*",
-                    "dynamic partition overwrite is not supported, and overwrite(true) would delete all other"
-                            + " partitions; remove the setting and write to the directory of one partition, such as"
-                            + " sales/dt=2026-12-01"),
             "spark.hadoop.textinputformat.record.delimiter",
             new Refusal(
                     "\\s*|\\\\n",

@@ -97,6 +97,11 @@ public final class CsvFileSource<R> implements FileSource<R> {
     }
 
     @Override
+    public List<StoredFile> protectedPaths() {
+        return driverFiles().protectedPaths();
+    }
+
+    @Override
     public List<StoredFile> files() {
         return driverFiles().files();
     }

@@ -170,7 +170,11 @@ public final class CsvInput {
         return file;
     }
 
-    /** Also those that have no wanted rows: an output that replaces them would lose them. */
+    List<StoredFile> protectedPaths() {
+        return wanted.protectedPaths();
+    }
+
+    /** Also those that have no wanted rows. */
     List<StoredFile> files() {
         return wanted.stored();
     }

@@ -11,6 +11,11 @@ public interface FileSource<T> extends RowSource<T> {
     /** The files it reads, in order; empty ones may be left out. Called at the driver. */
     List<StoredFile> files();
 
+    /** The paths that the output directory of an overwrite must not be or contain. Called at the driver. */
+    default List<StoredFile> protectedPaths() {
+        return files();
+    }
+
     /** Into how many partitions files are cut depends on how many tasks run at a time: they are counted where nothing is told. */
     @Override
     default Optional<long[]> places() {

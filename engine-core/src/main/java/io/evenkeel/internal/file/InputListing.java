@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ public final class InputListing {
     private static final String STREAM_LOG = "_spark_metadata";
 
     private final List<FilePiece> files = new ArrayList<>();
+    private final UnfinishedCommits commits = new UnfinishedCommits();
 
     private InputListing() {}
 
@@ -61,6 +63,7 @@ public final class InputListing {
             }
             if (!PathPattern.hasWildcards(element) || exists(element)) {
                 FilePath path = path(element);
+                commits.completeAbove(path);
                 addNamed(path.store().look(path).orElseThrow(() -> notFound("no such file or directory:", element)));
                 return;
             }
@@ -115,11 +118,9 @@ public final class InputListing {
         IcebergTables.rejectRoot(directory, entries);
         boolean isOutput = !above.isEmpty()
                 || entries.stream().anyMatch(entry -> isMark(entry.path().name()));
-        entries = entries.stream()
-                .filter(entry -> !PathPattern.isHidden(entry.path().name())
-                        || (isHiddenColumn(entry.path().name()) && entry.isDirectory()))
-                .filter(entry -> !isBeingCopied(entry))
-                .toList();
+        Optional<FileStatus> success =
+                entries.stream().filter(entry -> isMark(entry.path().name())).findFirst();
+        entries = entries.stream().filter(InputListing::isData).toList();
         if (entries.isEmpty() && !isOutput) {
             throw notFound("no files in the directory", directory.toString());
         }
@@ -132,13 +133,50 @@ public final class InputListing {
             } else {
                 PathColumn found = column(entry.path(), directory, above, column);
                 column = entry.path();
-                addDirectory(
+                addPartition(
                         column, Stream.concat(above.stream(), Stream.of(found)).toList());
             }
             if (file != null && column != null) {
                 throw differing(file, column);
             }
         }
+        if (column != null && above.isEmpty()) {
+            requireNoCommitSince(success, directory);
+        }
+    }
+
+    /** Recovery removes a partition directory that a crashed job has created and not committed. */
+    private void addPartition(FilePath directory, List<PathColumn> columns) throws IOException {
+        try {
+            addDirectory(directory, columns);
+        } catch (NoSuchFileException e) {
+            if (directory.store().look(directory).isPresent()) {
+                throw e;
+            }
+        }
+    }
+
+    /** Partitions are listed one by one, so a commit in between would show in only some. Every commit renews {@code _SUCCESS}. */
+    private static void requireNoCommitSince(Optional<FileStatus> success, FilePath table) throws IOException {
+        if (success.isEmpty()) {
+            new UnfinishedCommits().completeAt(table);
+        }
+        Optional<FileStatus> now = table.store().look(table.resolve(OutputDirectory.SUCCESS));
+        if (!now.map(FileStatus::modifiedMicros).equals(success.map(FileStatus::modifiedMicros))) {
+            throw new EngineException(
+                    ErrorCode.INPUT_UNREADABLE, "another job changed " + table + " while it was listed; read it again");
+        }
+    }
+
+    /** Whether an entry of a directory is part of an input, unlike markers, checksums and unfinished copies. */
+    static boolean isData(FileStatus entry) {
+        String name = entry.path().name();
+        return (!PathPattern.isHidden(name) || (isHiddenColumn(name) && entry.isDirectory())) && !isBeingCopied(entry);
+    }
+
+    /** Whether a name is that of a log that lists the valid files of its table. */
+    static boolean isTableLog(String name) {
+        return TABLE_LOGS.containsKey(name) || name.equals(STREAM_LOG);
     }
 
     /** Hadoop's shell gives a file this suffix until it is copied completely. */
@@ -176,8 +214,7 @@ public final class InputListing {
                         name -> !PathPattern.isHidden(name)
                                 || isMark(name)
                                 || isHiddenColumn(name)
-                                || TABLE_LOGS.containsKey(name)
-                                || name.equals(STREAM_LOG)
+                                || isTableLog(name)
                                 || name.equals(OutputDirectory.ATTEMPTS));
     }
 

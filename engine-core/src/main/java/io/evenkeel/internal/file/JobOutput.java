@@ -39,8 +39,23 @@ public sealed interface JobOutput permits OutputDirectory, StoreOutput {
                     .toList();
             return OutputDirectory.prepare(path, overwrite, local);
         }
+        return StoreOutput.prepare(storePath(path), overwrite, inputs);
+    }
+
+    /**
+     * Prepares an append or a dynamic partition overwrite. The job may read the table, which changes only after its last task.
+     *
+     * @throws EngineException {@code OUTPUT_NOT_WRITABLE}, or {@code INVALID_ARGUMENT} if the update does not fit the table
+     */
+    static JobOutput prepare(String path, TableUpdate update) {
+        return FilePath.isOfAnotherStore(path)
+                ? StoreOutput.prepare(storePath(path), update)
+                : OutputDirectory.prepare(path, update, OutputStaging.Renaming.ORDINARY);
+    }
+
+    private static StorePath storePath(String path) {
         try {
-            return StoreOutput.prepare((StorePath) FilePath.of(path), overwrite, inputs);
+            return (StorePath) FilePath.of(path);
         } catch (IllegalArgumentException e) {
             throw new EngineException(ErrorCode.INVALID_ARGUMENT, "'" + path + "' is no path: " + e.getMessage(), e);
         }

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An output on the local disk. Files appear when all are written. What they replace stays as it is until then, and is there again if they can't take its place. A
@@ -36,7 +37,11 @@ public final class OutputDirectory implements JobOutput {
     /** What was made on the way, outermost first. */
     private final List<Path> created;
 
-    private OutputDirectory(Path output, OutputStaging staging, List<Path> created) {
+    /** Null if the output is the whole directory. */
+    private final @Nullable TableUpdate update;
+
+    private OutputDirectory(Path output, OutputStaging staging, List<Path> created, @Nullable TableUpdate update) {
+        this.update = update;
         this.output = output;
         this.staging = staging;
         this.created = List.copyOf(created);
@@ -58,12 +63,29 @@ public final class OutputDirectory implements JobOutput {
     /** The same with a say in how files are renamed. */
     static OutputDirectory prepare(
             String path, boolean overwrite, Collection<Path> inputs, OutputStaging.Renaming renaming) {
+        return prepare(path, overwrite, inputs, null, renaming);
+    }
+
+    /** Prepares an append or a dynamic partition overwrite. */
+    static OutputDirectory prepare(String path, TableUpdate update, OutputStaging.Renaming renaming) {
+        return prepare(path, false, List.of(), update, renaming);
+    }
+
+    private static OutputDirectory prepare(
+            String path,
+            boolean overwrite,
+            Collection<Path> inputs,
+            @Nullable TableUpdate update,
+            OutputStaging.Renaming renaming) {
         Path output = OutputPlace.resolve(path);
         List<Path> created = new ArrayList<>();
         try {
+            new UnfinishedCommits().completeAbove(new LocalPath(output));
             OutputStaging.settle(output);
             boolean isThere = Files.isDirectory(output);
-            if (isThere && !overwrite) {
+            if (isThere && update != null) {
+                update.requireCompatible(new LocalPath(output));
+            } else if (isThere && !overwrite) {
                 throw new EngineException(
                         ErrorCode.OUTPUT_EXISTS,
                         "the output directory " + output
@@ -75,7 +97,7 @@ public final class OutputDirectory implements JobOutput {
             }
             OutputStaging staging = OutputStaging.create(output, !isThere, renaming);
             Files.createDirectory(staging.files().resolve(ATTEMPTS));
-            return new OutputDirectory(output, staging, created);
+            return new OutputDirectory(output, staging, created, update);
         } catch (IOException e) {
             EngineException failure = notWritable(output, e);
             removeCreated(created, failure);
@@ -139,7 +161,11 @@ public final class OutputDirectory implements JobOutput {
                 Files.createFile(workingPath().resolve(JobOutput.markOf(run)));
             }
             Files.createFile(workingPath().resolve(SUCCESS));
-            staging.publish();
+            if (update == null) {
+                staging.publish();
+            } else {
+                publish(update);
+            }
         } catch (IOException e) {
             throw new EngineException(
                     ErrorCode.DISK_FAILED,
@@ -155,6 +181,27 @@ public final class OutputDirectory implements JobOutput {
                             + output.resolve(ATTEMPTS),
                     e);
         }
+    }
+
+    private void publish(TableUpdate changes) throws IOException {
+        String mark = PartNames.uniqueMark();
+        List<RenameJournal.Move> added = new ArrayList<>();
+        List<FilePath> dataFiles = new ArrayList<>();
+        for (Path file : filesIn(workingPath())) {
+            String name = String.valueOf(file.getFileName());
+            Path target = output.resolve(workingPath().relativize(file));
+            if (PartNames.isOwn(name)) {
+                target = target.resolveSibling(PartNames.marked(name, mark));
+                dataFiles.add(new LocalPath(target));
+            }
+            if (!name.equals(SUCCESS)) {
+                added.add(new RenameJournal.Move(file, target));
+            }
+        }
+        List<Path> replaced = changes.replacedBy(location(), dataFiles).stream()
+                .map(file -> ((LocalPath) file).path())
+                .toList();
+        staging.publish(added, replaced);
     }
 
     /** As {@link JobOutput#hasRun} says. */

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.file;
 
+import io.evenkeel.error.Closing;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.storage.DirectoryName;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,9 +33,10 @@ import org.slf4j.LoggerFactory;
  *     new/part-00000 …                                the new output
  *     clearing                                        the old output is being moved to old/
  *     filling                                         then the new one to its place
+ *     renames                                         instead of these two, if only some files change: a {@link RenameJournal}
  * </pre>
  *
- * <p>The new output counts from when {@code clearing} is there. Whatever happens to the process from then on, each step can be
+ * <p>The new output counts from when {@code clearing} or {@code renames} is there. Whatever happens to the process from then on, each step can be
  * gone on from: whoever reads or writes the output next does so. What a process has left that died before is removed.
  *
  * <p>Confined to one thread.
@@ -45,6 +48,7 @@ final class OutputStaging {
     private static final String MADE = "made";
     private static final String CLEARING = "clearing";
     private static final String FILLING = "filling";
+    private static final String RENAMES = "renames";
 
     /** What is in an output directory and no part of an output; a file system has the second one at its top. */
     private static final Set<String> APART = Set.of(OutputDirectory.ATTEMPTS, "lost+found");
@@ -176,8 +180,32 @@ final class OutputStaging {
         }
     }
 
-    private boolean isBegun() {
-        return Files.exists(place.resolve(CLEARING)) || Files.exists(place.resolve(FILLING));
+    /**
+     * Adds files to the output and removes others. If that fails, the old output is back.
+     *
+     * @param added renames from {@link #files} into the output
+     */
+    void publish(List<RenameJournal.Move> added, List<Path> replaced) throws IOException {
+        Path success = output.resolve(OutputDirectory.SUCCESS);
+        Path old = place.resolve(OLD);
+        List<RenameJournal.Move> moves = new ArrayList<>();
+        if (Files.exists(success, LinkOption.NOFOLLOW_LINKS)) {
+            moves.add(new RenameJournal.Move(success, old.resolve(OutputDirectory.SUCCESS)));
+        }
+        for (Path file : replaced) {
+            moves.add(new RenameJournal.Move(file, old.resolve(Integer.toString(moves.size()))));
+        }
+        moves.addAll(added);
+        moves.add(new RenameJournal.Move(files().resolve(OutputDirectory.SUCCESS), success));
+        journal().commit(moves);
+    }
+
+    private RenameJournal journal() {
+        return new RenameJournal(output, place.resolve(RENAMES), renaming);
+    }
+
+    private static boolean isBegun(Path place) {
+        return Stream.of(CLEARING, FILLING, RENAMES).anyMatch(name -> Files.exists(place.resolve(name)));
     }
 
     /** Goes on with what was begun, from whatever step it stands at. */
@@ -253,7 +281,7 @@ final class OutputStaging {
     /** The same where nothing has failed yet; what the output has replaced goes with it. */
     void remove() throws IOException {
         try (owner) {
-            if (isBegun()) {
+            if (isBegun(place) || journal().isOpen()) {
                 return;
             }
             for (Path entry : entries(place)) {
@@ -285,7 +313,7 @@ final class OutputStaging {
     }
 
     private void settle() throws IOException {
-        boolean isWhole = isBegun();
+        boolean isWhole = isBegun(place);
         boolean isMade = Files.exists(place.resolve(MADE));
         log().info(
                         "The process is gone that wrote an output to {}: {}",
@@ -293,7 +321,13 @@ final class OutputStaging {
                         isWhole
                                 ? "the output was whole and takes its place"
                                 : "what there is of the output is removed");
-        complete();
+        try {
+            journal().replay();
+            complete();
+        } catch (IOException e) {
+            Closing.after(e, owner); // so that a later attempt can take over
+            throw e;
+        }
         Files.deleteIfExists(place.resolve(FILLING));
         remove();
         if (isMade && !isWhole) {
@@ -317,7 +351,7 @@ final class OutputStaging {
             failure = e;
         }
         for (Path place : places(input)) {
-            if (Files.exists(place.resolve(CLEARING)) || Files.exists(place.resolve(FILLING))) {
+            if (isBegun(place)) {
                 throw new EngineException(
                         ErrorCode.INPUT_UNREADABLE,
                         "the files in " + input + " are being replaced by another job"

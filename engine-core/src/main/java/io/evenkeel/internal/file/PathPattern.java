@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /**
  * A path with wildcards: {@code *}, {@code ?} and {@code [a-z]} within a name, {@code {one,two}} anywhere, a backslash
  * before a character that is meant as it stands. A wildcard at the start of a name does not match names that start with
- * {@code _} or {@code .}. Immutable.
+ * {@code _} or {@code .}. Confined to one thread.
  */
 final class PathPattern {
 
@@ -25,6 +25,7 @@ final class PathPattern {
     private static final Pattern STORE = Pattern.compile("([a-zA-Z][a-zA-Z0-9+.-]+://[^/]*/)(.*)", Pattern.DOTALL);
 
     private final List<String> alternatives;
+    private final UnfinishedCommits commits = new UnfinishedCommits();
 
     PathPattern(String pattern) {
         alternatives = expand(pattern);
@@ -49,7 +50,7 @@ final class PathPattern {
         return found.values();
     }
 
-    private static List<FileStatus> matches(FilePath top, List<String> names) throws IOException {
+    private List<FileStatus> matches(FilePath top, List<String> names) throws IOException {
         List<FilePath> reached = List.of(top);
         List<FileStatus> seen = List.of();
         for (String name : names) {
@@ -60,6 +61,7 @@ final class PathPattern {
             }
             List<FileStatus> next = new ArrayList<>();
             for (FilePath directory : reached) {
+                commits.completeAt(directory);
                 next.addAll(matches(directory, name));
             }
             seen = next;
@@ -73,6 +75,7 @@ final class PathPattern {
         }
         List<FileStatus> found = new ArrayList<>();
         for (FilePath path : reached) {
+            commits.completeAbove(path);
             path.store().look(path).ifPresent(found::add);
         }
         return found;

@@ -32,8 +32,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param replaced files that go
  * @param files of the output
+ * @param publishesFirst whether the replaced files stay until all new ones are published; the order of the lines records it
  */
-record StoreCommit(StorePath output, List<FilePath> replaced, List<PendingFile> files) {
+record StoreCommit(StorePath output, List<FilePath> replaced, List<PendingFile> files, boolean publishesFirst) {
 
     private static final String BEGIN = "evenkeel-commit 1";
     private static final String END = "end";
@@ -68,12 +69,14 @@ record StoreCommit(StorePath output, List<FilePath> replaced, List<PendingFile> 
     /** Writes the steps down. */
     void begin() throws IOException {
         StringBuilder text = new StringBuilder(BEGIN).append('\n');
-        replaced.forEach(path -> text.append(DELETE + " ").append(path.uri()).append('\n'));
+        StringBuilder deletes = new StringBuilder();
+        replaced.forEach(path -> deletes.append(DELETE + " ").append(path.uri()).append('\n'));
+        text.append(publishesFirst ? "" : deletes);
         for (PendingFile file : files) {
             text.append(PUBLISH + " ").append(file.bytes()).append(' ').append(file.place());
             text.append(' ').append(file.ticket()).append('\n');
         }
-        text.append(END).append('\n');
+        text.append(publishesFirst ? deletes : "").append(END).append('\n');
         write(output, OutputDirectory.ATTEMPTS + "/" + STEPS, text.toString());
     }
 
@@ -90,8 +93,13 @@ record StoreCommit(StorePath output, List<FilePath> replaced, List<PendingFile> 
     void complete() throws IOException {
         RemoteStore store = output.store();
         store.deleteFiles(output, List.of(output.resolve(OutputDirectory.SUCCESS)));
-        store.deleteFiles(output, replaced);
-        store.publish(files);
+        if (publishesFirst) {
+            store.publish(files);
+            store.deleteFiles(output, replaced);
+        } else {
+            store.deleteFiles(output, replaced);
+            store.publish(files);
+        }
         write(output, OutputDirectory.SUCCESS, "");
         store.abandon(output);
     }
@@ -147,7 +155,7 @@ record StoreCommit(StorePath output, List<FilePath> replaced, List<PendingFile> 
 
     private static StoreCommit parse(StorePath output, String text) throws IOException {
         List<String> lines = text.lines().toList();
-        if (lines.size() < 3
+        if (lines.size() < 2
                 || !lines.get(0).equals(BEGIN)
                 || !lines.get(lines.size() - 1).equals(END)) {
             throw new IOException(steps(output) + " is no list of steps that this version knows");
@@ -162,7 +170,7 @@ record StoreCommit(StorePath output, List<FilePath> replaced, List<PendingFile> 
                 files.add(new PendingFile(inside(output, words[2]).uri(), Long.parseLong(words[1]), words[3]));
             }
         }
-        return new StoreCommit(output, replaced, files);
+        return new StoreCommit(output, replaced, files, lines.get(1).startsWith(PUBLISH));
     }
 
     /** Whoever can write into the directory must not have others change anything outside of it. */

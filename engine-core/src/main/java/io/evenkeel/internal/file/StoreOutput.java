@@ -3,6 +3,7 @@ package io.evenkeel.internal.file;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.packing.StoredFile;
+import io.evenkeel.internal.store.FilePath;
 import io.evenkeel.internal.store.FileStatus;
 import io.evenkeel.internal.store.NewFile;
 import io.evenkeel.internal.store.PendingFile;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -33,9 +35,13 @@ final class StoreOutput implements JobOutput {
     /** There as long as no other job has cleaned up behind itself, which would take this one's files along. */
     private final StorePath sign;
 
+    /** Null if the output is the whole directory. */
+    private final @Nullable TableUpdate update;
+
     private boolean isBegun;
 
-    private StoreOutput(StorePath output, boolean wasThere, String mark, StorePath sign) {
+    private StoreOutput(StorePath output, boolean wasThere, String mark, StorePath sign, @Nullable TableUpdate update) {
+        this.update = update;
         this.output = output;
         this.store = output.store();
         this.wasThere = wasThere;
@@ -45,29 +51,59 @@ final class StoreOutput implements JobOutput {
 
     static StoreOutput prepare(StorePath output, boolean overwrite, Collection<StoredFile> inputs) {
         try {
-            FileStatus there = output.store().look(output).orElse(null);
-            boolean replaces = there != null && replaces(there, output, overwrite);
+            boolean isThere = isThere(output);
+            boolean replaces = isThere && replaces(output, overwrite);
             if (replaces) {
                 requireNoInput(output, inputs);
             }
             String job = UUID.randomUUID().toString().substring(0, 8);
-            String sign = OutputDirectory.ATTEMPTS + "/" + job;
-            StoreCommit.write(output, sign, "");
-            return new StoreOutput(output, there != null, replaces ? job : "", output.resolve(sign));
+            return new StoreOutput(output, isThere, replaces ? job : "", writeSign(output, job), null);
         } catch (IOException e) {
-            throw new EngineException(
-                    ErrorCode.OUTPUT_NOT_WRITABLE,
-                    "the output directory " + output + " can't be made: " + FileFailures.reason(e),
-                    e);
+            throw notWritable(output, e);
         }
     }
 
-    private static boolean replaces(FileStatus there, StorePath output, boolean overwrite) throws IOException {
-        if (!there.isDirectory()) {
+    /** Prepares an append or a dynamic partition overwrite. */
+    static StoreOutput prepare(StorePath output, TableUpdate update) {
+        try {
+            boolean isThere = isThere(output);
+            if (isThere) {
+                StoreCommit.settle(output);
+                update.requireCompatible(output);
+            }
+            String job = PartNames.uniqueMark();
+            return new StoreOutput(output, isThere, job, writeSign(output, job), update);
+        } catch (IOException e) {
+            throw notWritable(output, e);
+        }
+    }
+
+    private static StorePath writeSign(StorePath output, String job) throws IOException {
+        String sign = OutputDirectory.ATTEMPTS + "/" + job;
+        StoreCommit.write(output, sign, "");
+        return output.resolve(sign);
+    }
+
+    private static EngineException notWritable(StorePath output, IOException cause) {
+        return new EngineException(
+                ErrorCode.OUTPUT_NOT_WRITABLE,
+                "the output directory " + output + " can't be made: " + FileFailures.reason(cause),
+                cause);
+    }
+
+    /** Whether the directory exists, once the commits of the tables above it are complete. */
+    private static boolean isThere(StorePath output) throws IOException {
+        new UnfinishedCommits().completeAbove(output);
+        FileStatus there = output.store().look(output).orElse(null);
+        if (there != null && !there.isDirectory()) {
             throw new EngineException(
                     ErrorCode.OUTPUT_EXISTS,
                     output + " exists and is not a directory; outputs are directories, choose another path");
         }
+        return there != null;
+    }
+
+    private static boolean replaces(StorePath output, boolean overwrite) throws IOException {
         settle(output, overwrite);
         if (old(output).isEmpty()) {
             return false;
@@ -99,8 +135,9 @@ final class StoreOutput implements JobOutput {
     }
 
     private static void requireNoInput(StorePath output, Collection<StoredFile> inputs) {
-        for (StoredFile input : inputs) {
-            if (input.path() instanceof StorePath file && file.isBelow(output)) {
+        for (StoredFile input : inputs) { // which may be the directory itself
+            if (input.path() instanceof StorePath file
+                    && file.resolve(OutputDirectory.SUCCESS).isBelow(output)) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
                         "the output directory " + output + " holds the input " + file
@@ -138,19 +175,16 @@ final class StoreOutput implements JobOutput {
     public void commit(Collection<WrittenPart> parts, int partitions, List<String> runs) {
         WrittenPart.requireAll(parts, partitions, output);
         try {
-            List<FileStatus> replaced = old(output);
-            if (!replaced.isEmpty() && mark.isEmpty()) {
-                throw exists(output);
-            }
-            requireUndisturbed();
             List<PendingFile> files = new ArrayList<>();
             parts.forEach(part -> files.addAll(part.pending()));
+            List<FilePath> replaced = replacedBy(files);
+            requireUndisturbed();
             for (String run : runs) {
                 NewFile name = store.create(output, JobOutput.markOf(run));
                 name.close();
                 files.add(name.pending());
             }
-            StoreCommit commit = new StoreCommit(output, StoreCommit.filesIn(withoutMark(replaced)), files);
+            StoreCommit commit = new StoreCommit(output, replaced, files, update != null);
             commit.begin();
             if (store.look(sign).isEmpty()) {
                 StoreCommit.forget(output);
@@ -165,6 +199,19 @@ final class StoreOutput implements JobOutput {
                             + (isBegun ? "; whoever reads or writes it next with Evenkeel goes on with that" : ""),
                     e);
         }
+    }
+
+    private List<FilePath> replacedBy(List<PendingFile> files) throws IOException {
+        if (update != null) {
+            return update.replacedBy(
+                    output,
+                    files.stream().map(file -> FilePath.of(file.place())).toList());
+        }
+        List<FileStatus> entries = old(output);
+        if (!entries.isEmpty() && mark.isEmpty()) {
+            throw exists(output);
+        }
+        return StoreCommit.filesIn(withoutMark(entries));
     }
 
     /** As {@link JobOutput#hasRun} says: without its sign no job puts an output in its place any more. */

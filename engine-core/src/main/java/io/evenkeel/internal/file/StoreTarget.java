@@ -29,23 +29,14 @@ record StoreTarget(URI directory, String mark) implements OutputTarget {
 
         @Override
         public OutputStream create(String name) throws IOException {
-            NewFile file = output.store().create(output, marked(name));
+            NewFile file = output.store().create(output, PartNames.marked(name, mark));
             begun.add(file);
             return file;
         }
 
-        /** {@code dt=1/part-00007.csv} becomes {@code dt=1/part-00007-MARK.csv}. */
-        private String marked(String name) {
-            int digits = name.lastIndexOf('/') + 1 + "part-".length();
-            while (digits < name.length() && Character.isDigit(name.charAt(digits))) {
-                digits++;
-            }
-            return mark.isEmpty() ? name : name.substring(0, digits) + "-" + mark + name.substring(digits);
-        }
-
         @Override
         public FilePath path(String name) {
-            return output.resolve(marked(name));
+            return output.resolve(PartNames.marked(name, mark));
         }
 
         @Override

@@ -17,6 +17,7 @@ import io.evenkeel.operator.TaskContext;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
     private final int bufferBytes;
     private final String findings;
     private final DriverSplits<TextSplit> splits;
+    private final transient @Nullable List<StoredFile> protectedPaths;
 
     private JsonFileSource(
             String input,
@@ -58,6 +60,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
         FieldChecks.requireConditionColumns(describe(), wanted, options, type);
         this.findings = files.findings();
         this.splits = files.splits();
+        this.protectedPaths = wanted.protectedPaths();
     }
 
     /**
@@ -123,6 +126,11 @@ public final class JsonFileSource<R> implements FileSource<R> {
     @Override
     public Optional<long[]> places() {
         return TextInput.places(splits);
+    }
+
+    @Override
+    public List<StoredFile> protectedPaths() {
+        return Objects.requireNonNull(protectedPaths, "known at the driver only");
     }
 
     @Override

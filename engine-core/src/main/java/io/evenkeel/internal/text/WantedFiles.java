@@ -2,12 +2,15 @@ package io.evenkeel.internal.text;
 
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.FilePiece;
+import io.evenkeel.internal.file.InputFile;
 import io.evenkeel.internal.file.InputListing;
 import io.evenkeel.internal.packing.StoredFile;
+import io.evenkeel.internal.store.FilePath;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The files of an input, and those of them that may have wanted rows, by their paths. Immutable.
@@ -38,6 +41,26 @@ public record WantedFiles(Optional<Condition> where, List<FilePiece> listed, Lis
     /** All files that are stored, each once. */
     public List<StoredFile> stored() {
         return listed.stream().map(piece -> piece.file().stored()).distinct().toList();
+    }
+
+    /**
+     * What an overwrite must not replace: the files that are read, and the root directories of the skipped ones. So a job may
+     * replace a partition that its condition skips, but not the whole table.
+     */
+    public List<StoredFile> protectedPaths() {
+        return Stream.concat(
+                        read.stream().map(piece -> piece.file().stored()),
+                        skipped().stream().map(piece -> rootOf(piece.file())))
+                .distinct()
+                .toList();
+    }
+
+    private static StoredFile rootOf(InputFile file) {
+        FilePath root = file.stored().path();
+        for (int level = 0; level <= file.columns().size(); level++) {
+            root = root.parent().orElse(root);
+        }
+        return new StoredFile(root.uri(), 0, 0);
     }
 
     /** Those that are left out unread. */

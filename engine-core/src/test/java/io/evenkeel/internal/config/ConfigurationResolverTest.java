@@ -20,15 +20,6 @@ final class ConfigurationResolverTest {
     private final ConfigurationResolver resolver = new ConfigurationResolver(CATALOG);
 
     @Test
-    void dynamicPartitionOverwriteIsRejectedAndStaticIsAccepted() {
-        String name = "spark.sql.sources.partitionOverwriteMode";
-
-        refused(layer("f", name, "DYNAMIC")).withMessageContaining("would delete all other partitions");
-        assertThat(resolver.resolve(List.of(layer("f", name, "STATIC"))).notices())
-                .hasSize(1);
-    }
-
-    @Test
     void anAliasSetsTheKey() {
         ResolvedConfiguration resolved = resolver.resolve(List.of(layer("f", "spark.shuffle.manager", "hash")));
 

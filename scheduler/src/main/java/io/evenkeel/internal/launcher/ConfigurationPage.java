@@ -30,7 +30,6 @@ public final class ConfigurationPage {
 
             They are left out with a notice, which says what holds instead; a star stands for any end. Others that begin with
             `spark.hadoop.` are for files in [other places](files.md#other-places).
-            `spark.sql.sources.partitionOverwriteMode=dynamic`,
             `spark.hadoop.textinputformat.record.delimiter` and a `spark.hadoop.fs.defaultFS` elsewhere are errors, as the
             result could be another without them.
 

@@ -8,6 +8,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.Compression;
+import io.evenkeel.file.SaveMode;
 import io.evenkeel.parquet.ParquetFiles;
 import io.evenkeel.record.Pair;
 import java.io.File;
@@ -109,6 +110,24 @@ class S3JobsTest {
                 .values()
                 .collect());
         assertSales(sales().checkpoint("s3a://bucket/checkpoint").collect());
+    }
+
+    @Test
+    void appendAndDynamicPartitionOverwrite() {
+        String table = "s3a://bucket/updated";
+        Sale kept = new Sale("1", 1, "kept");
+        Sale replacing = new Sale("2: a%", 3, "new");
+        Sale appended = new Sale("1", 4, "appended");
+        save(table, SaveMode.APPEND, kept, new Sale("2: a%", 2, "old"));
+        save(table, SaveMode.OVERWRITE_PARTITIONS, replacing);
+        save(table, SaveMode.APPEND, appended);
+        assertThat(session.csv(table).records(Sale.class).collect())
+                .containsExactlyInAnyOrder(kept, replacing, appended);
+        assertThat(names("updated")).contains("_SUCCESS").noneMatch(name -> name.startsWith("_temporary"));
+    }
+
+    private void save(String table, SaveMode mode, Sale... rows) {
+        session.of(List.of(rows)).writeCsv(table).partitionBy("day").mode(mode).saveRecords(Sale.class);
     }
 
     @Test

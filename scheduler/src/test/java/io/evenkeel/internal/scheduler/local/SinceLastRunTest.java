@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.file.SaveMode;
 import io.evenkeel.internal.scheduler.local.NumbersSinceLastRun.End;
 import io.evenkeel.storage.StorageLevel;
 import io.evenkeel.testing.Seeds;
@@ -91,6 +92,35 @@ class SinceLastRunTest {
                             rows.saveAsTextFile(out.resolve("day-" + start).toString()));
             assertEachOnce(session.textFile(out + "/day-*").map(Long::parseLong).collect(), numbers);
         });
+    }
+
+    @Test
+    void anAppendedTableHasEachRowOnce() {
+        Seeds.each("SinceLastRunTest#anAppendedTableHasEachRowOnce", 2, seed -> {
+            NumbersSinceLastRun numbers = new NumbersSinceLastRun("report");
+            String table = directory.resolve("table-" + seed).toString();
+            startUntilAllIsWritten(
+                    numbers,
+                    seed,
+                    (rows, start) -> rows.map(Row::new)
+                            .writeJson(table)
+                            .mode(SaveMode.APPEND)
+                            .save());
+            assertEachOnce(session.json(table).records(Row.class).map(Row::n).collect(), numbers);
+        });
+    }
+
+    @Test
+    void dynamicPartitionOverwriteIsRejected() {
+        Path table = directory.resolve("table");
+        Dataset<Row> rows = session.read(new NumbersSinceLastRun("report").start(3, End.WELL))
+                .map(Row::new);
+        assertThatThrownBy(() -> rows.writeJson(table.toString())
+                        .partitionBy("n")
+                        .mode(SaveMode.OVERWRITE_PARTITIONS)
+                        .save())
+                .hasMessageContaining("use SaveMode.APPEND");
+        assertThat(table).doesNotExist();
     }
 
     @Test
