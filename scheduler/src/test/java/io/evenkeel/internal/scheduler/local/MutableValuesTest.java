@@ -157,6 +157,8 @@ class MutableValuesTest {
         all.put("cartesian", box -> numbers.map(box).cartesian(other).collect());
         all.put("repartition", box -> numbers.map(box).repartition(3).collect());
         all.put("top", box -> numbers.map(box).top(5, (long[] value) -> value[0]));
+        all.put("collect", box -> numbers.map(box).collect());
+        all.put("take", box -> numbers.map(box).take(5));
         all.put("takeSample", box -> numbers.map(box).takeSample(false, 5, 1));
         all.put(
                 "reduce",
