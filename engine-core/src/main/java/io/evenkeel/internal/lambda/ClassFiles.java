@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.lang.invoke.MethodType;
 import java.net.URL;
 import java.security.CodeSource;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,11 @@ final class ClassFiles {
     /** Returns the code of a method or constructor; empty for the JDK, for native code, or if no class file is found. */
     static Optional<MethodNode> code(Class<?> owner, String name, String descriptor) {
         return Optional.ofNullable(METHODS.get(owner).get(name + descriptor));
+    }
+
+    /** Returns the code of all methods of a class; empty where {@link #code} is. */
+    static Collection<MethodNode> allCode(Class<?> owner) {
+        return METHODS.get(owner).values();
     }
 
     private static Map<String, MethodNode> read(Class<?> type) {

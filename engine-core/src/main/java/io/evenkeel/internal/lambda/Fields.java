@@ -12,15 +12,10 @@ import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
 
 /** Interprets reads of fields. Only final fields and those of locally allocated objects are pure. Confined to one thread. */
 final class Fields {
@@ -83,7 +78,9 @@ final class Fields {
             findings.impure("reads the mutable static field " + access.name);
         } else if (field.isSynthetic() && field.getName().startsWith("$SwitchMap$")) {
             return new Instance(type, true); // javac's table for a switch on an enum, which nothing changes
-        } else if (isImmutableCollection(field)) {
+        } else if (ConstantFields.isReadOnlyArray(field)) {
+            return new Instance(type, true);
+        } else if (ConstantFields.isImmutableCollection(field)) {
             return JdkCalls.IMMUTABLE_COLLECTION;
         }
         return new Computed(type);
@@ -103,29 +100,6 @@ final class Fields {
             }
         }
         return true;
-    }
-
-    /** Returns whether every assignment to a constant directly follows {@code Set.of} or the like. */
-    private static boolean isImmutableCollection(Field field) {
-        if (!field.getType().isInterface()) {
-            return false;
-        }
-        boolean isAssigned = false;
-        Optional<MethodNode> initializer = ClassFiles.code(field.getDeclaringClass(), "<clinit>", "()V");
-        for (AbstractInsnNode next :
-                initializer.map(code -> code.instructions.toArray()).orElse(new AbstractInsnNode[0])) {
-            if (next instanceof FieldInsnNode store
-                    && store.getOpcode() == Opcodes.PUTSTATIC
-                    && store.name.equals(field.getName())
-                    && store.owner.equals(Type.getInternalName(field.getDeclaringClass()))) {
-                if (!(next.getPrevious() instanceof MethodInsnNode call
-                        && JdkCalls.isCollectionFactory(call.owner, call.name))) {
-                    return false;
-                }
-                isAssigned = true;
-            }
-        }
-        return isAssigned;
     }
 
     /** Resolves a field as JVMS 5.4.3.2 does. */

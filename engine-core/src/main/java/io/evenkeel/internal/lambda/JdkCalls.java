@@ -20,6 +20,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -37,7 +38,7 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
  */
 final class JdkCalls {
 
-    /** Stands for the result of {@code List.of}, {@code Set.of} or {@code Map.of}. */
+    /** Stands for the result of {@code List.of}, {@code Set.of} or {@code Map.of}, or a list of a local array. */
     static final Value IMMUTABLE_COLLECTION = new Computed(ImmutableCollection.class);
 
     private interface ImmutableCollection {}
@@ -141,7 +142,9 @@ final class JdkCalls {
         if ((owner == Enum.class && ENUM_METHODS.contains(name))
                 || (owner == TimeUnit.class && name.startsWith("to") && result == long.class)) {
             return pure(result, arguments);
-        } else if (isCollectionFactory(Type.getInternalName(owner), name) && areInert(arguments)) {
+        } else if ((isCollectionFactory(Type.getInternalName(owner), name)
+                        || (owner == Arrays.class && name.equals("asList")))
+                && areInert(arguments)) {
             arguments.forEach(findings::consume);
             findings.mayThrow();
             return IMMUTABLE_COLLECTION;

@@ -7,6 +7,7 @@ import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.record.Pair;
 import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -48,6 +49,11 @@ class LambdaAnalyzerTest {
     private static final List<String> SEEN = new ArrayList<>();
     private static final Pattern CODE = Pattern.compile("[A-Z]+");
     private static final ThreadLocal<long[]> BUFFER = ThreadLocal.withInitial(() -> new long[1]);
+
+    private static final char[] DIGITS = "0123456789".toCharArray();
+    private static final String[] NAMES = {"a", "b"};
+    private static final long[] WRITTEN = {0};
+    private static final long[] SHARED = {0};
 
     private static PartsRead fields(String... names) {
         PartsRead read = PartsRead.NOTHING;
@@ -164,6 +170,8 @@ class LambdaAnalyzerTest {
     void purity() {
         assertThat(List.<OfOrder>of(
                         order -> COUNTRIES.contains(order.country()),
+                        order -> NAMES[(int) order.id() % NAMES.length] + DIGITS[3],
+                        order -> Arrays.asList(order.country().split(" ")),
                         order -> CODE.matcher(order.country()).matches(),
                         order -> order.country().split("-")[0].toLowerCase(Locale.ROOT),
                         order -> TimeUnit.MILLISECONDS.toDays(order.id()),
@@ -172,6 +180,10 @@ class LambdaAnalyzerTest {
         assertThat(List.<OfOrder>of(
                         order -> SEEN.contains(order.country()),
                         order -> BUFFER.get(),
+                        order -> WRITTEN[0],
+                        order -> WRITTEN[0]++,
+                        order -> SHARED[0],
+                        order -> Arrays.toString(order.id() > 0 ? SHARED : null),
                         order -> {
                             TimeUnit.MILLISECONDS.sleep(order.id());
                             return order;
