@@ -79,6 +79,7 @@ public final class EngineSession implements AutoCloseable {
     private final @Nullable ShownLog shown;
     private final KeptDatasets kept;
     private final Materializations materializations = new Materializations(this);
+    private final SharedCaches sharedCaches = new SharedCaches(this);
     /** Tells what belongs to this session from what belongs to others in functions, which may have hold of both. */
     private final long token = ThreadLocalRandom.current().nextLong();
 
@@ -511,6 +512,7 @@ public final class EngineSession implements AutoCloseable {
             CallSite site,
             ResultHandler<R> results) {
         try {
+            sharedCaches.fill(optimized);
             RangeBounds.settle(this, optimized);
             materializations.beforeJob(optimized);
             runner.run(optimized, action, partitions, site, results);

@@ -56,6 +56,23 @@ class CacheStatementTest {
     }
 
     @Test
+    void aCacheThatItsFirstJobReadsTwiceIsComputedOnce() {
+        int size = 20_000;
+        Dataset<Pair<Long, Boolean>> drawn = counted(session.range(0, size).coalesce(1), calls)
+                .map(n -> Pair.of(n, Math.random() < 0.5))
+                .cache();
+
+        List<Long> both = drawn.filter(Pair::value)
+                .union(drawn.filter(pair -> !pair.value()))
+                .map(Pair::key)
+                .collect();
+
+        assertThat(both.stream().sorted().toList())
+                .isEqualTo(LongStream.range(0, size).boxed().toList());
+        assertThat(calls.value()).isEqualTo(size);
+    }
+
+    @Test
     void datasetsDerivedBeforeAndAfterReadTheCache() {
         Dataset<Long> rows = rows();
         Dataset<Long> before = rows.map(n -> n + 1);
