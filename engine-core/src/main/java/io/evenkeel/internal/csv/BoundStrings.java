@@ -2,11 +2,13 @@ package io.evenkeel.internal.csv;
 
 import io.evenkeel.internal.text.UnclearValueException;
 import io.evenkeel.internal.text.ValueSpelling;
+import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +29,9 @@ abstract class BoundStrings<R> extends RowMaker.Bound<R> {
         int[] converted = IntStream.range(0, places.length)
                 .filter(i -> plainNumbers.contains(wanted.get(i)))
                 .toArray();
-        this.spellings =
-                file.spellings(Arrays.stream(converted).mapToObj(i -> places[i]).collect(Collectors.toSet()), Set.of());
+        Map<Integer, Class<?>> types = new HashMap<>();
+        Arrays.stream(converted).forEach(i -> types.put(places[i], BigDecimal.class));
+        this.spellings = file.spellings(types);
         this.numbers = new ValueSpelling[places.length];
         for (int i : converted) {
             numbers[i] = spellings.apply(places[i]);

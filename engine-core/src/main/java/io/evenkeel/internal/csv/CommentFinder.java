@@ -19,7 +19,8 @@ final class CommentFinder {
      * @param separator detects the separator of the rows of a dialect
      * @throws EngineException if the lines may be comments or not
      */
-    static int linesAbove(CsvHead head, CsvDialect dialect, Function<CsvDialect, Character> separator) {
+    static int linesAbove(
+            CsvHead head, CsvDialect dialect, boolean fillsShortRows, Function<CsvDialect, Character> separator) {
         List<String> comments = head.leadingComments();
         if (comments.isEmpty()) {
             return 0;
@@ -35,11 +36,20 @@ final class CommentFinder {
         if (rows.isEmpty() || top.isEmpty()) {
             return 0;
         }
+        // A column named "#" starts the header, so the comments end above it.
+        int header = below.marks().separator() == ' ' ? -1 : lineOfNumberSign(top, comments.size());
+        if (header > 0) {
+            return header - 1;
+        }
         int width = rows.get(0).count();
+        int firstWidth = top.get(0).count();
+        if (comments.size() == 1 && firstWidth > 1 && (firstWidth == width || (fillsShortRows && firstWidth > width))) {
+            return 0;
+        }
         boolean hasNamesBelow = TitleFinder.areNames(rows, 0);
         boolean fitsTable =
                 top.stream().filter(row -> row.line() <= comments.size()).allMatch(row -> row.count() == width);
-        boolean lacksOneName = comments.size() == 1 && width > 2 && top.get(0).count() == width - 1;
+        boolean lacksOneName = comments.size() == 1 && width > 2 && firstWidth == width - 1;
         if (hasNamesBelow && !fitsTable && !lacksOneName && !top.get(0).isWrong()) {
             return comments.size();
         }
@@ -54,5 +64,15 @@ final class CommentFinder {
                         + " beginning with '#'. To skip them as comments, use skipLines(" + comments.size()
                         + "), or on the command line --skip-lines " + comments.size()
                         + "; if one of them is the header, give the number of lines above it");
+    }
+
+    /** The first of the leading lines that has the field {@code #} followed by a name, counted from 1; else -1. */
+    private static int lineOfNumberSign(List<CsvHead.Row> rows, int lines) {
+        return rows.stream()
+                .filter(row -> row.line() <= lines && row.fields().get(0).equals("#"))
+                .filter(row -> row.fields().stream().skip(1).anyMatch(name -> !name.isBlank()))
+                .mapToInt(row -> Math.toIntExact(row.line()))
+                .findFirst()
+                .orElse(-1);
     }
 }

@@ -61,9 +61,9 @@ record CsvFile(
                 .mapToObj(header.names()::get);
     }
 
-    /** How each column is written, given those that are read as numbers and as dates. Values in the path are in Java's notation. */
-    IntFunction<ValueSpelling> spellings(Set<Integer> numbers, Set<Integer> dates) {
-        IntFunction<ValueSpelling> own = dialect.values().spellings(numbers, dates);
+    /** How each column is written, given the types that columns are read as. Values in the path are in Java's notation. */
+    IntFunction<ValueSpelling> spellings(Map<Integer, Class<?>> types) {
+        IntFunction<ValueSpelling> own = dialect.values().spellings(types);
         Set<Integer> inPath = fixed().keySet();
         ValueSpelling ofPath =
                 new ValueSpelling(DecimalMark.USUAL, dialect.values().givenDayFirst(), "");

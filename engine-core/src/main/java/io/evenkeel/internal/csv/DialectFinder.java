@@ -54,6 +54,7 @@ final class DialectFinder {
                 ? CommentFinder.linesAbove(
                         text,
                         dialect,
+                        said.fillsShortRows(),
                         below -> separator(text, below, named, said).separator())
                 : 0;
         dialect = dialect.withLinesAbove(Math.max(comments, dialect.linesAbove()));

@@ -34,6 +34,11 @@ final class MissingHeader {
             .map(Pattern::compile)
             .toList();
 
+    private static final Pattern WHOLE_MINUTE = Pattern.compile("\\d{2}:\\d{2}:00");
+
+    /** Starts with a letter, and is no usual word for a missing or special number. */
+    private static final Pattern WORD = Pattern.compile("(?is)(?!(?:na|n/a|null|none|nan|inf|infinity)$)\\p{L}.*");
+
     private MissingHeader() {}
 
     /**
@@ -58,11 +63,16 @@ final class MissingHeader {
         if (rows.get(0).fields().get(0).isBlank()) {
             return false; // data frames have no name for the numbers of their rows
         }
+        List<String> names = rows.get(0).fields();
+        if (IntStream.range(0, names.size()).anyMatch(i -> differsInKind(names.get(i), below(rows, i)))) {
+            return false;
+        }
+        boolean hasTimeSlots = hasTimeSlots(names);
         List<BigDecimal> numbers = new ArrayList<>();
         for (int column = 0; column < rows.get(0).count(); column++) {
             String name = rows.get(0).fields().get(column);
             List<String> below = below(rows, column);
-            if (below.isEmpty()) {
+            if (below.isEmpty() || (hasTimeSlots && WHOLE_MINUTE.matcher(name).matches())) {
                 continue;
             }
             if (VALUES.stream().anyMatch(kind -> areAll(kind, name, below))) {
@@ -76,6 +86,22 @@ final class MissingHeader {
             }
         }
         return !numbers.isEmpty() && !mayBeNames(numbers);
+    }
+
+    /** Whether a cell is a word above values that are all of another kind, such as numbers. */
+    private static boolean differsInKind(String name, List<String> below) {
+        return !below.isEmpty()
+                && WORD.matcher(name.strip()).matches()
+                && Stream.concat(VALUES.stream(), Stream.of(NUMBER))
+                        .anyMatch(kind -> !kind.matcher(name.strip()).matches() && areAll(kind, below.get(0), below));
+    }
+
+    /** Whether all cells after the first are ascending times in whole minutes, as in the header of a timetable. */
+    private static boolean hasTimeSlots(List<String> names) {
+        return names.size() > 2
+                && names.stream().skip(1).allMatch(WHOLE_MINUTE.asMatchPredicate())
+                && IntStream.range(2, names.size())
+                        .allMatch(i -> names.get(i - 1).compareTo(names.get(i)) < 0);
     }
 
     private static List<String> below(List<CsvHead.Row> rows, int column) {

@@ -6,14 +6,11 @@ import io.evenkeel.file.Condition;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.text.ConditionRewrites;
 import io.evenkeel.internal.text.FieldType;
-import io.evenkeel.internal.text.ValueSpelling;
 import java.lang.reflect.RecordComponent;
-import java.time.temporal.Temporal;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -49,21 +46,17 @@ public record RecordMaker<R>(Class<R> type, boolean byName) implements RowMaker<
                 : RecordColumns.of(type).names();
         int[] inRows = Columns.inRows(places, file);
         requireNullable(inRows, names, name);
-        return new BoundRecord<>(
-                type,
-                names,
-                inRows,
-                file.spellings(
-                        columns(inRows, ValueSpelling::isNumber), columns(inRows, Temporal.class::isAssignableFrom)));
+        return new BoundRecord<>(type, names, inRows, file.spellings(types(inRows)));
     }
 
-    /** The indexes of the columns whose components have a kind of type. */
-    private Set<Integer> columns(int[] places, Predicate<Class<?>> kind) {
+    /** The types of the components, by the index of their columns. */
+    private Map<Integer, Class<?>> types(int[] places) {
         RecordComponent[] components = type.getRecordComponents();
-        return IntStream.range(0, places.length)
-                .filter(i -> kind.test(components[i].getType()))
-                .mapToObj(i -> places[i])
-                .collect(Collectors.toSet());
+        Map<Integer, Class<?>> types = new HashMap<>();
+        for (int i = 0; i < places.length; i++) {
+            types.put(places[i], components[i].getType());
+        }
+        return types;
     }
 
     /** A condition that compares columns as the types of their components. */

@@ -34,13 +34,14 @@ final class FieldChecks {
     }
 
     /**
-     * Rejects a condition on a name that is no record component, no partition column and no field of any object.
+     * Rejects a comparison of a name that is no record component, no partition column and no field of any object. Tests for null
+     * are allowed, because writers omit null fields.
      *
      * @param source what reads the input, for messages
      */
     static void requireConditionColumns(String source, WantedFiles files, TextOptions options, Class<?> rowType) {
         Set<String> unknown =
-                new LinkedHashSet<>(files.where().map(Outcomes::columns).orElse(Set.of()));
+                new LinkedHashSet<>(files.where().map(Outcomes::comparedColumns).orElse(Set.of()));
         if (rowType.isRecord()) {
             RecordColumns components = RecordColumns.of(rowType);
             unknown.removeIf(name -> components.componentOf(name).isPresent());

@@ -40,10 +40,12 @@ final class WrappedRows {
     private int bestCount;
     private boolean isBestInList;
 
-    /** Whether objects have lists that are not read: a response without rows has an empty one. */
+    /** Whether objects have unread lists that are empty, as in a response without rows, or contain objects. */
     private boolean hasLists;
 
+    private int objectsWithComponents;
     private int objectsOfFile;
+    private boolean hasFileWithSeveral;
 
     private WrappedRows(Class<?> type) {
         this.components = RecordColumns.of(type);
@@ -75,9 +77,9 @@ final class WrappedRows {
 
     private boolean isSuspect() {
         if (!atTop.isEmpty()) {
-            return isBestInList && bestCount > atTop.size();
+            return objectsWithComponents == 1 && isBestInList && bestCount > atTop.size();
         }
-        return bestCount > 0 || (hasLists && objectsOfFile <= 1);
+        return bestCount > 0 || (hasLists && !hasFileWithSeveral);
     }
 
     private boolean needsMore(String line) {
@@ -86,7 +88,10 @@ final class WrappedRows {
                 return line.isBlank();
             }
             objectsOfFile++;
-            atTop.addAll(fields(json, "", 0, false));
+            hasFileWithSeveral |= objectsOfFile > 1;
+            Set<Integer> found = fields(json, "", 0, false);
+            objectsWithComponents += found.isEmpty() ? 0 : 1;
+            atTop.addAll(found);
             return isSuspect();
         } catch (JacksonException e) {
             return false; // The job reports or skips the line.
@@ -121,11 +126,12 @@ final class WrappedRows {
                 isBestInList = isInList;
             }
         } else if (value == JsonToken.START_ARRAY) {
-            hasLists = true;
-            bestPlace = bestPlace.isEmpty() ? place : bestPlace;
-            for (JsonToken next = json.nextToken();
-                    next != null && next != JsonToken.END_ARRAY;
-                    next = json.nextToken()) {
+            JsonToken next = json.nextToken();
+            if (next == JsonToken.END_ARRAY || next == JsonToken.START_OBJECT) {
+                hasLists = true;
+                bestPlace = bestPlace.isEmpty() ? place : bestPlace;
+            }
+            for (; next != null && next != JsonToken.END_ARRAY; next = json.nextToken()) {
                 nested(json, next, place, depth, true);
             }
         }

@@ -17,37 +17,69 @@ import org.jspecify.annotations.Nullable;
  *
  * @param mark the decimal mark; null if no value shows it
  * @param hasAmbiguousPoint whether a value such as {@code 1.250} is among them
+ * @param hasAmbiguousComma whether a value such as {@code 1,250} is among them
  * @param dayFirst whether the day precedes the month; null if no value shows it
  * @param currencies the currency signs next to numbers
+ * @param isUniform whether all values are numbers with one decimal mark, or all are dates or timestamps
  */
 public record ColumnEvidence(
         @Nullable DecimalMark mark,
         boolean hasAmbiguousPoint,
+        boolean hasAmbiguousComma,
         @Nullable Boolean dayFirst,
-        Set<String> currencies) implements Serializable {
+        Set<String> currencies,
+        boolean isUniform)
+        implements Serializable {
 
     /** Of a column that shows nothing. */
-    public static final ColumnEvidence NONE = new ColumnEvidence(null, false, null, Set.of());
+    public static final ColumnEvidence NONE = new ColumnEvidence(null, false, false, null, Set.of(), false);
 
     private static final Pattern AMBIGUOUS_POINT = Pattern.compile("\\s*[-+]?[1-9]\\d{0,2}\\.\\d{3}\\s*");
+
+    private static final Pattern AMBIGUOUS_COMMA = Pattern.compile("\\s*[-+]?[1-9]\\d{0,2},\\d{3}\\s*");
 
     /** Copies the signs. */
     public ColumnEvidence {
         currencies = Set.copyOf(currencies);
     }
 
-    /** Examines the values of a column. */
+    /** Examines the values of a column, without nulls. */
     public static ColumnEvidence of(List<String> values) {
         List<String> numbers = values.stream()
                 .map(value -> CurrencySign.remove(value, CurrencySign.of(value).orElse("")))
                 .toList();
-        return new ColumnEvidence(
+        ColumnEvidence evidence = new ColumnEvidence(
                 majority(numbers.stream().map(NumberText::shown)).orElse(null),
                 numbers.stream()
                         .anyMatch(number -> AMBIGUOUS_POINT.matcher(number).matches()),
+                numbers.stream().anyMatch(AMBIGUOUS_COMMA.asMatchPredicate()),
                 majority(values.stream().map(value -> DateText.shownDayFirst(value.strip())))
                         .orElse(null),
-                values.stream().map(CurrencySign::of).flatMap(Optional::stream).collect(Collectors.toSet()));
+                values.stream().map(CurrencySign::of).flatMap(Optional::stream).collect(Collectors.toSet()),
+                false);
+        if (evidence.equals(NONE)) {
+            return NONE;
+        }
+        boolean isUniform = evidence.dayFirst == null
+                ? numbers.stream().allMatch(number -> NumberText.isNumber(number, evidence.mark))
+                : values.stream().allMatch(value -> isDate(value.strip(), evidence.dayFirst));
+        return new ColumnEvidence(
+                evidence.mark,
+                evidence.hasAmbiguousPoint,
+                evidence.hasAmbiguousComma,
+                evidence.dayFirst,
+                evidence.currencies,
+                isUniform);
+    }
+
+    private static boolean isDate(String value, @Nullable Boolean dayFirst) {
+        try {
+            return DateText.day(value, dayFirst).isPresent()
+                    || DateText.dateAndTime(value, dayFirst).isPresent()
+                    || DateText.moment(value, dayFirst).isPresent();
+        } catch (UnclearValueException e) {
+            return false;
+        }
     }
 
     /** The most frequent answer; of equally frequent ones, the first. */

@@ -2,6 +2,7 @@ package io.evenkeel.internal.text;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Numbers as people and their programs write them: {@code 1.234,50}, {@code 1 234.5}, {@code 1'234}, {@code 12,5-}. Stateless.
@@ -148,6 +149,11 @@ final class NumberText {
         return mayBePoint == mayBeComma
                 ? Optional.empty()
                 : Optional.of(mayBePoint ? DecimalMark.POINT : DecimalMark.COMMA);
+    }
+
+    /** Whether a text is a number with a decimal mark, or with either if that is null. */
+    static boolean isNumber(String text, @Nullable DecimalMark mark) {
+        return mark != null ? mayBe(text, mark) : mayBe(text, DecimalMark.POINT) || mayBe(text, DecimalMark.COMMA);
     }
 
     private static boolean mayBe(String text, DecimalMark mark) {

@@ -33,6 +33,11 @@ final class ObjectFeed implements ByteFeed {
     /** Whether a line was begun. */
     private boolean isInLine;
 
+    /** Whether a line break of the document was replaced in the open row, and whether more of the row followed it. */
+    private boolean hasLineBreak;
+
+    private boolean spansLines;
+
     /** Takes over the bytes and closes them. */
     ObjectFeed(ByteFeed bytes) {
         this.bytes = bytes;
@@ -42,7 +47,7 @@ final class ObjectFeed implements ByteFeed {
     public int read(byte[] target, int offset, int length) throws IOException {
         while (next == limit) {
             int read = bytes.read(source, 0, source.length);
-            if (read < 0 && openLists > 0 && isInLine) {
+            if (read < 0 && (openLists > 0 || isRowOpenOverLines()) && isInLine) {
                 // The incomplete row is reported first.
                 next = 0;
                 limit = 0;
@@ -52,6 +57,9 @@ final class ObjectFeed implements ByteFeed {
             if (read < 0) {
                 if (openLists > 0) {
                     throw new EOFException("the JSON list is not closed, so the file is probably truncated");
+                }
+                if (isRowOpenOverLines()) {
+                    throw new EOFException("a JSON object is not closed, and includes all the lines that follow it");
                 }
                 return -1;
             }
@@ -68,6 +76,11 @@ final class ObjectFeed implements ByteFeed {
         return given;
     }
 
+    /** Such a row must not be skipped as one bad row, because it may contain any number of good ones. */
+    private boolean isRowOpenOverLines() {
+        return depth > 0 && spansLines;
+    }
+
     private void take(byte value) {
         if (isInString) {
             isInString = isEscaped || value != '"';
@@ -77,6 +90,8 @@ final class ObjectFeed implements ByteFeed {
             openLists = Math.max(0, openLists + (value == '[' ? 1 : value == ']' ? -1 : 0));
             endLine();
         } else {
+            spansLines = depth > 0 && (spansLines || (hasLineBreak && !isBlank(value)));
+            hasLineBreak = depth > 0 && (hasLineBreak || value == '\n' || value == '\r');
             isInString = value == '"';
             depth += value == '{' || value == '[' ? 1 : 0;
             depth -= depth > 0 && (value == '}' || value == ']') ? 1 : 0;
@@ -116,16 +131,20 @@ final class ObjectFeed implements ByteFeed {
     }
 
     /**
-     * Whether the first line has several objects, or ends where an object or list goes on in the next one, or behind a comma between
+     * Whether the first line has several complete objects, or ends where an object or list goes on in the next one, or behind a comma between
      * objects. A line that was cut short, with another object below it, does not.
      */
     private static boolean goesOn(byte[] head, int from) {
         int open = 0;
         byte last = 0;
         boolean isText = false;
+        boolean hasSeveral = false;
         for (int i = from; i < head.length; i++) {
             byte value = head[i];
             if (value == '\n' || value == '\r') {
+                if (hasSeveral && open == 0 && !isText) {
+                    return true;
+                }
                 int next = firstOfText(head, i);
                 boolean isObject = next < head.length && head[next] == '{';
                 boolean mayGoOn = open == 0 ? last == ',' && isObject : !isObject || last == '[';
@@ -135,7 +154,8 @@ final class ObjectFeed implements ByteFeed {
                 i += value == '\\' ? 1 : 0;
                 isText = value != '"';
             } else if (value == '{' && open == 0 && (last == '}' || last == ',')) {
-                return true;
+                hasSeveral = true;
+                open++;
             } else if (value == '{' || value == '[') {
                 open++;
             } else if (value == '}' || value == ']') {
@@ -145,7 +165,7 @@ final class ObjectFeed implements ByteFeed {
             }
             last = isBlank(value) ? last : value;
         }
-        return false;
+        return hasSeveral;
     }
 
     private static int firstOfText(byte[] head, int from) {

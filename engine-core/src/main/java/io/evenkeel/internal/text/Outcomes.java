@@ -106,23 +106,30 @@ public final class Outcomes {
     /** The columns that a condition names. */
     public static Set<String> columns(Condition condition) {
         Set<String> columns = new LinkedHashSet<>();
-        collect(condition, columns);
+        collect(condition, true, columns);
         return columns;
     }
 
-    private static void collect(Condition condition, Set<String> columns) {
+    /** The columns that a condition compares with a value, without those that it only tests for null. */
+    public static Set<String> comparedColumns(Condition condition) {
+        Set<String> columns = new LinkedHashSet<>();
+        collect(condition, false, columns);
+        return columns;
+    }
+
+    private static void collect(Condition condition, boolean withNullTests, Set<String> columns) {
         if (condition instanceof ConditionNode.Compared compared) {
             columns.add(compared.column());
-        } else if (condition instanceof ConditionNode.Missing missing) {
+        } else if (condition instanceof ConditionNode.Missing missing && withNullTests) {
             columns.add(missing.column());
         } else if (condition instanceof ConditionNode.Typed typed) {
-            collect(typed.condition(), columns);
+            collect(typed.condition(), withNullTests, columns);
         } else if (condition instanceof ConditionNode.AllOf all) {
-            all.conditions().forEach(each -> collect(each, columns));
+            all.conditions().forEach(each -> collect(each, withNullTests, columns));
         } else if (condition instanceof ConditionNode.AnyOf any) {
-            any.conditions().forEach(each -> collect(each, columns));
+            any.conditions().forEach(each -> collect(each, withNullTests, columns));
         } else if (condition instanceof ConditionNode.Not not) {
-            collect(not.condition(), columns);
+            collect(not.condition(), withNullTests, columns);
         }
     }
 }

@@ -46,9 +46,13 @@ class ValueEvidenceTest {
     }
 
     @Test
-    void stringsAndUnreadColumnsDoNotDecideTheDecimalMark() throws Exception {
+    void stringsAndPossibleListsDoNotDecideTheDecimalMark() throws Exception {
         assertThat(read("sizes,kg\n\"40,42\",1.250\n", Shoe.class)).containsExactly(new Shoe("40,42", 1.25));
-        assertThat(read("sizes,kg\n\"40,42\",1.250\n", Weight.class)).containsExactly(new Weight(1.25));
+        assertThat(read("sizes,kg\n\"40,42\",1.250\nXL,\n", Weight.class)).startsWith(new Weight(1.25));
+        for (String list :
+                List.of("sizes,kg\n\"40,42\",1.250\n", "sizes\tkg\n40,42\t1.250\n", "sizes,kg\n\"1,2\",\"1,250\"\n")) {
+            assertThatThrownBy(() -> read(list, Weight.class)).hasMessageContaining("decimalMark");
+        }
         for (String unclear :
                 List.of("sizes,kg\n\"1,2\",\"1,250\"\n", "sizes;kg\n40,42;1.250\n", "sizes\tkg\n40,42\t1.250\n")) {
             assertThatThrownBy(() -> read(unclear, Shoe.class)).hasMessageContaining("decimalMark");
@@ -60,6 +64,40 @@ class ValueEvidenceTest {
         assertThat(read("kg;price\n1.250;2,5\n", Pair.class)).containsExactly(new Pair(1250, 2.5));
         assertThat(read("kg;price\n1.5;2,5\n1.250;1.250\n", Pair.class))
                 .containsExactly(new Pair(1.5, 2.5), new Pair(1.25, 1250));
+    }
+
+    record Quantity(int qty) {}
+
+    @Test
+    void unreadColumnsOfNumbersOrDatesDecideWhatIsLeftOpen() throws Exception {
+        assertThat(read("qty,price\n1.000,\"2,50\"\n", Quantity.class)).containsExactly(new Quantity(1000));
+        assertThat(read("kg;w\n1,500;2,5\n", Weight.class)).containsExactly(new Weight(1.5));
+        assertThat(read("kg\tw\n1,500\t2,5\n", Weight.class)).containsExactly(new Weight(1.5));
+        assertThat(read("kg,w\n\"1,200\",2.50\n3,\n", Weight.class)).startsWith(new Weight(1200.0));
+        assertThat(read("kg,w\n" + "0,$1.25\n".repeat(110) + "$5.50,$1\n", Weight.class))
+                .endsWith(new Weight(5.5));
+        assertThat(read("day,e\n01/02/2026,25/02/2026\n", Day.class))
+                .containsExactly(new Day(LocalDate.of(2026, 2, 1)));
+        assertThatThrownBy(() -> read("kg;v;w\n1,500;2,5;2.5\n", Weight.class)).hasMessageContaining("decimalMark");
+    }
+
+    @Test
+    void aHeaderMayStartWithANumberSign() throws Exception {
+        for (String header : List.of("#,name,v,note", "# id,name,v,note", "# export\n#,name,v,note")) {
+            Path file = Files.writeString(directory.resolve("a.csv"), header + "\nA1,a,none\nA2,b,3\nA3,c,4\n");
+            assertThat(CsvRows.read(file, CsvRows.options().withShortRows(true)))
+                    .hasSize(3)
+                    .allMatch(row -> row.size() == 4);
+        }
+        assertThat(rows("# name,score\nalice,absent\nbob,3\ncarl,4\n")).hasSize(3);
+    }
+
+    @Test
+    void aHeaderMayHaveNamesThatLookLikeValues() throws Exception {
+        assertThat(rows("True,Predicted\ntrue,false\nfalse,false\n")).hasSize(2);
+        assertThat(rows("stop,08:00:00,09:00:00\na,08:05:00,09:05:00\nb,08:15:00,09:15:00\n"))
+                .hasSize(2);
+        assertThatThrownBy(() -> rows("true,NA\ntrue,1\nfalse,2\n")).hasMessageContaining("withoutHeader");
     }
 
     @Test
@@ -93,7 +131,7 @@ class ValueEvidenceTest {
                 .hasMessageContainingAll("03/25/2026", "dayFirst(false)");
         assertThatThrownBy(() -> read("day\n" + "25/03/2026\n".repeat(200) + "03/25/2026\n", Day.class))
                 .hasMessageContainingAll("line 202", "month first");
-        assertThatThrownBy(() -> read("note,day\n25/03/2026,03/04/2026\n", Day.class))
+        assertThatThrownBy(() -> read("note,day\n25/03/2026,03/04/2026\nsoon,03/04/2026\n", Day.class))
                 .hasMessageContaining("dayFirst");
     }
 
@@ -134,8 +172,8 @@ class ValueEvidenceTest {
         assertThat(rows("# one\n\nname;n\na;1\nb;2\n")).isEqualTo(table);
         assertThat(rows("#name,n\na,1\nb,2\n")).isEqualTo(table);
         assertThat(rows("# name,n\na,1\nb,2\n")).isEqualTo(table);
-        assertThatThrownBy(() -> rows("# one, two\nname,n\na,1\nb,2\n"))
-                .hasMessageContainingAll("comments", "skipLines(1)");
+        assertThatThrownBy(() -> rows("# one, two\n# three, four\nname,n\na,1\nb,2\n"))
+                .hasMessageContainingAll("comments", "skipLines(2)");
         assertThatThrownBy(() -> rows("# one\n# two\nname;city\na;b\n")).hasMessageContaining("skipLines(2)");
         assertThatThrownBy(() -> rows("# one\nname;n\na;1\n# two\nb;2\n")).hasMessageContainingAll("line 4", "comment");
     }

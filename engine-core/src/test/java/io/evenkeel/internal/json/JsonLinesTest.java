@@ -9,6 +9,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.BadRow;
 import io.evenkeel.file.Compression;
+import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.BadRows;
 import io.evenkeel.internal.file.OutputDirectory;
 import io.evenkeel.internal.operator.RecordedTask;
@@ -119,6 +120,37 @@ class JsonLinesTest {
         assertThat(records(page + "\n{\"id\":2,\"name\":\"rug\"}", Item.class))
                 .containsExactly(new Item(null, null), new Item(2L, "rug"));
         assertThat(records("{\"tags\":[]}\n{\"tags\":[]}", Item.class)).hasSize(2);
+    }
+
+    @Test
+    void rowsMayHaveListsThatAreNotRead() throws Exception {
+        assertThat(records("{\"tags\":[\"a\"]}", Item.class)).containsExactly(new Item(null, null));
+        assertThat(records("{\"id\":1,\"items\":[{\"id\":5,\"name\":\"x\"}]}\n".repeat(2), Item.class))
+                .containsExactly(new Item(1L, null), new Item(1L, null));
+    }
+
+    private List<Item> items(String text, Optional<Condition> where) throws Exception {
+        return read(
+                JsonFileSource.ofRecords(file(text).toString(), options(1000), Item.class, where, new BadRows.Skip()),
+                new RecordedTask(0, 0));
+    }
+
+    @Test
+    void aTruncatedLineDoesNotHideTheLinesAfterIt() throws Exception {
+        String rest = "{\"id\":7}\n".repeat(5);
+        assertThat(items("{\"id\":1}{\"id\":\n" + rest, Optional.empty())).hasSize(5);
+        assertThatThrownBy(() -> items("{\"id\":1}{\"id\":2}\n{\"id\":\n" + rest, Optional.empty()))
+                .hasMessageContaining("not closed");
+        assertThat(items("{\"id\":1}{\"id\":2}\n{\"id\":\n", Optional.empty())).hasSize(2);
+    }
+
+    @Test
+    void anAbsentFieldMayBeTestedForNullButNotCompared() throws Exception {
+        Condition.Column absent = Condition.column("deleted_at");
+        assertThat(items("{\"id\":1}", Optional.of(absent.isNull()))).hasSize(1);
+        assertThat(items("{\"id\":1}", Optional.of(absent.isNotNull()))).isEmpty();
+        assertThatThrownBy(() -> items("{\"id\":1}", Optional.of(absent.isNull().or(absent.equalTo("x")))))
+                .hasMessageContaining("no column 'deleted_at'");
     }
 
     @Test
