@@ -81,7 +81,7 @@
     <!-- Test groups left out of the ordinary build; each has a profile that runs it. -->
     <test.excludedGroups>slow,faults,fuzz,shared-logs,labelled,screenshots,hdfs,kafka,installed,spark-versions</test.excludedGroups>
     <test.groups/>
-    <test.argLine>-Xmx1g -XX:+UseParallelGC</test.argLine>
+    <test.argLine>-Xmx1g -XX:+UseParallelGC -XX:-OmitStackTraceInFastThrow</test.argLine>
   </properties>
 
   <dependencyManagement>
@@ -625,7 +625,7 @@
       </modules>
       <properties>
         <test.jvm>${jdk25.home}/bin/java</test.jvm>
-        <test.argLine>-Xmx1g -XX:+UseParallelGC --enable-native-access=ALL-UNNAMED</test.argLine>
+        <test.argLine>-Xmx1g -XX:+UseParallelGC -XX:-OmitStackTraceInFastThrow --enable-native-access=ALL-UNNAMED</test.argLine>
       </properties>
     </profile>
     <profile>
