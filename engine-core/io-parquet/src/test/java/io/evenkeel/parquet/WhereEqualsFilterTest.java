@@ -252,8 +252,11 @@ class WhereEqualsFilterTest {
             for (Format format : Format.values()) {
                 Path path = directory.resolve(format.name());
                 write(session.of(rows()), format, path.toString());
-                assertThatThrownBy(
-                                () -> read(session, format, path, column("idd").isNull(), Row.class))
+                // JSON omits null fields, so a test for null does not need the field to occur
+                var unknown = format == Format.JSON
+                        ? column("idd").equalTo(1)
+                        : column("idd").isNull();
+                assertThatThrownBy(() -> read(session, format, path, unknown, Row.class))
                         .hasMessageContaining("column 'idd'");
             }
         }
