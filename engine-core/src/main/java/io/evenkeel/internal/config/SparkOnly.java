@@ -44,7 +44,7 @@ public final class SparkOnly {
           hadoop.validateOutputSpecs
         files are read and written without Hadoop: docs/files.md tells how
           files.* hive*
-        the module evenkeel-io-hadoop takes what is for file systems: docs/files.md tells how
+        the module evenkeel-io-hadoop takes what is for file systems: docs/stores.md tells how
           hadoop.mapred* hadoop.yarn* hadoop.hive* hadoop.javax* hadoop.parquet*
           hadoop.textinputformat* hadoop.fs.default*
         there is no SQL: what a dataset does is said by calls

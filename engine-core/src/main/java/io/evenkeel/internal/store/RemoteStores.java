@@ -29,6 +29,6 @@ final class RemoteStores {
                         ErrorCode.INVALID_ARGUMENT,
                         path
                                 + ": only files of this machine can be read and written without the module evenkeel-io-hadoop;"
-                                + " add it and what it needs to the class path (docs/files.md, Other places)"));
+                                + " add it and what it needs to the class path (docs/stores.md)"));
     }
 }

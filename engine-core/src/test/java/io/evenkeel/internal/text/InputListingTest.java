@@ -101,7 +101,7 @@ class InputListingTest {
     @Test
     void otherPlacesNeedAModule() {
         for (String input : List.of("s3a://bucket/x", "gs://bucket/*.csv", "s3://bucket/{a,b}/c.txt,x")) {
-            assertFails(input, ErrorCode.INVALID_ARGUMENT, "evenkeel-io-hadoop", "docs/files.md");
+            assertFails(input, ErrorCode.INVALID_ARGUMENT, "evenkeel-io-hadoop", "docs/stores.md");
         }
         assertThatThrownBy(() -> read("s3a://name:hush@bucket/x"))
                 .isInstanceOf(EngineException.class)

@@ -29,7 +29,7 @@ public final class ConfigurationPage {
             ## Settings of Spark's without an equal
 
             They are left out with a notice, which says what holds instead; a star stands for any end. Others that begin with
-            `spark.hadoop.` are for files in [other places](files.md#other-places).
+            `spark.hadoop.` are for files in [remote stores](stores.md#remote-stores).
             `spark.hadoop.textinputformat.record.delimiter` and a `spark.hadoop.fs.defaultFS` elsewhere are errors, as the
             result could be another without them.
 

@@ -114,7 +114,7 @@ final class FileSystems {
                 ErrorCode.INVALID_CONFIGURATION,
                 "for " + scheme + ":// paths "
                         + LIBRARIES.getOrDefault(scheme, "the library whose class is named in fs." + scheme + ".impl")
-                        + " must be on the class path (docs/files.md, Other places): " + cause.getMessage(),
+                        + " must be on the class path (docs/stores.md): " + cause.getMessage(),
                 cause);
     }
 
