@@ -13,7 +13,8 @@ import java.util.Set;
  *
  * <p>Execution: with N tasks running, a task gets at most 1/N of what there is, and waits until it has at least 1/(2N).
  * Before it waits, blocks that borrowed execution's memory are evicted, down to the storage region. Storage: a block gets
- * what is free, after blocks that were not used for long were evicted; it never takes from execution.
+ * what is free, after blocks that were not used for long were evicted; it never takes from execution, nor the {@link
+ * PoolLayout#executionReserve reserve}. Only a task that would fail otherwise {@link #acquireAsLastResort gets more}.
  *
  * <p>Thread-safe: one lock; nobody spills, evicts or allocates under it. Released memory wakes the waiting. Were all N
  * tasks waiting, each would hold less than 1/(2N) of what storage leaves, so more than half of that would be free, which
@@ -119,11 +120,42 @@ public final class MemoryManager {
         }
     }
 
+    /**
+     * Takes memory for a task that has nothing left to spill and would fail without it. Such a task may exceed its 1/N and
+     * evict blocks from the storage region too: they can be read from disk or computed again. Never waits.
+     *
+     * @return false if that is still not enough; nothing is taken then
+     */
+    boolean acquireAsLastResort(TaskAttemptId task, MemoryMode mode, long bytes) {
+        while (true) {
+            long toEvict;
+            synchronized (this) {
+                MemoryPool pool = pool(mode);
+                toEvict = bytes - pool.executionFree();
+                if (toEvict <= 0) {
+                    pool.takeExecution(task, bytes);
+                    pool.raiseShare(task);
+                    return true;
+                }
+                if (!pool.layout().soft() || toEvict > pool.storageHeld()) {
+                    return false;
+                }
+                pool.claim(toEvict);
+            }
+            try {
+                if (evictor.evict(mode, toEvict) <= 0) {
+                    return false;
+                }
+            } finally {
+                unclaim(mode, toEvict);
+            }
+        }
+    }
+
     /** How much storage has to give back so that the task gets what it may have. */
     @GuardedBy("this")
     private long missing(MemoryPool pool, TaskAttemptId task, long bytes) {
-        long mine = heldBy(pool, task);
-        long wanted = Math.min(bytes, Math.max(0, pool.executionMost() / tasks.size() - mine));
+        long wanted = Math.min(bytes, pool.shareLeft(task, tasks.size()));
         return Math.min(pool.borrowed(), Math.max(0, wanted - pool.executionFree()));
     }
 
@@ -131,7 +163,7 @@ public final class MemoryManager {
     @GuardedBy("this")
     private long grant(MemoryPool pool, TaskAttemptId task, long bytes) {
         long mine = heldBy(pool, task);
-        long most = Math.max(0, pool.executionMost() / tasks.size() - mine);
+        long most = pool.shareLeft(task, tasks.size());
         long granted = Math.min(bytes, Math.min(most, pool.executionFree()));
         boolean enough = granted == bytes || mine + granted >= pool.executionNow() / (2L * tasks.size());
         boolean othersHoldNothing = pool.executionHeld() == mine;
@@ -155,7 +187,7 @@ public final class MemoryManager {
 
     @GuardedBy("this")
     private long grantWhatThereIs(MemoryPool pool, TaskAttemptId task, long bytes) {
-        long most = Math.max(0, pool.executionMost() / tasks.size() - heldBy(pool, task));
+        long most = pool.shareLeft(task, tasks.size());
         long granted = Math.max(0, Math.min(bytes, Math.min(most, pool.executionFree())));
         pool.takeExecution(task, granted);
         return granted;
@@ -222,13 +254,14 @@ public final class MemoryManager {
             long toEvict;
             synchronized (this) {
                 MemoryPool pool = pool(mode);
-                long free = pool.storageFree();
-                if (bytes <= free) {
+                long reserve = unroll ? pool.unusedReserve() : 0;
+                long free = pool.storageFree() - reserve;
+                if (bytes == 0 || bytes <= free) {
                     pool.takeStorage(bytes, unroll);
                     return true;
                 }
                 toEvict = bytes - free;
-                if (bytes > pool.storageMost() || toEvict > evictable(pool, unroll, free)) {
+                if (bytes > pool.storageMost() - reserve || toEvict > evictable(pool, unroll, free)) {
                     return false;
                 }
             }

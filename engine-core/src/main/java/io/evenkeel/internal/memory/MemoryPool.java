@@ -19,6 +19,10 @@ final class MemoryPool {
 
     private final PoolLayout layout;
     private final Map<TaskAttemptId, Long> byTask = new HashMap<>();
+
+    /** The shares of tasks that could not run within 1/N. */
+    private final Map<TaskAttemptId, Long> raisedShares = new HashMap<>();
+
     private long executionHeld;
     private long storageHeld;
     private long unrollHeld;
@@ -55,6 +59,16 @@ final class MemoryPool {
         return layout.soft() ? layout.managed() - Math.min(storageHeld, layout.storage()) : layout.execution();
     }
 
+    /** How much more the task may take while this many tasks are running. */
+    long shareLeft(TaskAttemptId task, int tasks) {
+        return Math.max(0, Math.max(executionMost() / tasks, raisedShares.getOrDefault(task, 0L)) - heldBy(task));
+    }
+
+    /** Until it ends, the task may hold as much as it holds now. */
+    void raiseShare(TaskAttemptId task) {
+        raisedShares.merge(task, heldBy(task), Math::max);
+    }
+
     /** What execution has while storage holds what it holds. */
     long executionNow() {
         return layout.soft() ? layout.managed() - storageHeld : layout.execution();
@@ -79,6 +93,11 @@ final class MemoryPool {
         return layout.soft() ? Math.max(0, free - claimed) : free;
     }
 
+    /** The part of the execution reserve that tasks do not hold yet. */
+    long unusedReserve() {
+        return Math.max(0, layout.executionReserve() - executionHeld);
+    }
+
     void takeExecution(TaskAttemptId task, long bytes) {
         byTask.merge(task, bytes, Long::sum);
         executionHeld += bytes;
@@ -94,6 +113,7 @@ final class MemoryPool {
     }
 
     void endTask(TaskAttemptId task) {
+        raisedShares.remove(task);
         Long rest = byTask.remove(task);
         executionHeld -= rest == null ? 0 : rest;
     }

@@ -14,12 +14,22 @@ public record PoolLayout(long managed, long storage, long unroll, long execution
     /** A pool of no size. */
     public static final PoolLayout EMPTY = new PoolLayout(0, 0, 0, 0, true);
 
+    private static final long MAX_EXECUTION_RESERVE = 64L << 20;
+
     /** Refuses negative sizes, and regions that are more than the whole. */
     public PoolLayout {
         if (storage < 0 || unroll < 0 || execution < 0 || storage > managed - execution) {
             throw new IllegalArgumentException(
                     "regions of " + storage + " and " + execution + " bytes don't fit into " + managed);
         }
+    }
+
+    /**
+     * The memory that cached blocks never borrow. A block cannot be evicted while a task builds or reads it, so without a
+     * reserve one large block would leave nothing for the shuffle writer of that same task.
+     */
+    public long executionReserve() {
+        return soft ? Math.min(execution / 2, MAX_EXECUTION_RESERVE) : 0;
     }
 
     /** A pool whose boundary is soft. */

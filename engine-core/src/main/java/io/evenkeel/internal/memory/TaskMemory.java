@@ -73,12 +73,16 @@ public final class TaskMemory implements AutoCloseable {
                 manager.releaseExecution(task, consumer.mode(), granted);
             }
         }
+        record(granted, consumer);
+        return granted;
+    }
+
+    private void record(long granted, MemoryConsumer consumer) {
         if (granted > 0) {
             held.merge(consumer, granted, Long::sum);
             heldBytes += granted;
             peakBytes = Math.max(peakBytes, heldBytes);
         }
-        return granted;
     }
 
     /**
@@ -88,7 +92,9 @@ public final class TaskMemory implements AutoCloseable {
      */
     void require(long bytes, MemoryConsumer consumer) throws IOException {
         long granted = acquire(bytes, consumer);
-        if (granted < bytes) {
+        if (granted < bytes && manager.acquireAsLastResort(task, consumer.mode(), bytes - granted)) {
+            record(bytes - granted, consumer);
+        } else if (granted < bytes) {
             release(granted, consumer);
             throw new EngineException(
                     ErrorCode.OUT_OF_MEMORY,

@@ -72,6 +72,32 @@ final class StorageMemoryTest {
         assertThat(manager.storageHeld(HEAP)).isEqualTo(100);
     }
 
+    @Test
+    void aBlockThatIsBeingBuiltLeavesTheReserveToTasks() throws IOException {
+        assertThat(manager.acquireStorage(HEAP, 751, true, StorageEvictor.NONE)).isFalse();
+        assertThat(manager.acquireStorage(HEAP, 750, true, StorageEvictor.NONE)).isTrue();
+        assertThat(manager.forTask(TaskMemoryTest.task(0)).acquire(1000, consumer(HEAP)))
+                .isEqualTo(250);
+    }
+
+    @Test
+    void aTaskThatWouldFailEvictsTheStorageRegionAndExceedsItsShare() throws IOException {
+        manager.evictBy(giving(1000));
+        manager.acquireStorage(HEAP, 500, false, StorageEvictor.NONE);
+        TaskMemory task = manager.forTask(TaskMemoryTest.task(0));
+        manager.forTask(TaskMemoryTest.task(1));
+        MemoryLease lease = task.lease(consumer(HEAP));
+        assertThat(lease.grow(700)).isFalse();
+        assertThat(asked).isEmpty();
+
+        lease.requireRoom(700);
+        assertThat(manager.storageHeld(HEAP)).isEqualTo(300);
+        assertThat(lease.growUpTo(1000)).isEqualTo(700);
+
+        assertThatThrownBy(() -> lease.require(301)).isInstanceOf(EngineException.class);
+        assertThat(manager.storageHeld(HEAP)).as("no eviction in vain").isEqualTo(300);
+    }
+
     /** SPARK-12165, SPARK-12189: what is free counts first, and storage keeps its region. */
     @Test
     void executionEvictsOnlyWhatItLacksAndOnlyDownToTheRegion() throws IOException {
@@ -118,11 +144,11 @@ final class StorageMemoryTest {
                 .isFalse();
         task.close();
         assertThat(manager.executionHeld(MemoryMode.OFF_HEAP)).isZero();
-        assertThat(manager.acquireStorage(MemoryMode.OFF_HEAP, 400, true, giving(1000)))
+        assertThat(manager.acquireStorage(MemoryMode.OFF_HEAP, 250, true, giving(1000)))
                 .isTrue();
-        manager.unrolled(MemoryMode.OFF_HEAP, 400);
+        manager.unrolled(MemoryMode.OFF_HEAP, 250);
         assertThat(manager.unrollHeld(MemoryMode.OFF_HEAP)).isZero();
-        assertThat(manager.storageHeld(MemoryMode.OFF_HEAP)).isEqualTo(400);
+        assertThat(manager.storageHeld(MemoryMode.OFF_HEAP)).isEqualTo(250);
     }
 
     @Test

@@ -121,12 +121,12 @@ class BlockStoreTest {
     @Test
     void theLeastRecentlyUsedOfOtherDatasetsGoesFirst() throws Exception {
         try (BlockStore store = store(new LocalBlockFiles())) {
-            for (int dataset = 1; dataset <= 4; dataset++) {
+            for (int dataset = 1; dataset <= 3; dataset++) {
                 use(store, block(dataset, 0), StorageLevel.MEMORY_ONLY, 200);
             }
             use(store, block(1, 0), StorageLevel.MEMORY_ONLY, 200);
-            assertThat(computed.get()).isEqualTo(4);
-            use(store, block(5, 0), StorageLevel.MEMORY_ONLY, 200);
+            assertThat(computed.get()).isEqualTo(3);
+            use(store, block(4, 0), StorageLevel.MEMORY_ONLY, 200);
             assertThat(store.evictions()).isEqualTo(1);
             assertThat(store.isPublished(block(1, 0))).as("used last").isTrue();
             assertThat(store.isPublished(block(2, 0))).as("used first").isFalse();

@@ -251,6 +251,19 @@ class CacheTest {
     }
 
     @Test
+    void aPartitionLargerThanMemoryLeavesRoomForTheShuffleOfItsTask() {
+        try (TestCluster cluster = TestCluster.of(new ExecutorSize(1, 1, ByteSize.ofMib(64)), directory)) {
+            Dataset<String> rows = cluster.session()
+                    .range(0, 30_000)
+                    .coalesce(1)
+                    .map(row -> row + "x".repeat(1_000))
+                    .cache();
+            assertThat(rows.repartition(3).count()).isEqualTo(30_000);
+            assertThat(rows.keyBy(row -> row.charAt(0)).groupByKey().count()).isEqualTo(10);
+        }
+    }
+
+    @Test
     void tasksGetTheMemoryBackThatBlocksBorrowed() {
         ExecutorSize small = new ExecutorSize(1, 2, ByteSize.ofMib(64));
         try (TestCluster cluster = TestCluster.of(small, directory, "evenkeel.default.parallelism", "30")) {

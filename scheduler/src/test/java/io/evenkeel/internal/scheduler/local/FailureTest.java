@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -205,6 +206,7 @@ class FailureTest {
 
     @Test
     void nothingIsLeftBehindInTheLocalDirectories() throws Exception {
+        Set<Thread> ofOtherTests = Thread.getAllStackTraces().keySet();
         try (TestCluster cluster = TestCluster.of(2, 1, directory)) {
             cluster.session().range(0, 1000).keyBy(n -> n % 10).groupByKey().count();
         }
@@ -214,7 +216,7 @@ class FailureTest {
         // A thread that has ended its work is alive for a moment more.
         Awaitility.await()
                 .untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
-                        .filteredOn(Thread::isAlive)
+                        .filteredOn(thread -> thread.isAlive() && !ofOtherTests.contains(thread))
                         .extracting(Thread::getName)
                         .noneMatch(name -> name.startsWith("evenkeel-")));
     }

@@ -233,7 +233,7 @@ class JoinsTest {
     @Test
     void aHotKeyOnBothSidesSpills(@TempDir Path directory) {
         try (TestCluster little = TestCluster.of(
-                new ExecutorSize(1, 2, ByteSize.ofMib(64)), directory, "evenkeel.memory.fraction", "0.1")) {
+                new ExecutorSize(1, 1, ByteSize.ofMib(64)), directory, "evenkeel.memory.fraction", "0.05")) {
             EngineSession small = little.session();
             String filler = "x".repeat(6000);
             KeyedDataset<Long, String> left =
