@@ -1,12 +1,15 @@
 package io.evenkeel.internal.codec;
 
-import io.evenkeel.internal.codec.MethodCode.Instruction;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * What of a record class is the compiler's, which reflection can't tell; nothing where the class file can't be read. Immutable.
@@ -26,35 +29,36 @@ record CompilersParts(boolean equality, boolean constructor) {
         return new CompilersParts(
                 isOneDynamicCall(record, "equals", "(Ljava/lang/Object;)Z")
                         && isOneDynamicCall(record, "hashCode", "()I"),
-                MethodCode.of(record, "<init>", constructor)
-                        .filter(code -> onlyAssigns(code.instructions(), components))
-                        .isPresent());
+                onlyAssigns(instructions(record, "<init>", constructor), components));
+    }
+
+    /** Returns the instructions of a method without its labels; none if its code is not found. */
+    private static List<AbstractInsnNode> instructions(Class<?> record, String name, String descriptor) {
+        return ClassFiles.code(record, name, descriptor).stream()
+                .flatMap(method -> Arrays.stream(method.instructions.toArray()))
+                .filter(next -> next.getOpcode() >= 0)
+                .toList();
     }
 
     private static boolean isOneDynamicCall(Class<?> record, String name, String descriptor) {
-        return MethodCode.of(record, name, descriptor)
-                .map(MethodCode::instructions)
-                .filter(code -> {
-                    Instruction call = code.get(Math.max(0, code.size() - 2));
-                    return code.size() <= 4
-                            && call.opcode() == Opcodes.INVOKEDYNAMIC
-                            && call.owner().equals(OBJECT_METHODS);
-                })
-                .isPresent();
+        List<AbstractInsnNode> code = instructions(record, name, descriptor);
+        return code.size() >= 2
+                && code.size() <= 4
+                && code.get(code.size() - 2) instanceof InvokeDynamicInsnNode call
+                && call.bsm.getOwner().equals(OBJECT_METHODS);
     }
 
     /** Whether it calls the constructor above, then loads and stores each component in turn, and returns. */
-    private static boolean onlyAssigns(List<Instruction> code, RecordComponent[] components) {
-        if (code.size() != 3 + 3 * components.length || code.get(1).opcode() != Opcodes.INVOKESPECIAL) {
+    private static boolean onlyAssigns(List<AbstractInsnNode> code, RecordComponent[] components) {
+        if (code.size() != 3 + 3 * components.length || code.get(1).getOpcode() != Opcodes.INVOKESPECIAL) {
             return false;
         }
         int variable = 1;
         for (int i = 0; i < components.length; i++) {
-            Instruction loaded = code.get(3 + 3 * i);
-            Instruction stored = code.get(4 + 3 * i);
-            if (loaded.variable() != variable
-                    || stored.opcode() != Opcodes.PUTFIELD
-                    || !stored.name().equals(components[i].getName())) {
+            if (!(code.get(3 + 3 * i) instanceof VarInsnNode loaded && loaded.var == variable)
+                    || !(code.get(4 + 3 * i) instanceof FieldInsnNode stored)
+                    || stored.getOpcode() != Opcodes.PUTFIELD
+                    || !stored.name.equals(components[i].getName())) {
                 return false;
             }
             variable += Type.getType(components[i].getType()).getSize();

@@ -1,9 +1,10 @@
 package io.evenkeel.internal.column;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.lambda.ClassScopedCache;
+import io.evenkeel.internal.lambda.FunctionKey;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,20 +14,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LateValues {
 
-    /** So many ways to combine them have loops at a time. */
-    private static final int MOST_LOOPS = 16;
+    private static final ClassScopedCache<Object> LOOPS = new ClassScopedCache<>();
 
+    private final RowForm form;
     private final ColumnCode maker;
     private final SerializableFunction<Object, Object> value;
     private final @Nullable SerializableFunction<Object, Object> input;
 
-    @GuardedBy("itself")
-    private final Map<List<Object>, Object> loops = new LastUsed<>(MOST_LOOPS);
-
     LateValues(
+            RowForm form,
             ColumnCode maker,
             SerializableFunction<Object, Object> value,
             @Nullable SerializableFunction<Object, Object> input) {
+        this.form = form;
         this.maker = maker;
         this.value = value;
         this.input = input;
@@ -49,8 +49,10 @@ public final class LateValues {
 
     /** The loops that something tells from others, which are made if they are not there. */
     public <T> T loops(List<Object> identity, Class<T> type, Supplier<T> made) {
-        synchronized (loops) {
-            return type.cast(loops.computeIfAbsent(identity, unknown -> made.get()));
-        }
+        return type.cast(LOOPS.get(List.of(keyOf(value), keyOf(input), form, this, identity), made::get));
+    }
+
+    private static Optional<FunctionKey> keyOf(@Nullable Object function) {
+        return Optional.ofNullable(function).flatMap(FunctionKey::of);
     }
 }

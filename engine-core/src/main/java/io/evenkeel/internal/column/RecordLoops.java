@@ -5,6 +5,9 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codec.TemplateClass;
 import io.evenkeel.internal.column.RowForm.Made;
+import io.evenkeel.internal.lambda.ClassScopedCache;
+import io.evenkeel.internal.lambda.FunctionKey;
+import io.evenkeel.internal.lambda.LastUsed;
 import io.evenkeel.internal.record.Sink;
 import java.lang.invoke.MethodHandles;
 import java.util.BitSet;
@@ -18,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * loops of its own, made from one template: to the compiler of the JVM the components are constants there, so that it
  * copies them without a call, and does not make a record that nobody keeps. Thread-safe.
  */
-abstract class RecordLoops {
+abstract class RecordLoops implements ClassScopedCache.Key {
 
     /** Kept with each record class, so that its loops go when it goes. */
     private static final ClassValue<Optional<RecordLoops>> KNOWN = new ClassValue<>() {
@@ -28,26 +31,18 @@ abstract class RecordLoops {
         }
     };
 
-    /** So many works have loops of their own at a time. */
-    private static final int MOST_WORKS = 64;
+    /** Not fields of the loops: those of {@code Pair} would keep the classes of every program alive. */
+    private static final ClassScopedCache<Optional<WorkPlan>> WORKS = new ClassScopedCache<>();
 
-    /** Those that were done last. */
-    @GuardedBy("itself")
-    private final Map<List<Object>, Optional<WorkPlan>> works = new LastUsed<>(MOST_WORKS);
+    private static final ClassScopedCache<RecordLoops> OTHER_FORMS = new ClassScopedCache<>();
+    private static final ClassScopedCache<StepLoops> STEPS = new ClassScopedCache<>();
+    private static final ClassScopedCache<Optional<ComputedColumns>> COMPUTED = new ClassScopedCache<>();
 
-    /** Those for rows that are made otherwise. */
-    @GuardedBy("itself")
-    private final Map<List<Object>, RecordLoops> others = new LastUsed<>(MOST_WORKS);
-
-    @GuardedBy("itself")
-    private final Map<List<Object>, StepLoops> steps = new LastUsed<>(MOST_WORKS);
-
-    @GuardedBy("itself")
-    private final Map<List<Object>, Optional<ComputedColumns>> computed = new LastUsed<>(MOST_WORKS);
+    private static final int MAX_MAKERS = 64;
 
     /** What makes records of some components only. */
     @GuardedBy("itself")
-    private final Map<BitSet, ColumnCode> makers = new LastUsed<>(MOST_WORKS);
+    private final Map<BitSet, ColumnCode> makers = new LastUsed<>(MAX_MAKERS);
 
     /** Made when the first record is taken apart. */
     private volatile @Nullable ComponentStore store;
@@ -85,9 +80,7 @@ abstract class RecordLoops {
         if (other.equals(form()) && rules.equals(reads().rules())) {
             return this;
         }
-        synchronized (others) {
-            return others.computeIfAbsent(List.of(other, rules), unknown -> define(other, rules));
-        }
+        return OTHER_FORMS.get(List.of(this, other, rules), () -> define(other, rules));
     }
 
     /** The same for what a function makes of each row, if that is all in the columns; nothing if it has to be called. */
@@ -102,12 +95,10 @@ abstract class RecordLoops {
      * @param areKeysNumbered whether keys are told apart without being made
      */
     Optional<WorkPlan> plan(RowWork work, boolean isMapped, boolean areKeysNumbered) {
-        return work.identity().flatMap(identity -> {
-            List<Object> wanted = List.of(identity, isMapped, areKeysNumbered);
-            synchronized (works) {
-                return works.computeIfAbsent(wanted, unknown -> WorkPlan.of(this, work, isMapped, areKeysNumbered));
-            }
-        });
+        return work.identity()
+                .flatMap(identity -> WORKS.get(
+                        List.of(this, identity, isMapped, areKeysNumbered),
+                        () -> WorkPlan.of(this, work, isMapped, areKeysNumbered)));
     }
 
     /**
@@ -116,12 +107,9 @@ abstract class RecordLoops {
      * @param given makes the rows that go on, null for what the last step gave
      */
     Optional<StepLoops> steps(List<RowWork.Step> wanted, @Nullable ColumnCode given) {
-        return RowWork.identity(wanted).map(identity -> {
-            List<Object> whole = List.of(identity, Optional.ofNullable(given));
-            synchronized (steps) {
-                return steps.computeIfAbsent(whole, unknown -> StepLoops.of(wanted, given));
-            }
-        });
+        return RowWork.identity(wanted)
+                .map(identity -> STEPS.get(
+                        List.of(this, identity, Optional.ofNullable(given)), () -> StepLoops.of(wanted, given)));
     }
 
     /** Makes records of which somebody looks at some components only: the others are empty, or 0. */
@@ -134,12 +122,14 @@ abstract class RecordLoops {
 
     /** What a function gives as more columns behind so many; nothing if it does more than compute. */
     Optional<ComputedColumns> computed(SerializableFunction<Object, Object> function, int columns) {
-        return FunctionKey.of(function).flatMap(key -> {
-            synchronized (computed) {
-                return computed.computeIfAbsent(
-                        List.of(key, columns), unknown -> ComputedColumns.of(this, function, columns));
-            }
-        });
+        return FunctionKey.of(function)
+                .flatMap(key ->
+                        COMPUTED.get(List.of(this, key, columns), () -> ComputedColumns.of(this, function, columns)));
+    }
+
+    @Override
+    public final List<?> keyParts() {
+        return List.of(form());
     }
 
     /** Makes whole records. */

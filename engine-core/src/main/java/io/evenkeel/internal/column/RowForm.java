@@ -113,6 +113,11 @@ sealed interface RowForm extends InputShape {
         }
 
         @Override
+        public List<?> keyParts() {
+            return List.of(shape.type(), parts);
+        }
+
+        @Override
         public void addColumns(BitSet all) {
             parts.forEach(part -> part.addColumns(all));
         }
@@ -144,6 +149,11 @@ sealed interface RowForm extends InputShape {
         /** Copies the list. */
         public Elements {
             parts = List.copyOf(parts);
+        }
+
+        @Override
+        public List<?> keyParts() {
+            return List.of(type, parts);
         }
 
         @Override
@@ -179,6 +189,11 @@ sealed interface RowForm extends InputShape {
 
     /** Something that may be missing: a column of truths says whether it is there. */
     record Perhaps(int number, RowForm form) implements RowForm {
+
+        @Override
+        public List<?> keyParts() {
+            return List.of(form);
+        }
 
         @Override
         public void addColumns(BitSet all) {

@@ -4,6 +4,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.column.ComponentReads.Reads;
 import io.evenkeel.internal.lambda.Analysis;
+import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;

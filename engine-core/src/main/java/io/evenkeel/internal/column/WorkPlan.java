@@ -60,7 +60,7 @@ record WorkPlan(@Nullable WorkLoops loops, CopiedParts copied, List<Further> fur
             if (input.kind() == Kind.LATE && isPure(input, values, read)) {
                 BitSet looked = (values.isPart() ? read : values).components();
                 ColumnCode maker = looked == null ? records.maker() : records.maker(looked);
-                late.put(i, new LateValues(maker, work.value(), input.function()));
+                late.put(i, new LateValues(records.form(), maker, work.value(), input.function()));
             }
             boolean isCalled = copied[i] == CopiedParts.NONE && !isUnasked && !late.containsKey(i);
             called.add(isCalled && i < RowWork.MOST_INPUTS);

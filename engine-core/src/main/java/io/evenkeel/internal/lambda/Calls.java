@@ -1,6 +1,7 @@
 package io.evenkeel.internal.lambda;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.evenkeel.internal.codec.ClassFiles;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.Value.Captured;

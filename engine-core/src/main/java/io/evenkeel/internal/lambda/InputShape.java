@@ -1,9 +1,10 @@
 package io.evenkeel.internal.lambda;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the caller knows about the rows that a function receives, or about a part of them. */
-public interface InputShape {
+/** What the caller knows about the rows that a function receives, or about a part of them. Immutable. */
+public interface InputShape extends ClassScopedCache.Key {
 
     /** Returns the class of the values; a primitive type if they are stored unboxed. */
     Class<?> valueType();
@@ -14,4 +15,9 @@ public interface InputShape {
     /** Returns the shape of a part by its {@linkplain PartsRead#accessor accessor}, or null if it is unknown. */
     @Nullable
     InputShape part(String accessor);
+
+    @Override
+    default List<?> keyParts() {
+        return List.of(valueType());
+    }
 }

@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Analyses a user function by abstract interpretation of its bytecode. Stateless.
+ * Analyses a user function by abstract interpretation of its bytecode. Thread-safe.
  *
  * <p>The analysis starts at the interface method that the engine calls, and follows a call only if {@link
  * MethodResolver} proves its target. Any other call reads all of its arguments and makes the function impure. The work
@@ -39,6 +39,12 @@ public final class LambdaAnalyzer {
             SerializableBiConsumer.class, "accept",
             SerializableSupplier.class, "get",
             Comparator.class, "compare");
+
+    /** A function that holds more values is analysed each time, so that the cache retains no user data to speak of. */
+    private static final int MAX_CACHED_VALUES = 32;
+
+    /** Every task analyses its own copy of a function. Copies with equal keys have the same code and immutable values. */
+    private static final ClassScopedCache<Analysis> ANALYSES = new ClassScopedCache<>();
 
     private LambdaAnalyzer() {}
 
@@ -79,13 +85,25 @@ public final class LambdaAnalyzer {
 
     static Analysis analyze(Object function, Class<?> type, List<Value> arguments, @Nullable InputShape rows) {
         try {
-            Findings findings = new Findings(rows);
-            List<Value> all = new ArrayList<>(List.of(new Captured(function)));
-            arguments.forEach(argument -> all.add(argument instanceof Input input ? findings.typed(input) : argument));
-            return findings.finish(new Calls(findings).virtual(entryPoint(type), all));
+            Optional<FunctionKey> key = arguments.stream().allMatch(Input.ROW::equals)
+                    ? FunctionKey.of(function, MAX_CACHED_VALUES)
+                    : Optional.empty();
+            return key.isEmpty()
+                    ? interpret(function, type, arguments, rows)
+                    : ANALYSES.get(
+                            List.of(key.get(), type, Optional.ofNullable(rows)),
+                            () -> interpret(function, type, arguments, rows));
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             return Analysis.opaque("could not be analysed (" + e.getMessage() + ")");
         }
+    }
+
+    private static Analysis interpret(
+            Object function, Class<?> type, List<Value> arguments, @Nullable InputShape rows) {
+        Findings findings = new Findings(rows);
+        List<Value> all = new ArrayList<>(List.of(new Captured(function)));
+        arguments.forEach(argument -> all.add(argument instanceof Input input ? findings.typed(input) : argument));
+        return findings.finish(new Calls(findings).virtual(entryPoint(type), all));
     }
 
     private static Method entryPoint(Class<?> type) {

@@ -1,8 +1,8 @@
 package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.internal.column.ComponentReads;
-import io.evenkeel.internal.column.FunctionKey;
 import io.evenkeel.internal.column.SomeComponents;
+import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.operator.FilterOperator;
 import io.evenkeel.internal.operator.MapOperator;

@@ -1,15 +1,15 @@
-package io.evenkeel.internal.column;
+package io.evenkeel.internal.lambda;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** A map that forgets what was not used for longest. Not thread-safe. */
-final class LastUsed<K, V> extends LinkedHashMap<K, V> {
+public final class LastUsed<K, V> extends LinkedHashMap<K, V> {
     private static final long serialVersionUID = 1L;
 
     private final int most;
 
-    LastUsed(int most) {
+    public LastUsed(int most) {
         super(16, 0.75f, true);
         this.most = most;
     }

@@ -1,8 +1,7 @@
-package io.evenkeel.internal.column;
+package io.evenkeel.internal.lambda;
 
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
-import io.evenkeel.internal.lambda.SerializedLambdas;
 import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.RecordComponent;
@@ -18,25 +17,48 @@ import java.util.Optional;
  * What makes two copies of a function the same: its code, and the values that it holds. Functions that hold anything that may
  * change, or that this can't see, have no key. Immutable.
  *
- * @param loader of the function's class
+ * @param host the class in which the function is written
  * @param code names the code
  * @param held what it holds: values, and the keys of functions
  */
-public record FunctionKey(ClassLoader loader, Object code, List<Object> held) {
+public record FunctionKey(Class<?> host, Object code, List<Object> held) implements ClassScopedCache.Key {
 
     /** The key of a function, if it has one. */
     public static Optional<FunctionKey> of(Object function) {
-        Class<?> type = function.getClass();
-        if (type.isHidden()) {
-            return SerializedLambdas.of(function).flatMap(lambda -> key(type, lambda));
-        }
-        return type.isRecord() ? ofRecord(function, type) : Optional.empty();
+        return of(function, Integer.MAX_VALUE);
     }
 
-    private static Optional<FunctionKey> key(Class<?> type, SerializedLambda lambda) {
+    /** Returns the key of a function that holds at most so many values, counting those of the functions that it holds. */
+    static Optional<FunctionKey> of(Object function, int maxValues) {
+        return of(function, new Budget(maxValues));
+    }
+
+    @Override
+    public List<?> keyParts() {
+        return List.of(host, held);
+    }
+
+    /** The number of values that may still be visited. */
+    private static final class Budget {
+        private int left;
+
+        Budget(int left) {
+            this.left = left;
+        }
+    }
+
+    private static Optional<FunctionKey> of(Object function, Budget budget) {
+        Class<?> type = function.getClass();
+        if (type.isHidden()) {
+            return SerializedLambdas.of(function).flatMap(lambda -> key(type, lambda, budget));
+        }
+        return type.isRecord() ? ofRecord(function, type, budget) : Optional.empty();
+    }
+
+    private static Optional<FunctionKey> key(Class<?> type, SerializedLambda lambda, Budget budget) {
         List<Object> held = new ArrayList<>();
         for (int i = 0; i < lambda.getCapturedArgCount(); i++) {
-            if (!hold(lambda.getCapturedArg(i), held)) {
+            if (!hold(lambda.getCapturedArg(i), held, budget)) {
                 return Optional.empty();
             }
         }
@@ -50,19 +72,19 @@ public record FunctionKey(ClassLoader loader, Object code, List<Object> held) {
                 + lambda.getImplMethodSignature()
                 + ' '
                 + lambda.getInstantiatedMethodType();
-        return Optional.of(new FunctionKey(type.getClassLoader(), code, held));
+        return Optional.of(new FunctionKey(type.getNestHost(), code, held));
     }
 
-    private static Optional<FunctionKey> ofRecord(Object function, Class<?> type) {
+    private static Optional<FunctionKey> ofRecord(Object function, Class<?> type, Budget budget) {
         Map<String, Object> components = components(function);
         List<Object> held = new ArrayList<>();
         for (Object component : components.values()) {
-            if (!hold(component, held)) {
+            if (!hold(component, held, budget)) {
                 return Optional.empty();
             }
         }
         return components.size() == type.getRecordComponents().length
-                ? Optional.of(new FunctionKey(type.getClassLoader(), type, held))
+                ? Optional.of(new FunctionKey(type, type, held))
                 : Optional.empty();
     }
 
@@ -85,8 +107,8 @@ public record FunctionKey(ClassLoader loader, Object code, List<Object> held) {
         return held;
     }
 
-    private static boolean hold(Object value, List<Object> held) {
-        if (value == null) {
+    private static boolean hold(Object value, List<Object> held, Budget budget) {
+        if (value == null || budget.left-- == 0) {
             return false;
         }
         if (ConstantClasses.isValue(value.getClass()) || value instanceof Enum<?>) {
@@ -96,16 +118,16 @@ public record FunctionKey(ClassLoader loader, Object code, List<Object> held) {
         } else if (ConstantClasses.isHolder(value.getClass())) {
             held.add(value.getClass());
             return value instanceof Map<?, ?> map
-                    ? holdAll(map.keySet(), held) && holdAll(map.values(), held)
-                    : holdAll((Collection<?>) value, held);
+                    ? holdAll(map.keySet(), held, budget) && holdAll(map.values(), held, budget)
+                    : holdAll((Collection<?>) value, held, budget);
         }
-        Optional<FunctionKey> function = value instanceof Serializable ? of(value) : Optional.empty();
+        Optional<FunctionKey> function = value instanceof Serializable ? of(value, budget) : Optional.empty();
         function.ifPresent(held::add);
         return function.isPresent();
     }
 
-    private static boolean holdAll(Collection<?> values, List<Object> held) {
+    private static boolean holdAll(Collection<?> values, List<Object> held, Budget budget) {
         held.add(values.size());
-        return values.stream().allMatch(value -> hold(value, held));
+        return values.stream().allMatch(value -> hold(value, held, budget));
     }
 }

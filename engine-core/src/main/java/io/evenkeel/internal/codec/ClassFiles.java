@@ -1,4 +1,4 @@
-package io.evenkeel.internal.lambda;
+package io.evenkeel.internal.codec;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,13 +9,14 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /** Loads the classes that bytecode names, and the bytecode of user classes. Thread-safe. */
-final class ClassFiles {
+public final class ClassFiles {
 
     private static final ClassValue<Map<String, MethodNode>> METHODS = new ClassValue<>() {
         @Override
@@ -27,43 +28,45 @@ final class ClassFiles {
     private ClassFiles() {}
 
     /** Returns the class that code in {@code context} means by a type, without initialising it. */
-    static Class<?> load(Type type, Class<?> context) {
+    public static Class<?> load(Type type, Class<?> context) {
         return MethodType.fromMethodDescriptorString("()" + type.getDescriptor(), context.getClassLoader())
                 .returnType();
     }
 
-    static Class<?> load(String internalName, Class<?> context) {
+    public static Class<?> load(String internalName, Class<?> context) {
         return load(Type.getObjectType(internalName), context);
     }
 
-    static MethodType methodType(String descriptor, Class<?> context) {
+    public static MethodType methodType(String descriptor, Class<?> context) {
         return MethodType.fromMethodDescriptorString(descriptor, context.getClassLoader());
     }
 
-    static boolean isJdk(Class<?> type) {
+    public static boolean isJdk(Class<?> type) {
         return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
     }
 
     /** Returns the code of a method or constructor; empty for the JDK, for native code, or if no class file is found. */
-    static Optional<MethodNode> code(Class<?> owner, String name, String descriptor) {
+    public static Optional<MethodNode> code(Class<?> owner, String name, String descriptor) {
         return Optional.ofNullable(METHODS.get(owner).get(name + descriptor));
     }
 
     /** Returns the code of all methods of a class; empty where {@link #code} is. */
-    static Collection<MethodNode> allCode(Class<?> owner) {
+    public static Collection<MethodNode> allCode(Class<?> owner) {
         return METHODS.get(owner).values();
     }
 
     private static Map<String, MethodNode> read(Class<?> type) {
-        URL file =
-                isJdk(type) || type.isHidden() ? null : type.getResource('/' + Type.getInternalName(type) + ".class");
-        if (file == null || !isSourceOf(type, file)) {
+        String name = '/' + Type.getInternalName(type) + ".class";
+        if (isJdk(type) || type.isHidden() || isOtherVersion(type, type.getResource(name))) {
             return Map.of();
         }
         ClassNode node = new ClassNode();
-        try (InputStream bytes = type.getResourceAsStream('/' + Type.getInternalName(type) + ".class")) {
+        try (InputStream bytes = type.getResourceAsStream(name)) {
+            if (bytes == null) {
+                return Map.of();
+            }
             new ClassReader(bytes).accept(node, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
             return Map.of(); // unreadable, or newer than ASM
         }
         Map<String, MethodNode> methods = new HashMap<>();
@@ -76,11 +79,16 @@ final class ClassFiles {
         return Map.copyOf(methods);
     }
 
-    /** A loader that finds classes and resources in different orders can return another version of the class file. */
-    private static boolean isSourceOf(Class<?> type, URL file) {
+    /**
+     * A loader that finds classes and resources in different orders can return another version of the class file. The code
+     * source of a class that was compiled in memory, as by {@code java Report.java}, says nothing about that.
+     */
+    private static boolean isOtherVersion(Class<?> type, @Nullable URL file) {
         CodeSource source = type.getProtectionDomain().getCodeSource();
-        return source == null
-                || source.getLocation() == null
-                || file.toString().contains(source.getLocation().getPath());
+        return file != null
+                && (file.getProtocol().equals("file") || file.getProtocol().equals("jar"))
+                && source != null
+                && source.getLocation() != null
+                && !file.toString().contains(source.getLocation().getPath());
     }
 }

@@ -1,0 +1,37 @@
+package io.evenkeel.internal.lambda;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.function.SerializableFunction;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Copies of a function share an analysis only if what they capture is equal and immutable. */
+class CachedAnalysisTest {
+
+    private static SerializableFunction<Long, Long> plus(long offset) {
+        return n -> n + offset;
+    }
+
+    private static SerializableFunction<Long, Long> twice(SerializableFunction<Long, Long> function) {
+        return n -> function.apply(function.apply(n));
+    }
+
+    private static SerializableFunction<Long, Boolean> in(List<Long> numbers) {
+        return n -> numbers.contains(n);
+    }
+
+    @Test
+    void equalCopiesAreAnalysedOnce() {
+        assertThat(FunctionReads.of(twice(plus(1)))).isSameAs(FunctionReads.of(twice(plus(1))));
+    }
+
+    @Test
+    void capturedObjectsDecideTheResult() {
+        assertThat(LambdaAnalyzer.isPure(twice(plus(1)))).isTrue();
+        assertThat(LambdaAnalyzer.isPure(twice(n -> n + System.nanoTime()))).isFalse();
+        assertThat(LambdaAnalyzer.isPure(in(List.of(1L)))).isTrue();
+        assertThat(LambdaAnalyzer.isPure(in(new ArrayList<>(List.of(1L))))).isFalse();
+    }
+}
