@@ -58,7 +58,7 @@ public final class CheckpointOutput implements PartitionAction<Object, WrittenPa
 
     /** Gives how many rows there were. */
     private static long write(Records<Object> rows, CountedStream out, TaskContext context) throws Exception {
-        ChunkEncoder encoder = new ChunkEncoder(context.codecs(), BlockStore.CHUNK_BYTES);
+        ChunkEncoder encoder = new ChunkEncoder(context.codecs().forFiles(), BlockStore.CHUNK_BYTES);
         long[] count = {0};
         out.write(
                 ByteBuffer.allocate(Long.BYTES)

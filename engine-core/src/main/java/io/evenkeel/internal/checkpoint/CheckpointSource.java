@@ -138,7 +138,8 @@ public final class CheckpointSource implements RowSource<Object> {
                             + ". Run the program from its beginning that wrote it.",
                     e);
         }
-        ChunkRows rows = new ChunkRows(new CheckpointChunks(file, opened, part), context.codecs());
+        ChunkRows rows = new ChunkRows(
+                new CheckpointChunks(file, opened, part), context.codecs().forFiles());
         return bucketed ? new BucketRows(rows, file, part.partition().value(), partitions) : rows;
     }
 }

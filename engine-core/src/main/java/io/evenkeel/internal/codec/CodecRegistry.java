@@ -29,6 +29,9 @@ public final class CodecRegistry {
     private static final int CHOSEN_DEPTH = 3;
 
     private final ClassLoader loader;
+    private final CodecSettings settings;
+    private final boolean isForFiles;
+    private volatile @Nullable CodecRegistry forFiles;
     private final NoneCodec none = new NoneCodec();
     private final TaggedCodec tagged = new TaggedCodec(this);
     private final ElementsCodec elements = new ElementsCodec(this);
@@ -47,7 +50,13 @@ public final class CodecRegistry {
      * @param settings what takes values that no built-in codec covers
      */
     public CodecRegistry(ClassLoader applicationLoader, CodecSettings settings) {
+        this(applicationLoader, settings, false);
+    }
+
+    private CodecRegistry(ClassLoader applicationLoader, CodecSettings settings, boolean isForFiles) {
         this.loader = applicationLoader;
+        this.settings = settings;
+        this.isForFiles = isForFiles;
         List<Codec<Object>> codecs = new ArrayList<>();
         leafCodecs().forEach(leaf -> {
             Codec<Object> codec = untyped(leaf);
@@ -66,6 +75,23 @@ public final class CodecRegistry {
         byDescriptor.put(TaggedCodec.DESCRIPTOR, tagged);
         byClass.putAll(leaves);
         byClass.put(Optional.class, fromDescriptor("optional"));
+    }
+
+    /**
+     * Returns the registry for files that outlast the session. The encodings are the same, but a record whose constructor
+     * would change it is rejected when it is written, and not when it is read.
+     */
+    public CodecRegistry forFiles() {
+        CodecRegistry known = forFiles;
+        if (known == null) {
+            known = new CodecRegistry(loader, settings, true);
+            forFiles = known;
+        }
+        return known;
+    }
+
+    boolean isForFiles() {
+        return isForFiles;
     }
 
     private static Stream<LeafCodec<?>> leafCodecs() {

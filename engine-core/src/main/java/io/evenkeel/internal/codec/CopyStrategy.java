@@ -21,8 +21,10 @@ import org.jspecify.annotations.Nullable;
 record CopyStrategy(Kind kind, List<Field> fields, @Nullable ObjectInstantiator<?> instantiator) {
 
     enum Kind {
-        /** Immutable, or not data: lambdas, resources, engine handles, and library classes that can't be serialized. */
+        /** Immutable, or not data: lambdas and engine handles. */
         SHARED,
+        /** Resources, and library classes that can't be serialized. They are shared, although they may change. */
+        UNCOPYABLE,
         PRIMITIVE_ARRAY,
         OBJECT_ARRAY,
         RECORD,
@@ -60,10 +62,13 @@ record CopyStrategy(Kind kind, List<Field> fields, @Nullable ObjectInstantiator<
         if (isImmutable(type) || isHandle(type)) {
             return new CopyStrategy(Kind.SHARED);
         }
+        if (AutoCloseable.class.isAssignableFrom(type)) {
+            return new CopyStrategy(Kind.UNCOPYABLE);
+        }
         List<Field> fields = instanceFields(type);
         if (!fields.stream().allMatch(CopyStrategy::isAccessible)) {
             boolean isCopyable = type == Optional.class || Serializable.class.isAssignableFrom(type);
-            return new CopyStrategy(isCopyable ? Kind.LIBRARY : Kind.SHARED);
+            return new CopyStrategy(isCopyable ? Kind.LIBRARY : Kind.UNCOPYABLE);
         }
         if (fields.stream().allMatch(field -> Modifier.isFinal(field.getModifiers()) && isImmutable(field.getType()))) {
             return new CopyStrategy(Kind.SHARED);
@@ -83,7 +88,6 @@ record CopyStrategy(Kind kind, List<Field> fields, @Nullable ObjectInstantiator<
 
     private static boolean isHandle(Class<?> type) {
         return type.isHidden()
-                || AutoCloseable.class.isAssignableFrom(type)
                 || Detachable.class.isAssignableFrom(type)
                 || type.getPackageName().equals("io.evenkeel.broadcast")
                 || isAccumulator(type);

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.codec;
 
+import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
 import java.util.List;
 import java.util.Locale;
@@ -25,7 +26,7 @@ public abstract class RecordBytes {
     public abstract Object read(ByteReader in) throws Throwable;
 
     /** What does so for records of a class, of which there is at least one component. */
-    static RecordBytes of(RecordShape shape, List<RecordCodec.Part> parts) {
+    static RecordBytes of(RecordShape shape, List<RecordCodec.Part> parts, MethodHandle constructor) {
         RecordCode made = new RecordCode(RecordBytes.class);
         made.method("write", MethodType.methodType(void.class, Object.class, ByteWriter.class), code -> {
             for (int i = 0; i < parts.size(); i++) {
@@ -45,7 +46,7 @@ public abstract class RecordBytes {
             code.visitInsn(Opcodes.RETURN);
         });
         made.method("read", MethodType.methodType(Object.class, ByteReader.class), code -> {
-            made.makeRecord(code, shape, RecordConstructors.checked(shape), component -> {
+            made.makeRecord(code, shape, constructor, component -> {
                 Codec<Object> codec = parts.get(component).codec();
                 if (codec != null) {
                     made.load(code, codec, Codec.class);

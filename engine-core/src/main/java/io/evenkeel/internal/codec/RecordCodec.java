@@ -3,6 +3,7 @@ package io.evenkeel.internal.codec;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.error.Thrown;
+import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,11 @@ final class RecordCodec implements Codec<Object> {
 
     private final RecordShape shape;
     private final String descriptor;
+    private final boolean isForFiles;
+
+    /** Rejects a record before it is stored if reading would change it; null where that can't happen or reading fails. */
+    private final @Nullable MethodHandle trial;
+
     private List<Part> parts = List.of();
 
     /** The parts whose codec was chosen by a value: only they may not take another one. */
@@ -76,7 +82,10 @@ final class RecordCodec implements Codec<Object> {
         }
     }
 
-    RecordCodec(RecordShape shape, String descriptor) {
+    /** @param isForFiles see {@link CodecRegistry#forFiles} */
+    RecordCodec(RecordShape shape, String descriptor, boolean isForFiles) {
+        this.isForFiles = isForFiles;
+        this.trial = isForFiles && !shape.compilersConstructor() ? RecordConstructors.trial(shape) : null;
         this.shape = shape;
         this.descriptor = descriptor;
         this.canonical = shape.compilersEquality();
@@ -107,7 +116,8 @@ final class RecordCodec implements Codec<Object> {
     private RecordBytes bytes() {
         RecordBytes known = bytes;
         if (known == null) {
-            known = RecordBytes.of(shape, parts);
+            known = RecordBytes.of(
+                    shape, parts, isForFiles ? RecordConstructors.lenient(shape) : RecordConstructors.checked(shape));
             bytes = known;
         }
         return known;
@@ -137,6 +147,15 @@ final class RecordCodec implements Codec<Object> {
             out.writeByte(0);
             return;
         }
+        if (trial != null) {
+            try {
+                trial.invokeExact(value);
+            } catch (EngineException | Error e) {
+                throw e;
+            } catch (Throwable e) {
+                throw refused(e);
+            }
+        }
         try {
             bytes().write(value, out);
         } catch (StackOverflowError e) {
@@ -157,12 +176,16 @@ final class RecordCodec implements Codec<Object> {
         } catch (EngineException | Error e) {
             throw e;
         } catch (Throwable e) {
-            throw new EngineException(
-                    ErrorCode.VALUE_NOT_SERIALIZABLE,
-                    "the constructor of record " + shape.type().getName()
-                            + " refuses the components that a value of it had: " + Thrown.textOf(e),
-                    e);
+            throw refused(e);
         }
+    }
+
+    private EngineException refused(Throwable e) {
+        return new EngineException(
+                ErrorCode.VALUE_NOT_SERIALIZABLE,
+                "the constructor of record " + shape.type().getName()
+                        + " refuses the components that a value of it had: " + Thrown.textOf(e),
+                e);
     }
 
     @Override
@@ -185,7 +208,7 @@ final class RecordCodec implements Codec<Object> {
      * of these components.
      */
     RecordCodec narrowed(List<Codec<Object>> chosen, String narrowedDescriptor) {
-        RecordCodec narrowed = new RecordCodec(shape, narrowedDescriptor);
+        RecordCodec narrowed = new RecordCodec(shape, narrowedDescriptor, isForFiles);
         List<Part> replaced = new ArrayList<>();
         int next = 0;
         for (Part part : parts) {

@@ -40,7 +40,7 @@ final class RecordCodecs {
             return known;
         }
         RecordShape shape = RecordShape.of(type);
-        RecordCodec codec = new RecordCodec(shape, RecordDescriptor.of(shape).text());
+        RecordCodec codec = new RecordCodec(shape, RecordDescriptor.of(shape).text(), registry.isForFiles());
         built.put(type, codec);
         List<RecordCodec.Part> parts = new ArrayList<>();
         for (RecordShape.Component component : shape.components()) {

@@ -11,14 +11,27 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Record constructors for decoding. A record can only be rebuilt by its canonical constructor, which runs again on components
  * that it has already processed. That is harmless if it validates or normalizes them, but one that scales a number or draws an
- * id would change the value in every shuffle. Stateless.
+ * id would change the value in every shuffle. Such a record is rejected, but not when it is read from a file: earlier releases wrote
+ * it, and the class may have gained a normalization since. Stateless.
  */
 final class RecordConstructors {
+
+    private static final ClassValue<MethodHandle> CHECKED = new ClassValue<>() {
+        @Override
+        protected MethodHandle computeValue(Class<?> type) {
+            return reporting(RecordShape.of(type), change -> {
+                throw new EngineException(ErrorCode.VALUE_NOT_SERIALIZABLE, change);
+            });
+        }
+    };
 
     private RecordConstructors() {}
 
@@ -36,7 +49,33 @@ final class RecordConstructors {
 
     /** The canonical constructor, failing if it changes a scalar component, followed by the record's {@code readResolve}. */
     static MethodHandle checked(RecordShape shape) {
-        MethodHandle constructor = unchanging(shape);
+        return CHECKED.get(shape.type());
+    }
+
+    /** The same for stored records: it accepts a change, and warns of the first. */
+    static MethodHandle lenient(RecordShape shape) {
+        AtomicBoolean hasWarned = new AtomicBoolean();
+        return reporting(shape, change -> {
+            if (!hasWarned.getAndSet(true)) {
+                LoggerFactory.getLogger(RecordConstructors.class)
+                        .warn("stored rows are not read as they were written: {}", change);
+            }
+        });
+    }
+
+    /** Takes a record, and fails as {@link #checked} would when the record is decoded. */
+    static MethodHandle trial(RecordShape shape) {
+        MethodHandle[] getters =
+                shape.components().stream().map(RecordShape.Component::getter).toArray(MethodHandle[]::new);
+        MethodType erased = shape.constructor().type().erase().changeReturnType(void.class);
+        return MethodHandles.permuteArguments(
+                MethodHandles.filterArguments(checked(shape).asType(erased), 0, getters),
+                MethodType.methodType(void.class, Object.class),
+                new int[getters.length]);
+    }
+
+    private static MethodHandle reporting(RecordShape shape, Consumer<String> onChange) {
+        MethodHandle constructor = comparing(shape, onChange);
         Class<?> type = shape.type();
         if (!Serializable.class.isAssignableFrom(type) || !ClassTraits.has(type, "readResolve")) {
             return constructor;
@@ -53,7 +92,7 @@ final class RecordConstructors {
         }
     }
 
-    private static MethodHandle unchanging(RecordShape shape) {
+    private static MethodHandle comparing(RecordShape shape, Consumer<String> onChange) {
         MethodHandle constructor = shape.constructor();
         if (shape.compilersConstructor() || shape.components().isEmpty()) {
             return constructor;
@@ -68,7 +107,7 @@ final class RecordConstructors {
                 String name = shape.type().getRecordComponents()[i].getName();
                 Class<?> compared =
                         component.type() == long.class || component.type() == int.class ? long.class : Object.class;
-                MethodHandle check = MethodHandles.insertArguments(check(compared), 0, shape.type(), name);
+                MethodHandle check = MethodHandles.insertArguments(check(compared), 0, onChange, shape.type(), name);
                 MethodHandle getter = component.getter().asType(MethodType.methodType(compared, Object.class));
                 check = MethodHandles.filterArguments(check, 0, getter)
                         .asType(MethodType.methodType(void.class, Object.class, component.type()));
@@ -84,26 +123,30 @@ final class RecordConstructors {
             return MethodHandles.lookup()
                     .findStatic(
                             RecordConstructors.class,
-                            "requireUnchanged",
-                            MethodType.methodType(void.class, Class.class, String.class, compared, compared));
+                            "compare",
+                            MethodType.methodType(
+                                    void.class, Consumer.class, Class.class, String.class, compared, compared));
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("requireUnchanged", e);
+            throw new LinkageError("compare", e);
         }
     }
 
-    static void requireUnchanged(Class<?> type, String component, long built, long written) {
+    static void compare(Consumer<String> onChange, Class<?> type, String component, long built, long written) {
         if (built != written) {
-            requireUnchanged(type, component, (Object) built, (Object) written);
+            compare(onChange, type, component, (Object) built, (Object) written);
         }
     }
 
-    static void requireUnchanged(Class<?> type, String component, @Nullable Object built, @Nullable Object written) {
+    static void compare(
+            Consumer<String> onChange,
+            Class<?> type,
+            String component,
+            @Nullable Object built,
+            @Nullable Object written) {
         if (!Objects.equals(built, written)) {
-            throw new EngineException(
-                    ErrorCode.VALUE_NOT_SERIALIZABLE,
-                    "the constructor of record " + type.getName() + " changes component " + component + " from "
-                            + written + " to " + built + " when the record is decoded; move the conversion to a static"
-                            + " factory method");
+            onChange.accept("the constructor of record " + type.getName() + " changes component " + component + " from "
+                    + written + " to " + built + " when the record is decoded; move the conversion to a static"
+                    + " factory method");
         }
     }
 }

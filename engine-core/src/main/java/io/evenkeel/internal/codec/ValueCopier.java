@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,11 @@ public final class ValueCopier {
     /** The copies of mutable objects so far, which preserves cycles and shared references. */
     private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>(4);
 
-    private ValueCopier() {}
+    private final Consumer<Object> uncopied;
+
+    private ValueCopier(Consumer<Object> uncopied) {
+        this.uncopied = uncopied;
+    }
 
     /** A value with the same content that shares no mutable state with this one. */
     @SuppressWarnings("unchecked") // a copy has the class of its original
@@ -42,10 +47,15 @@ public final class ValueCopier {
         }
         CopyStrategy strategy = CopyStrategy.of(value.getClass());
         return switch (strategy.kind()) {
-            case SHARED -> value;
+            case SHARED, UNCOPYABLE -> value;
             case PRIMITIVE_ARRAY -> (T) copyPrimitives(value);
-            default -> (T) new ValueCopier().copyWith(strategy, value);
+            default -> (T) new ValueCopier(object -> {}).copyWith(strategy, value);
         };
+    }
+
+    /** Copies a value, and reports once each object in it that may change but can't be copied. */
+    public static @Nullable Object copy(@Nullable Object value, Consumer<Object> uncopied) {
+        return new ValueCopier(uncopied).copyPart(value);
     }
 
     /** What a function returned for an argument; a copy if it is that argument, which the caller does not own. */
@@ -71,6 +81,10 @@ public final class ValueCopier {
     private Object copyWith(CopyStrategy strategy, Object value) {
         return switch (strategy.kind()) {
             case SHARED -> value;
+            case UNCOPYABLE -> {
+                uncopied.accept(value);
+                yield remember(value, value);
+            }
             case PRIMITIVE_ARRAY -> remember(value, copyPrimitives(value));
             case OBJECT_ARRAY -> copyArray((Object[]) value);
             case RECORD -> copyRecord(value);
@@ -122,7 +136,7 @@ public final class ValueCopier {
             return record;
         }
         try {
-            return shape.constructor().asFixedArity().invokeWithArguments(components);
+            return RecordConstructors.checked(shape).asFixedArity().invokeWithArguments(components);
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.fail;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.internal.checkpoint.ChangingRecords.Cents;
+import io.evenkeel.internal.checkpoint.ChangingRecords.Shout;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.file.LocalTarget;
@@ -68,6 +70,21 @@ class StoredRowsPromisesTest {
     @Test
     void kryoValuesWithAFormatMarkerAreRead() throws Exception {
         check("jdk-values", List.of(JdkValues.rows()), Map.of());
+    }
+
+    /** The file holds 100 and "a!". The release that wrote it also ran the constructors again when it read them. */
+    @Test
+    void recordsThatTheirConstructorChangesAreReadAsBefore() throws Exception {
+        List<Object> rows = List.of(new Cents(100), new Pair<>("key", new Shout(1, "a!")), List.of(new Cents(100)));
+        compare(STORED.resolve("changing-records"), List.of(rows), Map.of());
+    }
+
+    @Test
+    void recordsThatTheirConstructorChangesAreNotWritten(@TempDir Path directory) {
+        List<Object> rows = List.of(new Cents(0), List.of(new Cents(1)));
+        assertThatThrownBy(() -> write(directory, 0, rows, new RecordedTask(0, 0)))
+                .isInstanceOf(EngineException.class)
+                .hasMessageContaining("Cents changes component amount from 100 to 10000");
     }
 
     @Test
