@@ -439,18 +439,10 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
 
     /**
      * Removes what is kept of this dataset, and keeps nothing of it any more; later actions compute it anew. Jobs that
-     * read it now go on.
-     *
-     * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if this dataset was never persisted
+     * read it now go on. Does nothing if this dataset is not persisted.
      */
     public void unpersist() {
-        if (!session.unpersistDataset(node)) {
-            throw new EngineException(
-                    ErrorCode.INVALID_ARGUMENT,
-                    CallSites.of("unpersist") + ": this dataset is what " + node.callSite()
-                            + " returned, and was never persisted; call unpersist() on the one that persist() or cache() was"
-                            + " called on, or on its result");
-        }
+        session.unpersistDataset(node);
     }
 
     /**

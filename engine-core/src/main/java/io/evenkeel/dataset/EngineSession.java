@@ -79,7 +79,6 @@ public final class EngineSession implements AutoCloseable {
     private final @Nullable ShownLog shown;
     private final KeptDatasets kept;
     private final Materializations materializations = new Materializations(this);
-    private final SharedCaches sharedCaches = new SharedCaches(this);
     /** Tells what belongs to this session from what belongs to others in functions, which may have hold of both. */
     private final long token = ThreadLocalRandom.current().nextLong();
 
@@ -329,7 +328,7 @@ public final class EngineSession implements AutoCloseable {
     /** Returns a cache that only its own consumers read; its rows are removed when the node is unreachable. */
     CacheNode cache(CallSite site, PlanNode input, StorageLevel level) {
         PlanNode optimized = optimizer.pruneCacheInput(optimizer.withCachedData(input));
-        CacheNode node = new CacheNode(newNode(), site, optimized, level);
+        CacheNode node = new CacheNode(newNode(), site, optimized, level, CacheNode.Kind.TEMPORARY);
         announce(node);
         track(node);
         return node;
@@ -338,7 +337,7 @@ public final class EngineSession implements AutoCloseable {
     /** Returns a {@link #cache} whose input is optimized by the first job, and so reads what is persisted until then. */
     CacheNode lazyCache(CallSite site, PlanNode input, StorageLevel level) {
         releaseWhatHasGone();
-        CacheNode node = new CacheNode(newNode(), site, input, level);
+        CacheNode node = new CacheNode(newNode(), site, input, level, CacheNode.Kind.TEMPORARY);
         announce(node);
         caches.track(optimizer.caches().registerTemporary(node), node.id());
         return node;
@@ -360,11 +359,9 @@ public final class EngineSession implements AutoCloseable {
         });
     }
 
-    /** Removes the cached rows of a dataset, and returns whether it was ever persisted. */
-    boolean unpersistDataset(PlanNode dataset) {
-        Optional<List<NodeId>> ids = optimizer.caches().unregister(dataset);
-        ids.ifPresent(found -> found.forEach(this::unpersist));
-        return ids.isPresent();
+    /** Removes the cached rows of a dataset, if there are any. */
+    void unpersistDataset(PlanNode dataset) {
+        optimizer.caches().unregister(dataset).forEach(this::unpersist);
     }
 
     void announce(CacheNode node) {
@@ -512,7 +509,7 @@ public final class EngineSession implements AutoCloseable {
             CallSite site,
             ResultHandler<R> results) {
         try {
-            sharedCaches.fill(optimized);
+            materializations.fillShared(optimized);
             RangeBounds.settle(this, optimized);
             materializations.beforeJob(optimized);
             runner.run(optimized, action, partitions, site, results);

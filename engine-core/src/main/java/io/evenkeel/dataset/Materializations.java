@@ -3,12 +3,12 @@ package io.evenkeel.dataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.NodeId;
+import io.evenkeel.internal.operator.MapOperator;
 import io.evenkeel.internal.optimizer.CacheRegistry;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;
-import io.evenkeel.internal.plan.MergeNode;
-import io.evenkeel.internal.plan.MergeOperator;
+import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.Purity;
@@ -27,7 +27,8 @@ import java.util.WeakHashMap;
  * Temporary caches for inputs that the engine reads more than once: to sample keys, to count rows, to try a broadcast. An
  * input whose functions are all proven pure is recomputed instead. Any other is written to local disk once, so that its
  * functions run once per row and every reader sees the same rows. The disk is used so that no memory is taken from the
- * program's own caches. Thread-safe: a synchronized map.
+ * program's own caches. Also fills any cache that several tasks of a job would otherwise compute. Thread-safe: synchronized
+ * collections.
  */
 final class Materializations {
 
@@ -44,6 +45,9 @@ final class Materializations {
     private final EngineSession session;
     private final Map<PlanNode, Lifetime> temporary = Collections.synchronizedMap(new WeakHashMap<>());
 
+    /** The program's caches that were filled. Each is filled once, since one that does not fit stays incomplete. */
+    private final Set<PlanNode> filled = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
     Materializations(EngineSession session) {
         this.session = session;
     }
@@ -55,7 +59,7 @@ final class Materializations {
 
     /** A cache that does not keep the optimizer from rewriting its input. It is announced when a job first uses it. */
     CacheNode replaceableCache(CallSite site, PlanNode rows) {
-        return new CacheNode(session.newNode(), site, rows, StorageLevel.DISK_ONLY, true);
+        return new CacheNode(session.newNode(), site, rows, StorageLevel.DISK_ONLY, CacheNode.Kind.REPLACEABLE);
     }
 
     /** An input of a cartesian product, whose partitions are each read by several tasks. */
@@ -66,8 +70,8 @@ final class Materializations {
     }
 
     /**
-     * The rows for a job that runs now and reads whole rows, and for later jobs. Fills the cache at once; rows that can't
-     * be serialized are recomputed. The jobs share their shuffles.
+     * The rows for a job that runs now and reads whole rows, and for later jobs. Fills the cache at once; rows that can
+     * be neither serialized nor copied are recomputed. The jobs share their shuffles.
      */
     PlanNode forSeveralJobs(CallSite site, PlanNode rows, Lifetime lifetime) {
         return isPure(rows, false) ? rows : filled(site, rows, lifetime);
@@ -78,9 +82,29 @@ final class Materializations {
         return isPure(rows, true) ? rows : filled(site, rows, Lifetime.OF_DATASET);
     }
 
+    /** A plan to count, and one with as many rows in each partition for later jobs. */
+    record Countable(PlanNode counted, PlanNode rows) {}
+
+    /** As {@link #forSeveralJobs}, if the first job only counts. It does not run the last maps if their rows can't be stored. */
+    Countable forCounting(CallSite site, PlanNode rows) {
+        if (isPure(rows, false)) {
+            return new Countable(rows, rows);
+        }
+        PlanNode stored = filled(site, rows, Lifetime.OF_DATASET);
+        if (!stored.equals(rows) || !(rows instanceof PipeNode map && map.operator() instanceof MapOperator<?, ?>)) {
+            return new Countable(stored, stored);
+        }
+        Countable input = forCounting(site, map.input());
+        return new Countable(
+                input.counted(),
+                input.rows().equals(map.input())
+                        ? map
+                        : new PipeNode(session.newNode(), map.callSite(), input.rows(), map.operator(), map.promise()));
+    }
+
     private PlanNode filled(CallSite site, PlanNode rows, Lifetime lifetime) {
         CacheNode cached = register(session.cache(site, rows, StorageLevel.DISK_ONLY), lifetime);
-        return fill(cached) ? cached : rows;
+        return fillTemporary(cached) ? cached : rows;
     }
 
     /** Whether a node is a temporary cache that has not been removed. */
@@ -102,6 +126,11 @@ final class Materializations {
         temporary.replace(node, Lifetime.UNTIL_SHUFFLED, Lifetime.UNTIL_UNUSED);
     }
 
+    /** Undoes {@link #expire}. */
+    void retain(PlanNode node) {
+        temporary.replace(node, Lifetime.UNTIL_UNUSED, Lifetime.UNTIL_SHUFFLED);
+    }
+
     /** Removes a node's rows now, if it is a temporary cache. */
     void release(PlanNode node) {
         registered(node)
@@ -110,24 +139,32 @@ final class Materializations {
     }
 
     /**
-     * Registers the replaceable caches of an optimized plan, and fills the inputs of cartesian products: tasks that run at
-     * the same time would each compute the same partition.
+     * Fills the impure caches that a plan reads more than once, each in a job of its own. Concurrent tasks would otherwise
+     * each compute the same partition, and could see different rows.
      */
+    void fillShared(PlanNode plan) {
+        for (CacheNode cache : RepeatedReads.caches(plan)) {
+            if (filled.contains(cache) || !session.isKept(cache) || session.kept(cache) == cache.partitions()) {
+                continue;
+            }
+            if (isTemporary(cache)) {
+                fillTemporary(cache);
+            } else if (!PlanOrder.of(cache).stream().allMatch(Purity::hasPureFunctions)) {
+                fill(cache);
+                filled.add(cache);
+            }
+        }
+    }
+
+    /** Registers the replaceable caches of an optimized plan. */
     void beforeJob(PlanNode plan) {
         for (PlanNode node : PlanOrder.of(plan)) {
-            if (node instanceof CacheNode cached && cached.isReplaceable() && session.isKept(cached)) {
-                if (temporary.putIfAbsent(cached, Lifetime.UNTIL_SHUFFLED) == null) {
-                    session.announce(cached);
-                    session.track(cached);
-                }
-            } else if (node instanceof MergeNode merge && merge.operator() instanceof MergeOperator.Cartesian) {
-                for (PlanNode input : merge.inputs()) {
-                    if (input instanceof CacheNode cached
-                            && isTemporary(cached)
-                            && session.kept(cached) < cached.partitions()) {
-                        fill(cached);
-                    }
-                }
+            if (node instanceof CacheNode cached
+                    && cached.isReplaceable()
+                    && session.isKept(cached)
+                    && temporary.putIfAbsent(cached, Lifetime.UNTIL_SHUFFLED) == null) {
+                session.announce(cached);
+                session.track(cached);
             }
         }
     }
@@ -166,13 +203,17 @@ final class Materializations {
         return cached;
     }
 
-    /** Computes all partitions; returns false, and removes the cache, if the rows can't be serialized. */
-    private boolean fill(CacheNode cached) {
+    private void fill(CacheNode cached) {
         CallSite site = new CallSite(
                 "materialize for " + cached.callSite().operation(),
                 cached.callSite().place());
+        session.<Object, Long>run(cached, Actions.countEach(), site, (partition, rows) -> {});
+    }
+
+    /** Returns false, and removes the cache, if the rows can't be stored. */
+    private boolean fillTemporary(CacheNode cached) {
         try {
-            session.<Object, Long>run(cached, Actions.countEach(), site, (partition, rows) -> {});
+            fill(cached);
             return true;
         } catch (EngineException e) {
             release(cached);

@@ -1,6 +1,6 @@
 package io.evenkeel.dataset;
 
-import io.evenkeel.dataset.Materializations.Lifetime;
+import io.evenkeel.dataset.Materializations.Countable;
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.operator.NumberOperator;
@@ -27,10 +27,10 @@ final class Numbering {
             return input.pipeInOrder(
                     site, new NumberOperator<T, Pair<T, Long>>("zipWithIndex", new long[1], 1, new long[0], behind()));
         }
-        Dataset<T> rows = new Dataset<>(
-                input.session, input.session.materializations().forSeveralJobs(site, input.node, Lifetime.OF_DATASET));
+        Countable countable = input.session.materializations().forCounting(site, input.node);
+        Dataset<T> rows = new Dataset<>(input.session, countable.rows());
         TreeMap<PartitionIndex, Long> counts = new TreeMap<>();
-        rows.session.<T, Long>run(rows.node, Actions.countEach(), site, counts::put);
+        rows.session.<T, Long>run(countable.counted(), Actions.countEach(), site, counts::put);
         long[] expected = counts.values().stream().mapToLong(Long::longValue).toArray();
         long[] first = new long[partitions];
         for (int partition = 1; partition < partitions; partition++) {

@@ -18,6 +18,7 @@ import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -128,6 +129,11 @@ final class PlanRewriting implements SkewRewriting {
             materialized.put(rows.node, cached);
         }
         return rows.readFrom(cached);
+    }
+
+    /** Returns the temporary cache in which {@link #materialize} stored these rows. */
+    Optional<PlanNode> temporaryCopy(KeyedDataset<?, ?> rows) {
+        return Optional.ofNullable(materialized.get(rows.node)).filter(session.materializations()::isTemporary);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -77,9 +78,24 @@ final class SessionPlanContext implements PlanContext {
             ReduceNode join, PlanNode leftPairs, PlanNode rightPairs, long leftBytes, long rightBytes) {
         Skew skew = broadcast(join, leftBytes, rightBytes).orElseThrow();
         PlanRewriting rewriting = new PlanRewriting(session, join.callSite());
-        KeyedDataset<Object, Object> joined = session.strategies(join.callSite())
-                .join(rewriting, type(join), keyed(leftPairs), keyed(rightPairs), skew);
-        return new BroadcastAttempt(joined.node, rewriting.lastJobPlan());
+        KeyedDataset<Object, Object> left = keyed(leftPairs);
+        KeyedDataset<Object, Object> right = keyed(rightPairs);
+        KeyedDataset<Object, Object> joined =
+                session.strategies(join.callSite()).join(rewriting, type(join), left, right, skew);
+        Map<Integer, PlanNode> copies = new TreeMap<>();
+        rewriting.temporaryCopy(left).ifPresent(copy -> copies.put(0, copy));
+        rewriting.temporaryCopy(right).ifPresent(copy -> copies.put(1, copy));
+        return new BroadcastAttempt(joined.node, rewriting.lastJobPlan(), copies);
+    }
+
+    @Override
+    public void retain(PlanNode cache) {
+        session.materializations().retain(cache);
+    }
+
+    @Override
+    public void expire(PlanNode cache) {
+        session.materializations().expire(cache);
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
-import io.evenkeel.internal.rule.OptimizerSettings;
 import io.evenkeel.internal.rule.RuleName;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +21,7 @@ import java.util.Optional;
  * cannot match before they are shuffled. The keys are read from the shuffle output, which the join reuses, so no user
  * function runs twice. The rows and partitions of the join do not change. Thread-safe.
  */
-final class AddRuntimeFilter implements Rule {
+final class AddRuntimeFilter extends OptionalRule {
 
     private final PlanContext context;
     private final Estimates estimates;
@@ -31,21 +30,12 @@ final class AddRuntimeFilter implements Rule {
     private final NodeCopies filtered;
 
     AddRuntimeFilter(PlanContext context, Estimates estimates, JoinDecisions joins) {
+        super(RuleName.ADD_RUNTIME_FILTER);
         this.context = context;
         this.estimates = estimates;
         this.joins = joins;
         this.copies = new NodeCopies(context, joins);
         this.filtered = new NodeCopies(context, joins);
-    }
-
-    @Override
-    public String name() {
-        return RuleName.ADD_RUNTIME_FILTER.displayName();
-    }
-
-    @Override
-    public boolean isEnabled(OptimizerSettings settings) {
-        return settings.isEnabled(RuleName.ADD_RUNTIME_FILTER);
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.UnionNode;
-import io.evenkeel.internal.rule.OptimizerSettings;
 import io.evenkeel.internal.rule.RuleName;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +23,7 @@ import java.util.Set;
  * fetches the build side, once per join. The result is partitioned like the probe side, so the rule applies only if
  * nothing downstream depends on the partitions of the join. Thread-safe.
  */
-final class BroadcastSmallSide implements Rule {
+final class BroadcastSmallSide extends OptionalRule {
 
     private final PlanContext context;
     private final Estimates estimates;
@@ -32,24 +31,17 @@ final class BroadcastSmallSide implements Rule {
     private final SelectivityEstimator selectivity;
     private final NodeCopies copies;
     private final NodeCopies broadcasts;
+    private final ComputedSides computed;
 
     BroadcastSmallSide(PlanContext context, Estimates estimates, JoinDecisions joins) {
+        super(RuleName.BROADCAST_SMALL_SIDE);
         this.context = context;
         this.estimates = estimates;
         this.joins = joins;
         this.selectivity = new SelectivityEstimator(context);
         this.copies = new NodeCopies(context, joins);
         this.broadcasts = new NodeCopies(context, joins);
-    }
-
-    @Override
-    public String name() {
-        return RuleName.BROADCAST_SMALL_SIDE.displayName();
-    }
-
-    @Override
-    public boolean isEnabled(OptimizerSettings settings) {
-        return settings.isEnabled(RuleName.BROADCAST_SMALL_SIDE);
+        this.computed = new ComputedSides(context, joins);
     }
 
     @Override
@@ -65,13 +57,22 @@ final class BroadcastSmallSide implements Rule {
         }
         Set<PlanNode> observed = withObservedPartitions(nodes, request.dependsOnPartitions());
         return NodeCopies.rewriteUp(nodes, (node, inputs) -> {
-            boolean isCandidate = !observed.contains(node)
-                    && JoinDecisions.shuffleJoinType(node)
+            boolean isCandidate = JoinDecisions.shuffleJoinType(node)
                             .filter(JoinType::givesPairs)
                             .isPresent()
                     && joins.of(node).isEmpty();
-            Optional<PlanNode> replaced = isCandidate ? broadcast((ReduceNode) node, inputs) : Optional.empty();
-            return replaced.orElseGet(() -> copies.withInputs(node, inputs));
+            if (!isCandidate) {
+                return copies.withInputs(node, inputs);
+            }
+            Optional<PlanNode> replaced;
+            if (observed.contains(node)) {
+                request.onExecution(finalPlan -> computed.shuffled(node));
+                replaced = Optional.empty();
+            } else {
+                replaced = broadcast((ReduceNode) node, inputs, request);
+            }
+            return replaced.or(() -> computed.shuffleJoin(node, inputs))
+                    .orElseGet(() -> copies.withInputs(node, inputs));
         });
     }
 
@@ -102,7 +103,7 @@ final class BroadcastSmallSide implements Rule {
                 || (node instanceof PipeNode pipe ? pipe.operator().seesPartitions() : !(node instanceof UnionNode));
     }
 
-    private Optional<PlanNode> broadcast(ReduceNode join, List<PlanNode> exchanges) {
+    private Optional<PlanNode> broadcast(ReduceNode join, List<PlanNode> exchanges, Request request) {
         OptionalLong leftFiles = estimates.of(join.inputs().get(0)).fileBytes();
         OptionalLong rightFiles = estimates.of(join.inputs().get(1)).fileBytes();
         if (leftFiles.isEmpty() || rightFiles.isEmpty()) {
@@ -111,16 +112,16 @@ final class BroadcastSmallSide implements Rule {
         long left = leftFiles.getAsLong();
         long right = rightFiles.getAsLong();
         if (context.favorsBroadcast(join, left, right)) {
-            return Optional.of(broadcast(join, exchanges, left, right));
+            return broadcast(join, exchanges, left, right, request);
         }
         // A large side may be small after its filters. It is sampled only if that could change the decision.
         long filteredLeft = context.favorsBroadcast(join, 0, right) ? filteredBytes(join, 0, left) : left;
         if (context.favorsBroadcast(join, filteredLeft, right)) {
-            return Optional.of(broadcast(join, exchanges, filteredLeft, right));
+            return broadcast(join, exchanges, filteredLeft, right, request);
         }
         long filteredRight = context.favorsBroadcast(join, left, 0) ? filteredBytes(join, 1, right) : right;
         return context.favorsBroadcast(join, left, filteredRight)
-                ? Optional.of(broadcast(join, exchanges, left, filteredRight))
+                ? broadcast(join, exchanges, left, filteredRight, request)
                 : Optional.empty();
     }
 
@@ -128,7 +129,20 @@ final class BroadcastSmallSide implements Rule {
         return (long) (bytes * selectivity.of(join.exchanges().get(side).input(), join.callSite()));
     }
 
-    private PlanNode broadcast(ReduceNode join, List<PlanNode> exchanges, long leftBytes, long rightBytes) {
+    private Optional<PlanNode> broadcast(
+            ReduceNode join, List<PlanNode> exchanges, long leftBytes, long rightBytes, Request request) {
+        if (computed.wouldRepeat(join, exchanges.get(leftBytes < rightBytes ? 0 : 1))) {
+            return Optional.empty();
+        }
+        PlanNode joined = fetch(join, exchanges, leftBytes, rightBytes, request);
+        if (!request.isExplain() && produced(joined)) {
+            request.onExecution(finalPlan -> computed.broadcast(join));
+        }
+        return Optional.of(joined);
+    }
+
+    private PlanNode fetch(
+            ReduceNode join, List<PlanNode> exchanges, long leftBytes, long rightBytes, Request request) {
         return broadcasts.once(join, exchanges, () -> {
             PlanContext.BroadcastAttempt attempt = context.broadcastJoin(
                     join, copies.pairsOf(exchanges.get(0)), copies.pairsOf(exchanges.get(1)), leftBytes, rightBytes);
@@ -139,6 +153,9 @@ final class BroadcastSmallSide implements Rule {
                             ? new Decision(Strategy.BROADCAST, attempt.buildSide())
                             : new Decision(Strategy.FALLBACK, null));
             estimates.inherit(joined, join);
+            if (request.isExplain()) {
+                computed.fetched(join, attempt.copies());
+            }
             return joined;
         });
     }

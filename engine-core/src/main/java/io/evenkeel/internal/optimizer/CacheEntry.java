@@ -57,7 +57,10 @@ final class CacheEntry {
     /** Returns a cache node of this entry on an input. */
     CacheNode nodeOn(PlanNode input) {
         CacheNode node = declared.get();
-        return node != null && node.input().equals(input) ? node : new CacheNode(id, site, input, level);
+        return node != null && node.input().equals(input)
+                ? node
+                : new CacheNode(
+                        id, site, input, level, isTemporary ? CacheNode.Kind.TEMPORARY : CacheNode.Kind.PERSISTED);
     }
 
     /** Returns the node that jobs run, if any plan still has it. A plan must not contain two nodes with one id. */

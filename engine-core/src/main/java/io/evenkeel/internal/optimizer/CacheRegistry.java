@@ -98,23 +98,20 @@ public final class CacheRegistry {
     /**
      * Ends the caching of a dataset, given as the one that was persisted or as the one that {@code persist} returned.
      *
-     * @return the caches whose blocks are to be removed; empty if the dataset was never persisted
+     * @return the caches whose blocks are to be removed
      */
-    public synchronized Optional<List<NodeId>> unregister(PlanNode dataset) {
-        List<CacheEntry> entries = byDataset.get(dataset);
+    public synchronized List<NodeId> unregister(PlanNode dataset) {
+        List<CacheEntry> entries = byDataset.getOrDefault(dataset, List.of());
         if (dataset instanceof CacheNode cache) {
             CacheEntry own = byCacheNode.get(cache);
             if (own == null) {
-                return Optional.of(List.of(cache.id())); // a local checkpoint
+                return List.of(cache.id()); // a local checkpoint
             }
             entries = own.isActive() ? List.of(own) : byDataset.getOrDefault(cache.input(), List.of());
         }
-        if (entries == null) {
-            return Optional.empty();
-        }
         List<CacheEntry> active = entries.stream().filter(CacheEntry::isActive).toList();
         active.forEach(CacheEntry::deactivate);
-        return Optional.of(active.stream().map(CacheEntry::id).toList());
+        return active.stream().map(CacheEntry::id).toList();
     }
 
     /** Drops the entries that no plan can use any more, and returns whether none is left. */

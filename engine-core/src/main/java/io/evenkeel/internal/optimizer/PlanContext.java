@@ -11,6 +11,7 @@ import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
 import io.evenkeel.internal.plan.ReduceNode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The services of a session that rules use; implemented by the dataset package, which this one cannot import. Thread-safe. */
@@ -48,8 +49,15 @@ public interface PlanContext {
      *
      * @param joined the broadcast join, or a shuffle join if the side turned out to be too large
      * @param buildSide the plan that was fetched
+     * @param copies the temporary caches that hold the pairs of impure sides, by side: 0 for the left, 1 for the right
      */
-    record BroadcastAttempt(PlanNode joined, PlanNode buildSide) {}
+    record BroadcastAttempt(PlanNode joined, PlanNode buildSide, Map<Integer, PlanNode> copies) {}
+
+    /** Keeps a temporary cache until its rows have been shuffled, or it {@linkplain #expire expires}. */
+    void retain(PlanNode cache);
+
+    /** Removes a temporary cache after the next job that does not read it. */
+    void expire(PlanNode cache);
 
     /**
      * Returns the pairs whose keys pass a Bloom filter of the given hashes; empty if a filter would not pay. May run a

@@ -7,7 +7,6 @@ import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.ReduceNode;
-import io.evenkeel.internal.rule.OptimizerSettings;
 import io.evenkeel.internal.rule.RuleName;
 import java.util.Collections;
 import java.util.Map;
@@ -19,7 +18,7 @@ import java.util.WeakHashMap;
  * form at most once: an action that needs other columns writes whole records, which then serve all later actions. Tasks
  * apply the other half of the rule, the pruning of scans. Thread-safe: one lock.
  */
-final class PruneColumns implements Rule {
+final class PruneColumns extends OptionalRule {
 
     private final PlanContext context;
     private final NodeCopies copies;
@@ -37,18 +36,9 @@ final class PruneColumns implements Rule {
     private final Set<PlanNode> executed = Collections.newSetFromMap(new WeakHashMap<>());
 
     PruneColumns(PlanContext context, NodeCopies copies) {
+        super(RuleName.PRUNE_COLUMNS);
         this.context = context;
         this.copies = copies;
-    }
-
-    @Override
-    public String name() {
-        return RuleName.PRUNE_COLUMNS.displayName();
-    }
-
-    @Override
-    public boolean isEnabled(OptimizerSettings settings) {
-        return settings.isEnabled(RuleName.PRUNE_COLUMNS);
     }
 
     @Override

@@ -11,8 +11,21 @@ import java.util.List;
  */
 public final class CacheNode extends PlanNode {
 
+    /** Who added a cache, and what the engine may do with it. */
+    public enum Kind {
+        /** The program asked for it. */
+        PERSISTED,
+        /** The engine added it to read an impure input several times. */
+        TEMPORARY,
+        /**
+         * The engine added it below a shuffle. Optimizer rules may replace it by a new cache on a rewritten input: only one
+         * operation reads it, and nothing depends on which partitions it has.
+         */
+        REPLACEABLE
+    }
+
     private final StorageLevel level;
-    private final boolean isReplaceable;
+    private final Kind kind;
 
     /**
      * Keeps the rows of a node.
@@ -20,23 +33,22 @@ public final class CacheNode extends PlanNode {
      * @param level where and how they are kept
      */
     public CacheNode(NodeId id, CallSite callSite, PlanNode input, StorageLevel level) {
-        this(id, callSite, input, level, false);
+        this(id, callSite, input, level, Kind.PERSISTED);
     }
 
-    /**
-     * Caches the rows of a node.
-     *
-     * @param isReplaceable whether optimizer rules may replace it by a new cache on a rewritten input: only one operation
-     *     reads it, and nothing depends on which partitions it has
-     */
-    public CacheNode(NodeId id, CallSite callSite, PlanNode input, StorageLevel level, boolean isReplaceable) {
+    /** Caches the rows of a node. */
+    public CacheNode(NodeId id, CallSite callSite, PlanNode input, StorageLevel level, Kind kind) {
         super(id, callSite, List.of(input), input.partitions(), input.determinism());
         this.level = level;
-        this.isReplaceable = isReplaceable;
+        this.kind = kind;
     }
 
     public boolean isReplaceable() {
-        return isReplaceable;
+        return kind == Kind.REPLACEABLE;
+    }
+
+    public Kind kind() {
+        return kind;
     }
 
     public PlanNode input() {

@@ -113,8 +113,9 @@ public sealed interface Step extends Serializable {
      * Keeps the rows of another step, or reads them where they are kept.
      *
      * @param dataset names them
+     * @param isTemporary whether the engine added the cache, and not the program
      */
-    record CacheStep(int input, NodeId dataset, StorageLevel level) implements Step {
+    record CacheStep(int input, NodeId dataset, StorageLevel level, boolean isTemporary) implements Step {
         @Override
         public List<Integer> inputs() {
             return List.of(input);
@@ -127,7 +128,7 @@ public sealed interface Step extends Serializable {
 
         @Override
         public Step moved(IntUnaryOperator places, BitSet kept) {
-            return new CacheStep(places.applyAsInt(input), dataset, level);
+            return new CacheStep(places.applyAsInt(input), dataset, level, isTemporary);
         }
 
         @Override

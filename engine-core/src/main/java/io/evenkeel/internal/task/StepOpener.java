@@ -153,6 +153,7 @@ final class StepOpener implements Closeable {
                     .readOrKeep(
                             new BlockId.DatasetBlock(step.dataset(), new PartitionIndex(at.partition())),
                             step.level(),
+                            step.isTemporary(),
                             task.attempt(),
                             task::checkCancelled,
                             () -> new Path(input).open());

@@ -101,6 +101,22 @@ public final class BlockStore implements KeptBlocks {
     public Records<Object> readOrKeep(
             BlockId.DatasetBlock id, StorageLevel level, TaskAttemptId reader, Runnable check, RowsSource source)
             throws Exception {
+        return readOrKeep(id, level, false, reader, check, source);
+    }
+
+    /**
+     * The same for any cache.
+     *
+     * @param isTemporary whether the engine added the cache, so that rows which can't be serialized are held as objects
+     */
+    public Records<Object> readOrKeep(
+            BlockId.DatasetBlock id,
+            StorageLevel level,
+            boolean isTemporary,
+            TaskAttemptId reader,
+            Runnable check,
+            RowsSource source)
+            throws Exception {
         if (level == StorageLevel.NONE || !transfer.isKept(id.dataset())) {
             return source.open();
         }
@@ -113,6 +129,11 @@ public final class BlockStore implements KeptBlocks {
         }
         Records<Object> rows = source.open();
         try {
+            if (isTemporary) {
+                TemporaryRows temporary = TemporaryRows.of(rows, codecs);
+                StorageLevel chosen = temporary.areSerializable() ? level : StorageLevel.MEMORY_ONLY;
+                return new BlockWriter(this, id, chosen, reader, check).keep(temporary);
+            }
             Records<Object> kept = new BlockWriter(this, id, level, reader, check).keep(rows);
             if (level.copies() > 1) {
                 replicate(id, level, reader);

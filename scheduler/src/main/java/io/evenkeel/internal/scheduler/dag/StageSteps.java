@@ -105,7 +105,8 @@ final class StageSteps extends PlanFold<Integer> {
         if (source.isPresent()) {
             return add(new Step.SourceStep(source.get()));
         }
-        return add(new Step.CacheStep(of(node.input()), node.id(), node.level()));
+        return add(
+                new Step.CacheStep(of(node.input()), node.id(), node.level(), node.kind() == CacheNode.Kind.TEMPORARY));
     }
 
     @Override

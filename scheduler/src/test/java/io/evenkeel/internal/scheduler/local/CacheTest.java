@@ -454,14 +454,20 @@ class CacheTest {
     }
 
     @Test
+    void unpersistDoesNothingToADatasetThatIsNotCached() {
+        try (TestCluster cluster = TestCluster.of(1, 2, directory)) {
+            Dataset<Long> mapped = cluster.session().range(0, 10).cache().map(n -> n + 1);
+            mapped.count();
+            mapped.unpersist();
+            assertThat(cluster.session().storage()).hasSize(1);
+            assertThat(mapped.count()).isEqualTo(10);
+        }
+    }
+
+    @Test
     void mistakesAreToldWithTheWayOut() {
         try (TestCluster cluster = TestCluster.of(1, 2, directory)) {
             Dataset<Long> rows = cluster.session().range(0, 10);
-            assertThatThrownBy(() -> rows.unpersist())
-                    .isInstanceOf(EngineException.class)
-                    .hasMessageContaining("unpersist at CacheTest.java")
-                    .hasMessageContaining("range at CacheTest.java")
-                    .hasMessageContaining("call unpersist() on the one that persist()");
             Dataset<Long> kept = rows.cache();
             assertThat(kept.cache().explain()).isEqualTo(kept.explain());
             assertThatThrownBy(() -> kept.persist(StorageLevel.DISK_ONLY))

@@ -22,12 +22,16 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Spliterators;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.StreamSupport;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,6 +43,9 @@ class CallCountsTest {
 
     private static final int ROWS = 1_200;
     private static final AtomicLong CALLS = new AtomicLong();
+
+    private static final ThreadLocal<Matcher> DIGITS =
+            ThreadLocal.withInitial(() -> Pattern.compile("[0-9]+").matcher(""));
 
     record Row(long id, long group) {}
 
@@ -367,14 +374,82 @@ class CallCountsTest {
         assertThat(cluster.events(EngineEvent.DatasetPersisted.class)).isEmpty();
     }
 
+    /** A reused row that can't be serialized. */
+    static final class Task {
+        long id;
+        final Runnable work = () -> {};
+    }
+
     @Test
-    void rowsThatCannotBeSerializedAreRecomputed() {
+    void rowsThatCannotBeSerializedAreComputedOnce() {
         LongAccumulator seen = session.longAccumulator("seen");
-        assertThat(file.map(row -> counted(seen, Thread.currentThread()))
+        Dataset<Task> tasks = file.mapPartitions(rows -> {
+            Task reused = new Task();
+            return StreamSupport.stream(Spliterators.spliteratorUnknownSize(rows, 0), false)
+                    .map(row -> {
+                        reused.id = row.id();
+                        return counted(seen, reused);
+                    })
+                    .iterator();
+        });
+        assertThat(tasks.filter(task -> task.id < 10)
                         .zipWithIndex()
-                        .values()
+                        .map(pair -> pair.key().id + "=" + pair.value())
                         .collect())
-                .hasSize(ROWS);
+                .isEqualTo(IntStream.range(0, 10).mapToObj(i -> i + "=" + i).toList());
+        SoftAssertions.assertSoftly(softly -> assertCalls(softly, "zipWithIndex", seen, ROWS));
+    }
+
+    @Test
+    void aReusedObjectThatCannotBeCopiedIsNotCached() {
+        LongAccumulator before = session.longAccumulator("before");
+        LongAccumulator seen = session.longAccumulator("seen");
+        assertThat(file.filter(row -> counted(before, true))
+                        .map(row -> counted(seen, DIGITS.get().reset("n" + row.id())))
+                        .zipWithIndex()
+                        .filter(pair ->
+                                pair.key().find() && Long.parseLong(pair.key().group()) == pair.value())
+                        .count())
+                .isEqualTo(ROWS);
+        assertThat(List.of(before.value(), seen.value())).containsOnly((long) ROWS);
+        CALLS.set(0); // failed attempts made some
+    }
+
+    @Test
+    void explainAndAnActionWithAnotherPlanComputeABroadcastSideOnce() throws IOException {
+        SoftAssertions softly = new SoftAssertions();
+        int small = 7;
+        try (TestCluster own = cluster("evenkeel.join.broadcast.minOtherFiles", "1k")) {
+            KeyedDataset<Long, Row> large = csv(own.session(), ROWS).keyBy(Row::group);
+            Map<String, Consumer<Dataset<?>>> all = new LinkedHashMap<>();
+            all.put("collect", joined -> assertThat(joined.collect()).hasSize(ROWS));
+            all.put("count", joined -> {
+                joined.explain(); // it needs more columns than count() would have fetched
+                assertThat(joined.count()).isEqualTo(ROWS);
+            });
+            all.put("take", joined -> assertThat(joined.take(2 * ROWS)).hasSize(ROWS));
+            all.put("foreach", joined -> joined.foreach(row -> {}));
+            all.put(
+                    "write",
+                    joined -> joined.saveAsTextFile(
+                            directory.resolve(UUID.randomUUID().toString()).toString()));
+            for (Map.Entry<String, Consumer<Dataset<?>>> action : all.entrySet()) {
+                for (boolean explainsFirst : List.of(true, false)) {
+                    LongAccumulator seen = own.session().longAccumulator("seen");
+                    Dataset<?> joined = large.join(csv(own.session(), small).keyBy(row -> counted(seen, row.id())));
+                    if (explainsFirst) {
+                        assertThat(joined.explain()).contains("side broadcast");
+                    }
+                    action.getValue().accept(joined);
+                    assertThat(joined.explain()).contains("join");
+                    assertCalls(softly, action.getKey() + ", explains first: " + explainsFirst, seen, small);
+                    softly.assertThat(own.session().storage())
+                            .as("copies after %s", action.getKey())
+                            .hasSizeLessThan(2);
+                }
+            }
+        }
+        softly.assertAll();
     }
 
     @Test
