@@ -60,7 +60,7 @@ final class SparkSubmission {
      * Spark's classes see Spark's. So no object of theirs may pass between the two.
      */
     private static final Pattern NEWER =
-            Pattern.compile("parquet-.*|jackson-core|lz4-java|xz|commons-(compress|io|lang3|codec)");
+            Pattern.compile("parquet-.*|jackson-core|kafka-clients|lz4-java|xz|commons-(compress|io|lang3|codec)");
 
     /** The name of a jar's library and its version. */
     private static final Pattern JAR = Pattern.compile("(.+?)-\\d.*\\.jar");

@@ -20,7 +20,11 @@ class SparkSubmissionTest {
     @BeforeEach
     void install(@TempDir Path home) throws IOException {
         Path jars = Files.createDirectory(home.resolve("jars"));
-        for (String jar : List.of("jackson-core-2.14.2.jar", "parquet-column-1.12.3.jar", "slf4j-api-2.0.6.jar")) {
+        for (String jar : List.of(
+                "jackson-core-2.14.2.jar",
+                "kafka-clients-3.4.1.jar",
+                "parquet-column-1.12.3.jar",
+                "slf4j-api-2.0.6.jar")) {
             Files.createFile(jars.resolve(jar));
         }
         launcher.withVariable("SPARK_HOME", home.toString());
@@ -50,6 +54,12 @@ class SparkSubmissionTest {
         assertThat(command())
                 .containsSequence("--jars", "/lib/jackson-core-3.3.1.jar,/lib/parquet/parquet-column-1.18.2.jar")
                 .contains("spark.driver.userClassPathFirst=true", "spark.executor.userClassPathFirst=true");
+    }
+
+    @Test
+    void takesItsOwnKafkaClientAlong() {
+        launcher.properties().setProperty("java.class.path", "/lib/kafka/kafka-clients-4.4.0.jar");
+        assertThat(command()).containsSequence("--jars", "/lib/kafka/kafka-clients-4.4.0.jar");
     }
 
     @Test
