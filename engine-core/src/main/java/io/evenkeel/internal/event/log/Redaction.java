@@ -1,10 +1,12 @@
 package io.evenkeel.internal.event.log;
 
 import io.evenkeel.internal.config.ResolvedConfiguration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Takes out of pairs of keys and values what must not be seen: a value is replaced if the key or the value itself, such as
@@ -15,19 +17,38 @@ record Redaction(Pattern pattern) {
 
     private static final String REPLACEMENT = "*********(redacted)";
 
-    /** Such a setting, also on a command line. */
-    private static final Pattern HADOOP = Pattern.compile("(spark\\.hadoop\\.[^\\s=]+=)\\S+");
+    /**
+     * What precedes a secret, and the secret: a Hadoop setting on a command line, the password in {@code scheme://user:password@host}
+     * or in Oracle's {@code user/password@host}, and the parameters {@code pwd} and {@code passwd} of a connection string.
+     */
+    private static final List<Pattern> EMBEDDED = Stream.of(
+                    "(spark\\.hadoop\\.[^\\s=]+=)\\S+",
+                    "(://[^\\s:/@]*:)(?!\\d+[/,;?])\\S+(?=@)",
+                    "(jdbc:oracle:\\w+:[^\\s/@]+/)\\S+(?=@)",
+                    "(?i)((?:pwd|passwd)=)(?:\\{[^}]*}|[^\\s;&]+)")
+            .map(Pattern::compile)
+            .toList();
+
+    /** A key whose whole value is such a parameter. */
+    private static final Pattern PASSWORD_KEY = Pattern.compile("(?i)(pwd|passwd)$");
 
     Map<String, String> of(Map<String, String> values) {
         Map<String, String> shown = new TreeMap<>();
         values.forEach((key, value) -> {
-            boolean isHidden = key.startsWith(ResolvedConfiguration.STORES) || hides(key) || hides(value);
-            shown.put(
-                    key,
-                    isHidden
-                            ? REPLACEMENT
-                            : HADOOP.matcher(value).replaceAll("$1" + Matcher.quoteReplacement(REPLACEMENT)));
+            boolean isHidden = key.startsWith(ResolvedConfiguration.STORES)
+                    || PASSWORD_KEY.matcher(key).find()
+                    || hides(key)
+                    || hides(value);
+            shown.put(key, isHidden ? REPLACEMENT : withoutEmbeddedSecrets(value));
         });
+        return shown;
+    }
+
+    private static String withoutEmbeddedSecrets(String value) {
+        String shown = value;
+        for (Pattern secret : EMBEDDED) {
+            shown = secret.matcher(shown).replaceAll("$1" + Matcher.quoteReplacement(REPLACEMENT));
+        }
         return shown;
     }
 

@@ -55,6 +55,9 @@ class EventLogTest {
                         "aws.access.key", "hunter2",
                         "spark.hadoop.fs.azure.account.key.acme", "hunter2",
                         "others", "-Dx=1 -Dspark.hadoop.fs.azure.account.key.acme=hunter2 -Dy=2",
+                        "urls", "jdbc:mysql://ann:hunter2@db:3306/shop jdbc:oracle:thin:ann/hunter2@db",
+                        "odbc", "jdbc:sqlserver://db:1433;user=ann@acme;PWD=hunter2;encrypt=true",
+                        "db.pwd", "hunter2",
                         "path.separator", ":",
                         "java.class.path", "/a.jar:/b.jar"));
         return EventLog.open(
@@ -243,7 +246,8 @@ class EventLogTest {
         log.close();
         assertThat(Files.readString(log.place()))
                 .doesNotContain("hunter2")
-                .contains("*********(redacted)", "\"spark.app.key\":\"visible\"", "/b.jar", "-Dx=1", "-Dy=2");
+                .contains("*********(redacted)", "\"spark.app.key\":\"visible\"", "/b.jar", "-Dx=1", "-Dy=2")
+                .contains("jdbc:mysql://ann:", "@db:3306/shop", "db:1433;user=ann@acme;", ";encrypt=true");
     }
 
     @Test
