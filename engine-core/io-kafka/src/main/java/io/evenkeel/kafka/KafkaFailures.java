@@ -3,12 +3,17 @@ package io.evenkeel.kafka;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.error.Thrown;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InterruptException;
@@ -33,12 +38,58 @@ final class KafkaFailures {
         try {
             return client.get();
         } catch (KafkaException e) {
-            Throwable cause = e.getCause() instanceof KafkaException reason ? reason : e;
+            String failed = "no connection to Kafka at " + settings.servers() + " can be set up: ";
+            List<Throwable> causes = Thrown.causes(e);
+            Throwable root = causes.get(causes.size() - 1);
+            if (settings.find(SaslConfigs.SASL_JAAS_CONFIG).isPresent() && isFromJaasParser(root)) {
+                // The parser quotes the word that it rejects, which may be part of a password. So the cause is dropped.
+                throw new EngineException(
+                        ErrorCode.INVALID_ARGUMENT,
+                        failed + SaslConfigs.SASL_JAAS_CONFIG + " is invalid: "
+                                + String.valueOf(root.getMessage()).replaceAll("(?s)'.*'", "'…'")
+                                + ". Its form is: MODULE required username=\"NAME\" password=\"SECRET\";"
+                                + " with the double quotes and the semicolon");
+            }
             throw new EngineException(
-                    cause instanceof ConfigException ? ErrorCode.INVALID_ARGUMENT : ErrorCode.INVALID_CONFIGURATION,
-                    "no connection to Kafka at " + settings.servers() + " can be set up: " + Thrown.textOf(cause),
+                    root instanceof ConfigException ? ErrorCode.INVALID_ARGUMENT : ErrorCode.INVALID_CONFIGURATION,
+                    failed + reasons(causes),
                     e);
         }
+    }
+
+    private static boolean isFromJaasParser(Throwable failure) {
+        return Arrays.stream(failure.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().startsWith("org.apache.kafka.common.security.Jaas"));
+    }
+
+    /** The two innermost causes, such as "Failed to load SSL keystore" and the missing file. Outer ones only name the client. */
+    private static String reasons(List<Throwable> causes) {
+        int first = Math.max(causes.size() - 2, Math.min(1, causes.size() - 1));
+        return causes.subList(first, causes.size()).stream()
+                .map(Thrown::textOf)
+                .collect(Collectors.joining("; caused by "));
+    }
+
+    /** The result of an optional request: empty if the brokers reject it. No answer at all is still a failure. */
+    static <T> Optional<T> ifAvailable(String what, KafkaFuture<T> future) {
+        return asking(what, () -> {
+            try {
+                return Optional.of(future.get());
+            } catch (ExecutionException e) {
+                if (e.getCause() instanceof TimeoutException) {
+                    throw e;
+                }
+                return Optional.empty();
+            }
+        });
+    }
+
+    /** Sleeps between two requests. */
+    static void pause(String what, Duration time) {
+        asking(what, () -> {
+            Thread.sleep(time.toMillis());
+            return true;
+        });
     }
 
     /** What a future gives, or why it gives nothing. */

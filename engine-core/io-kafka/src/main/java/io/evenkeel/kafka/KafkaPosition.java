@@ -9,6 +9,7 @@ import io.evenkeel.kafka.PositionTopic.Kept;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 
@@ -41,6 +42,7 @@ final class KafkaPosition implements SourcePosition {
                 .map(Pending::run)
                 .orElseGet(() -> UUID.randomUUID().toString());
         this.ranges = List.copyOf(ranges);
+        topic.requireFits(before.withPending(run, Optional.empty(), ranges));
     }
 
     /**
@@ -67,6 +69,10 @@ final class KafkaPosition implements SourcePosition {
                     ? kept.position().behind(last.run(), last.ranges())
                     : kept.position().withoutPending();
             return new Start(name, cluster, topic, settled, topic.replace(kept.offset(), settled));
+        }
+
+        Start withoutTopics(Set<String> deleted) {
+            return new Start(name, cluster, topic, position.withoutTopics(deleted), version);
         }
     }
 

@@ -182,11 +182,13 @@ public final class KafkaReader {
         int wanted = cut.minPartitions() == 0 ? session.defaultPartitions() : cut.minPartitions();
         try (Admin admin = settings.admin()) {
             Optional<KafkaPosition.Start> last = span.name().map(name -> KafkaPosition.Start.of(settings, admin, name));
-            List<OffsetRange> ranges = new TopicOffsets(admin, topics, manner.isolation(), manner.lost())
-                    .find(span.from(), span.to(), last.map(KafkaPosition.Start::position));
+            TopicOffsets offsets = new TopicOffsets(admin, topics, manner.isolation(), manner.lost());
+            List<OffsetRange> ranges = offsets.find(span.from(), span.to(), last.map(KafkaPosition.Start::position));
             @Nullable
-            KafkaPosition position =
-                    last.map(start -> new KafkaPosition(start, ranges)).orElse(null);
+            KafkaPosition position = last.map(
+                            start -> start.withoutTopics(offsets.deletedTopics(start.position(), ranges)))
+                    .map(start -> new KafkaPosition(start, ranges))
+                    .orElse(null);
             return session.read(new KafkaSource<>(
                     topics.describe(),
                     settings,

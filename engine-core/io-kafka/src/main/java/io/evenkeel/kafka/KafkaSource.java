@@ -29,6 +29,12 @@ final class KafkaSource<R> implements RowSource<R> {
     /** Less is not cut. */
     private static final long MIN_RECORDS = 20_000;
 
+    /** A task reads about this many offsets at most, even if few executors have registered yet. */
+    private static final long MAX_RECORDS = 2_000_000;
+
+    /** Tasks grow beyond {@link #MAX_RECORDS} instead of exceeding this number: a compacted topic may have vast, empty ranges. */
+    private static final long MAX_TASKS = 10_000;
+
     private final String input;
     private final ClientSettings settings;
     private final Reading<R> reading;
@@ -67,11 +73,11 @@ final class KafkaSource<R> implements RowSource<R> {
         List<OffsetRange> full =
                 ranges.stream().filter(range -> !range.isEmpty()).toList();
         long total = full.stream().mapToLong(OffsetRange::length).sum();
-        long target = Math.max(MIN_RECORDS, total / minPartitions);
+        long largest = Math.max(MAX_RECORDS, total / MAX_TASKS);
+        long target = Math.min(largest, Math.max(MIN_RECORDS, total / minPartitions));
         List<OffsetRange> pieces = new ArrayList<>();
         full.forEach(range -> pieces.addAll(areCut ? cut(range, target) : List.of(range)));
-        return SplitPlan.pack(
-                pieces, piece -> piece.length() + OPEN_RECORDS, minPartitions, MIN_RECORDS, Long.MAX_VALUE);
+        return SplitPlan.pack(pieces, piece -> piece.length() + OPEN_RECORDS, minPartitions, MIN_RECORDS, largest);
     }
 
     private static List<OffsetRange> cut(OffsetRange range, long target) {
@@ -118,7 +124,13 @@ final class KafkaSource<R> implements RowSource<R> {
         try {
             Consumer<byte[], byte[]> consumer = settings.consumer(reading.isolation());
             return new RangeRecords<>(
-                    consumer, ((Split) split).ranges(), maker, reading.lost(), reading.badRows(), context);
+                    consumer,
+                    ((Split) split).ranges(),
+                    maker,
+                    reading.lost(),
+                    reading.badRows(),
+                    context,
+                    System::nanoTime);
         } catch (RuntimeException e) {
             Closing.after(e, maker);
             throw e;

@@ -17,7 +17,6 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.InvalidTxnStateException;
-import org.apache.kafka.common.errors.InvalidTxnTimeoutException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.LoggerFactory;
@@ -146,13 +145,6 @@ final class KafkaTransaction implements AutoCloseable {
 
     private EngineException failed(String what, KafkaException failure) {
         for (Throwable cause : Thrown.causes(failure)) {
-            if (cause instanceof InvalidTxnTimeoutException) {
-                return new EngineException(
-                        ErrorCode.INVALID_ARGUMENT,
-                        "the broker lets no transaction last " + timeout.toSeconds()
-                                + " s, as transaction.timeout.ms says; its transaction.max.timeout.ms is the limit",
-                        failure);
-            }
             if (cause instanceof ProducerFencedException
                     || cause instanceof InvalidProducerEpochException
                     || cause instanceof InvalidTxnStateException) {
@@ -167,10 +159,9 @@ final class KafkaTransaction implements AutoCloseable {
         return new EngineException(
                 ErrorCode.OUTPUT_NOT_WRITABLE,
                 isLate
-                        ? "the broker has ended the transaction " + id + ", which lasted longer than "
-                                + timeout.toSeconds()
-                                + " s: raise transaction.max.timeout.ms of the brokers, or write less at a time;"
-                                + " nothing of it is written"
+                        ? "the broker aborted the transaction " + id + " after its timeout of " + timeout.toSeconds()
+                                + " s, and nothing is written: raise the writer's transaction.timeout.ms (the brokers'"
+                                + " transaction.max.timeout.ms is its limit), or write less at a time"
                         : "another program has taken over from this one, which wrote in the transaction " + id
                                 + "; nothing of this one is written",
                 failure);

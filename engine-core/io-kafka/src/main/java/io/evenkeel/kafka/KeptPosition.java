@@ -2,13 +2,24 @@ package io.evenkeel.kafka;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 
 /**
  * How far the runs of a name have read, as it is kept. Immutable.
@@ -22,6 +33,8 @@ import java.util.TreeMap;
  * end
  * </pre>
  *
+ * <p>A text of more than 512 KB is compressed with gzip, because a record is limited to 1 MB by default.
+ *
  * @param offsets the first ones that were not read
  */
 record KeptPosition(String run, Map<TopicPart, Long> offsets, Optional<Pending> pending) {
@@ -29,6 +42,7 @@ record KeptPosition(String run, Map<TopicPart, Long> offsets, Optional<Pending> 
     private static final String BEGIN = "evenkeel-position 1";
     private static final String END = "end";
     private static final String NONE = "-";
+    private static final int MAX_UNCOMPRESSED_BYTES = 512 << 10;
 
     /** A run that ended, perhaps, before it could be noted that its output is committed. */
     record Pending(String run, Optional<String> place, List<OffsetRange> ranges) {
@@ -61,17 +75,55 @@ record KeptPosition(String run, Map<TopicPart, Long> offsets, Optional<Pending> 
 
     /** What it is when a run that has read these ranges is written. A topic that was made anew counts no more as the old one. */
     KeptPosition behind(String written, List<OffsetRange> ranges) {
+        Map<String, TopicPart> read = new HashMap<>();
+        ranges.forEach(range -> read.put(range.part().topic(), range.part()));
         Map<TopicPart, Long> next = new TreeMap<>(offsets);
+        next.keySet().removeIf(part -> !part.isOfSameTopic(read.getOrDefault(part.topic(), part)));
         for (OffsetRange range : ranges) {
-            next.keySet()
-                    .removeIf(part -> part.topic().equals(range.part().topic())
-                            && !part.id().equals(range.part().id()));
+            next.remove(range.part()); // put() alone would keep the old key, whose id may be unknown
             next.put(range.part(), range.end());
         }
         return new KeptPosition(written, next, Optional.empty());
     }
 
+    Set<String> topics() {
+        return offsets.keySet().stream().map(TopicPart::topic).collect(Collectors.toSet());
+    }
+
+    KeptPosition withoutTopics(Set<String> deleted) {
+        Map<TopicPart, Long> remaining = new HashMap<>(offsets);
+        remaining.keySet().removeIf(part -> deleted.contains(part.topic()));
+        return new KeptPosition(run, remaining, pending);
+    }
+
     byte[] bytes() {
+        byte[] text = text().getBytes(StandardCharsets.UTF_8);
+        if (text.length <= MAX_UNCOMPRESSED_BYTES) {
+            return text;
+        }
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(compressed)) {
+            out.write(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return compressed.toByteArray();
+    }
+
+    private static byte[] decompressed(byte[] bytes, String place) {
+        if (bytes.length == 0 || bytes[0] != (byte) GZIPInputStream.GZIP_MAGIC) {
+            return bytes;
+        }
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
+            return in.readAllBytes();
+        } catch (IOException e) {
+            EngineException failure = unknown(place);
+            failure.addSuppressed(e);
+            throw failure;
+        }
+    }
+
+    private String text() {
         StringBuilder text =
                 new StringBuilder(BEGIN).append("\nrun ").append(run).append('\n');
         SortedMap<TopicPart, Long> sorted = new TreeMap<>(offsets);
@@ -88,7 +140,7 @@ record KeptPosition(String run, Map<TopicPart, Long> offsets, Optional<Pending> 
                 text.append(' ').append(words(range.part())).append('\n');
             }
         });
-        return text.append(END).append('\n').toString().getBytes(StandardCharsets.UTF_8);
+        return text.append(END).append('\n').toString();
     }
 
     private static String words(TopicPart part) {
@@ -101,7 +153,9 @@ record KeptPosition(String run, Map<TopicPart, Long> offsets, Optional<Pending> 
      * @param place where it is kept, for messages
      */
     static KeptPosition parse(byte[] bytes, String place) {
-        List<String> lines = new String(bytes, StandardCharsets.UTF_8).lines().toList();
+        List<String> lines = new String(decompressed(bytes, place), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
         if (lines.size() < 3
                 || !lines.get(0).equals(BEGIN)
                 || !lines.get(lines.size() - 1).equals(END)) {

@@ -1,7 +1,5 @@
 package io.evenkeel.kafka;
 
-import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.error.Interrupts;
 import io.evenkeel.internal.operator.PartitionAction;
 import io.evenkeel.internal.record.Records;
@@ -10,76 +8,52 @@ import io.evenkeel.operator.TaskContext;
 import java.time.Duration;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Writes all messages of a run in one transaction, which is committed when the driver agrees. An attempt that comes later ends the
- * transactions of earlier ones, and sees in the mark whether one of them was committed. Immutable.
- *
- * @param transaction its id
- * @param mark what stands in the transaction besides, if the run has a name
+ * Writes all messages of a named run in one transaction, together with a record in the position topic. A later attempt reads that
+ * record to learn whether an earlier one committed. Immutable.
  */
-record TransactionOutput(
-        ClientSettings settings,
-        String topic,
-        String transaction,
-        Duration timeout,
-        @Nullable RunMark mark) implements PartitionAction<OutgoingMessage, Long> {
-
-    private static final int CHECK_EVERY = 1 << 12;
+record MarkedOutput(ClientSettings settings, String topic, Duration timeout, RunMark mark)
+        implements PartitionAction<OutgoingMessage, Long> {
 
     @Override
+    @SuppressWarnings("try") // the heartbeat only has to be open
     public Long run(Records<OutgoingMessage> rows, TaskContext context) throws Exception {
-        try (Admin admin = settings.admin();
-                KafkaTransaction open = Interrupts.aside(
-                        () -> KafkaTransaction.open(settings, admin, transaction, timeout, topics()))) {
-            if (isWritten(admin)) {
-                return rows.skip(Long.MAX_VALUE);
+        String id = mark.topic().topic();
+        try (Admin admin = settings.admin()) {
+            // Another run or attempt that began to write first is allowed to finish.
+            while (Interrupts.aside(() -> Heartbeat.isWriting(admin, id))) {
+                context.checkCancelled();
             }
-            open.begin();
-            long[] written = {0, 0};
-            rows.forEachRemaining(message -> {
-                open.send(message.record(topic));
-                written[0]++;
-                written[1] += message.bytes();
-                if (written[0] % CHECK_EVERY == 0) {
-                    context.checkCancelled();
+            try (KafkaTransaction transaction = Interrupts.aside(
+                            () -> KafkaTransaction.open(settings, admin, id, timeout, Set.of(topic, id)));
+                    Heartbeat heartbeat = new Heartbeat(admin, id)) {
+                if (Interrupts.aside(() -> isWritten(admin))) {
+                    return rows.skip(Long.MAX_VALUE);
                 }
-                return true;
-            });
-            open.flush();
-            if (mark != null) {
-                open.send(mark.topic().recordOf(mark.position()));
+                transaction.begin();
+                SentMessages sent =
+                        SentMessages.send(rows, message -> transaction.send(message.record(topic)), context);
+                transaction.flush();
+                transaction.send(mark.topic().recordOf(mark.position()));
+                context.requireCommit();
+                Interrupts.aside(() -> {
+                    transaction.commit();
+                    return true;
+                });
+                return sent.report(context);
             }
-            context.requireCommit();
-            Interrupts.aside(() -> {
-                open.commit();
-                return true;
-            });
-            context.counters().addWritten(written[0], written[1]);
-            return written[0];
         }
     }
 
-    /** All that the transaction writes to. */
-    Set<String> topics() {
-        return mark == null ? Set.of(topic) : Set.of(topic, mark.topic().topic());
-    }
-
-    /** Whether an earlier attempt has committed the run; refuses to write it if another run was faster. */
+    /** Whether an earlier attempt has committed the run. Fails if another run has committed instead. */
     private boolean isWritten(Admin admin) {
-        if (mark == null) {
-            return false;
-        }
         Kept kept = mark.topic().readWithin(admin);
         if (kept.position().run().equals(mark.run())) {
             return true;
         }
         if (kept.offset() != mark.version()) {
-            throw new EngineException(
-                    ErrorCode.OUTPUT_NOT_WRITABLE,
-                    "another run has gone on from the same position, which is kept in "
-                            + mark.topic().topic() + ": this one has written nothing; start it again");
+            throw mark.topic().overtaken();
         }
         return false;
     }

@@ -7,6 +7,7 @@ import io.evenkeel.operator.TaskContext;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
@@ -14,34 +15,28 @@ import org.jspecify.annotations.Nullable;
 /** Writes the messages of a partition as they come, so that those of another attempt stand there again. Immutable. */
 record PlainOutput(ClientSettings settings, String topic) implements PartitionAction<OutgoingMessage, Long> {
 
-    private static final int CHECK_EVERY = 1 << 12;
-
     @Override
     public Long run(Records<OutgoingMessage> rows, TaskContext context) throws Exception {
         AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
         try (Producer<byte[], byte[]> producer = settings.producer(Map.of())) {
-            long[] written = {0, 0};
-            rows.forEachRemaining(message -> {
-                Future<?> unused = producer.send(message.record(topic), (metadata, problem) -> {
-                    if (problem != null) {
-                        failure.compareAndSet(null, problem);
-                    }
-                });
-                written[0]++;
-                written[1] += message.bytes();
-                if (written[0] % CHECK_EVERY == 0) {
-                    context.checkCancelled();
-                    throwFailure(failure);
+            Callback callback = (metadata, problem) -> {
+                if (problem != null) {
+                    failure.compareAndSet(null, problem);
                 }
-                return true;
-            });
+            };
+            SentMessages sent = SentMessages.send(
+                    rows,
+                    message -> {
+                        Future<?> unused = producer.send(message.record(topic), callback);
+                        throwFailure(failure); // A send that fails may have blocked for max.block.ms.
+                    },
+                    context);
             Interrupts.aside(() -> {
                 producer.flush();
                 return true;
             });
             throwFailure(failure);
-            context.counters().addWritten(written[0], written[1]);
-            return written[0];
+            return sent.report(context);
         } catch (KafkaException e) {
             throw KafkaFailures.of("writing to " + topic, e);
         }

@@ -2,30 +2,27 @@ package io.evenkeel.kafka;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
-import io.evenkeel.internal.error.Thrown;
 import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.errors.TopicAuthorizationException;
-import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
@@ -44,6 +41,11 @@ record PositionTopic(ClientSettings settings, String topic) implements Serializa
 
     /** What is open when so many were ended is no program's. */
     private static final int MOST_ENDED = 12;
+
+    private static final long DEFAULT_MAX_REQUEST_BYTES = 1 << 20;
+
+    /** For the batch header, the key and the URI of an output directory. */
+    private static final int RECORD_OVERHEAD_BYTES = 1 << 10;
 
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -72,51 +74,8 @@ record PositionTopic(ClientSettings settings, String topic) implements Serializa
 
     /** Makes the topic where it is not there yet. */
     void prepare(Admin admin) {
-        NewTopic wanted = new NewTopic(topic, Optional.of(1), Optional.empty())
-                .configs(Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT));
-        try {
-            if (exists(admin)) {
-                return;
-            }
-            admin.createTopics(List.of(wanted)).all().get();
+        if (new PositionTopicSetup(admin, topic).createIfMissing()) {
             onceKnown(() -> admin.describeTopics(List.of(topic)).allTopicNames().get());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new EngineException(ErrorCode.JOB_CANCELLED, "making the topic " + topic + " was interrupted", e);
-        } catch (ExecutionException e) {
-            if (!(e.getCause() instanceof TopicExistsException)) {
-                throw forAdministrators("made", Thrown.causes(e).get(1));
-            }
-        }
-    }
-
-    private EngineException forAdministrators(String what, Throwable cause) {
-        return new EngineException(
-                ErrorCode.INVALID_ARGUMENT,
-                "the topic " + topic + ", which keeps how far was read, can't be " + what + " (" + Thrown.textOf(cause)
-                        + "); who administers Kafka makes it, once: kafka-topics.sh --create --topic " + topic
-                        + " --partitions 1 --config cleanup.policy=compact, and lets this user read and write"
-                        + " it: kafka-acls.sh --add --allow-principal User:NAME --operation Read --operation"
-                        + " Write --topic " + topic,
-                cause);
-    }
-
-    private boolean exists(Admin admin) {
-        try {
-            admin.describeTopics(List.of(topic)).allTopicNames().get();
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new EngineException(ErrorCode.JOB_CANCELLED, "looking for " + topic + " was interrupted", e);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof UnknownTopicOrPartitionException) {
-                return false;
-            }
-            if (e.getCause() instanceof TopicAuthorizationException) {
-                throw forAdministrators("looked for", Thrown.causes(e).get(1));
-            }
-            throw KafkaFailures.of(
-                    "looking for the topic " + topic, Thrown.causes(e).get(1));
         }
     }
 
@@ -152,16 +111,29 @@ record PositionTopic(ClientSettings settings, String topic) implements Serializa
                 long from = Math.max(first, end - back);
                 Optional<ConsumerRecord<byte[], byte[]>> last = last(consumer, partition, from, end, whenHeldUp);
                 if (last.isPresent()) {
-                    return new Kept(
-                            last.get().offset(), KeptPosition.parse(last.get().value(), topic));
+                    byte[] value = Objects.requireNonNullElse(last.get().value(), new byte[0]);
+                    return new Kept(last.get().offset(), KeptPosition.parse(value, topic));
                 }
                 if (from == first) {
+                    if (first > 0) {
+                        throw expired();
+                    }
                     return new Kept(-1, KeptPosition.none());
                 }
             }
         } catch (KafkaException e) {
             throw KafkaFailures.of("reading " + topic, e);
         }
+    }
+
+    /** Compaction does not advance the start offset, so only deletion leaves a topic without a position that starts above 0. */
+    private EngineException expired() {
+        return new EngineException(
+                ErrorCode.INPUT_UNREADABLE,
+                "Kafka has deleted the position that was stored in " + topic
+                        + ", so it is unknown which records were already processed. Delete that topic and specify with"
+                        + " from(...) where to resume. If an administrator creates the topic, it must be compacted: "
+                        + PositionTopicSetup.compactionCommand(topic));
     }
 
     /** With what is not committed yet. */
@@ -241,10 +213,32 @@ record PositionTopic(ClientSettings settings, String topic) implements Serializa
     /** Refuses to move on from a position that is not the last any more. Holds as long as the caller's transaction is open. */
     private void requireUnchanged(Admin admin, long before) {
         if (readWithin(admin).offset() != before) {
+            throw overtaken();
+        }
+    }
+
+    /** The failure of a run whose starting position is no longer the latest. */
+    EngineException overtaken() {
+        return new EngineException(
+                ErrorCode.OUTPUT_NOT_WRITABLE,
+                "another run has gone on from the same position, which is kept in " + topic
+                        + ": this one has written nothing; start it again");
+    }
+
+    /** Fails if the producer would reject the position as too large. */
+    void requireFits(KeptPosition position) {
+        long limit = settings.find(ProducerConfig.MAX_REQUEST_SIZE_CONFIG)
+                .map(String::strip)
+                .filter(bytes -> bytes.matches("\\d{1,10}"))
+                .map(Long::parseLong)
+                .orElse(DEFAULT_MAX_REQUEST_BYTES);
+        int bytes = position.bytes().length + RECORD_OVERHEAD_BYTES;
+        if (bytes > limit) {
             throw new EngineException(
-                    ErrorCode.OUTPUT_NOT_WRITABLE,
-                    "another run has gone on from the same position, which is kept in " + topic
-                            + ": this one has written nothing; start it again");
+                    ErrorCode.INVALID_ARGUMENT,
+                    "the position for " + topic + " needs " + bytes + " bytes, and max.request.size allows " + limit
+                            + ": read fewer partitions under one name, or raise that setting and the topic's"
+                            + " max.message.bytes");
         }
     }
 

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
@@ -41,10 +42,11 @@ final class RangeRecords<R> implements Records<R> {
     private final LostRecords lost;
     private final BadRows badRows;
     private final TaskContext context;
+    private final LongSupplier nanoClock;
     private @Nullable OffsetRange range;
     private TopicPartition partition = new TopicPartition("", 0);
     private Iterator<ConsumerRecord<byte[], byte[]>> records = Collections.emptyIterator();
-    private long lastProgress = System.nanoTime();
+    private long lastProgress;
 
     RangeRecords(
             Consumer<byte[], byte[]> consumer,
@@ -52,7 +54,9 @@ final class RangeRecords<R> implements Records<R> {
             MessageMaker.Making<R> maker,
             LostRecords lost,
             BadRows badRows,
-            TaskContext context) {
+            TaskContext context,
+            LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
         this.consumer = consumer;
         this.ranges = ranges.iterator();
         this.maker = maker;
@@ -129,6 +133,7 @@ final class RangeRecords<R> implements Records<R> {
     }
 
     private boolean pollAside() {
+        lastProgress = nanoClock.getAsLong(); // The time that downstream functions took is not the broker's.
         while (true) {
             context.checkCancelled();
             OffsetRange current = range;
@@ -147,7 +152,6 @@ final class RangeRecords<R> implements Records<R> {
                 continue;
             }
             if (records.hasNext()) {
-                lastProgress = System.nanoTime();
                 return true;
             }
             awaitProgress(before);
@@ -159,14 +163,14 @@ final class RangeRecords<R> implements Records<R> {
         partition = next.part().asKafkas();
         consumer.assign(List.of(partition));
         consumer.seek(partition, next.start());
-        lastProgress = System.nanoTime();
+        lastProgress = nanoClock.getAsLong();
     }
 
     /** Between the records that count lie others, and marks of transactions: the position tells whether anything comes. */
     private void awaitProgress(long before) {
         if (consumer.position(partition) > before) {
-            lastProgress = System.nanoTime();
-        } else if (System.nanoTime() - lastProgress > PATIENCE.toNanos()) {
+            lastProgress = nanoClock.getAsLong();
+        } else if (nanoClock.getAsLong() - lastProgress > PATIENCE.toNanos()) {
             throw new EngineException(
                     ErrorCode.BROKER_FAILED,
                     "Kafka gives nothing of " + partition + " from offset " + before + " on since "

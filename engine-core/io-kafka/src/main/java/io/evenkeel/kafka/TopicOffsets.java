@@ -4,14 +4,19 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.kafka.KafkaOffsets.Otherwise;
 import io.evenkeel.kafka.KeptPosition.Pending;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
@@ -19,6 +24,8 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Finds which offsets of the wanted topics a run reads, as they are now. Confined to the driver's thread. */
@@ -46,6 +53,9 @@ final class TopicOffsets {
     List<OffsetRange> find(KafkaOffsets from, KafkaOffsets to, Optional<KeptPosition> last) {
         Map<TopicPart, Long> earliest = offsets(partitions(), OffsetSpec.earliest());
         Map<TopicPart, Long> latest = offsets(earliest.keySet(), OffsetSpec.latest());
+        if (last.isPresent() && !earliest.keySet().stream().allMatch(TopicPart::hasId)) {
+            log().warn("Brokers before 2.8 have no topic ids: a topic that is recreated between runs may go unnoticed");
+        }
         if (last.isPresent() && last.get().pending().isPresent()) {
             return again(last.get().pending().get(), earliest);
         }
@@ -66,28 +76,66 @@ final class TopicOffsets {
         return ranges;
     }
 
-    /** What a run has read that may be written or not. */
+    /** The ranges of a run that may or may not have been written. All records of a topic that was deleted since are lost. */
     private List<OffsetRange> again(Pending run, Map<TopicPart, Long> earliest) {
+        Map<TopicPartition, TopicPart> current = byPartition(earliest.keySet());
         List<OffsetRange> ranges = new ArrayList<>();
         for (OffsetRange range : run.ranges()) {
-            Long first = earliest.get(range.part());
-            if (first == null) {
+            TopicPart now = current.get(range.part().asKafkas());
+            if (now == null && !range.isEmpty() && !isDeleted(range.part().topic())) {
                 throw new EngineException(
                         ErrorCode.INPUT_NOT_FOUND,
-                        "the last run has read " + range.part()
-                                + ", is to be done again, and that is not there any more");
+                        "the last run of this name read " + range.part()
+                                + " and has to be repeated first, but that partition is not among "
+                                + topics.describe());
             }
+            long first = now != null && now.isOfSameTopic(range.part()) ? earliest.getOrDefault(now, 0L) : range.end();
             ranges.add(new OffsetRange(range.part(), lost.check(range, first), range.end()));
         }
         return ranges;
     }
 
-    /** Behind what was read. Partitions that came later are read from their beginning. */
-    private static Map<TopicPart, Long> continued(
+    /** The topics of a stored position that no longer exist. One that this user may not see does not count as deleted. */
+    Set<String> deletedTopics(KeptPosition position, List<OffsetRange> read) {
+        Set<String> unread = new HashSet<>(position.topics());
+        read.forEach(range -> unread.remove(range.part().topic()));
+        return unread.stream().filter(this::isDeleted).collect(Collectors.toSet());
+    }
+
+    private boolean isDeleted(String topic) {
+        return KafkaFailures.asking("looking for the topic " + topic, () -> {
+            try {
+                admin.describeTopics(List.of(topic)).allTopicNames().get();
+                return false;
+            } catch (ExecutionException e) {
+                return e.getCause() instanceof UnknownTopicOrPartitionException;
+            }
+        });
+    }
+
+    private static Map<TopicPartition, TopicPart> byPartition(Collection<TopicPart> parts) {
+        return parts.stream().collect(Collectors.toMap(TopicPart::asKafkas, part -> part));
+    }
+
+    /**
+     * Where a run continues. A partition or topic created since the last run starts at offset 0, so that records which expired in
+     * between count as lost. Only a topic that the program has added to its list starts at its earliest offset.
+     */
+    private Map<TopicPart, Long> continued(
             KeptPosition last, Map<TopicPart, Long> earliest, Map<TopicPart, Long> latest) {
+        Map<TopicPartition, TopicPart> stored = byPartition(last.offsets().keySet());
+        Set<String> storedTopics = last.topics();
         Map<TopicPart, Long> begins = new HashMap<>();
         earliest.forEach((part, first) -> {
-            long begin = last.offsets().getOrDefault(part, first);
+            TopicPart before = stored.get(part.asKafkas());
+            long begin = 0;
+            if (before != null && before.isOfSameTopic(part)) {
+                begin = last.offsets().getOrDefault(before, 0L);
+            } else if (before != null && part.partition() == 0) {
+                log().warn("The topic {} was recreated since the last run: it is read from offset 0", part.topic());
+            } else if (topics instanceof WantedTopics.Named && !storedTopics.contains(part.topic())) {
+                begin = first;
+            }
             if (begin > latest.getOrDefault(part, begin)) {
                 throw new EngineException(
                         ErrorCode.INPUT_UNREADABLE,
@@ -97,14 +145,6 @@ final class TopicOffsets {
             }
             begins.put(part, begin);
         });
-        last.offsets().keySet().stream()
-                .filter(part -> part.partition() == 0 && !earliest.containsKey(part))
-                .filter(part ->
-                        earliest.keySet().stream().anyMatch(now -> now.topic().equals(part.topic())))
-                .forEach(part -> LoggerFactory.getLogger(TopicOffsets.class)
-                        .warn(
-                                "The topic {} was made anew since the last run: it is read from its beginning",
-                                part.topic()));
         return begins;
     }
 
@@ -113,7 +153,7 @@ final class TopicOffsets {
         if (wanted.time().isPresent()) {
             Map<TopicPart, Long> found = new HashMap<>(offsets(
                     earliest.keySet(),
-                    OffsetSpec.forTimestamp(wanted.time().get().toEpochMilli())));
+                    OffsetSpec.forTimestamp(timestampOf(wanted.time().get()))));
             found.replaceAll((part, offset) -> offset < 0 ? latest.getOrDefault(part, 0L) : offset);
             return found;
         }
@@ -131,6 +171,20 @@ final class TopicOffsets {
             return given.orElse(offset);
         });
         return found;
+    }
+
+    /** The first record timestamp that is not before a time. Negative timestamps are special values in the protocol. */
+    private static long timestampOf(Instant time) {
+        if (time.isBefore(Instant.EPOCH)) {
+            return 0;
+        }
+        return time.isBefore(Instant.ofEpochMilli(Long.MAX_VALUE))
+                ? time.plusNanos(999_999).toEpochMilli()
+                : Long.MAX_VALUE;
+    }
+
+    private static Logger log() {
+        return LoggerFactory.getLogger(TopicOffsets.class);
     }
 
     private Collection<TopicPart> partitions() {

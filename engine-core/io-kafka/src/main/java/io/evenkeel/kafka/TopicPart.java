@@ -2,6 +2,7 @@ package io.evenkeel.kafka;
 
 import java.io.Serializable;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 
 /**
  * A partition of a topic. Immutable; ordered by name and number.
@@ -9,6 +10,18 @@ import org.apache.kafka.common.TopicPartition;
  * @param id that the cluster gave the topic: one that was deleted and made again has another
  */
 record TopicPart(String topic, String id, int partition) implements Serializable, Comparable<TopicPart> {
+
+    /** What brokers before 2.8 report for every topic. */
+    private static final String NO_ID = Uuid.ZERO_UUID.toString();
+
+    boolean hasId() {
+        return !id.equals(NO_ID);
+    }
+
+    /** False if the topic was deleted and created again in between. Without ids, the names decide. */
+    boolean isOfSameTopic(TopicPart other) {
+        return topic.equals(other.topic) && (id.equals(other.id) || !hasId() || !other.hasId());
+    }
 
     TopicPartition asKafkas() {
         return new TopicPartition(topic, partition);

@@ -13,7 +13,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.Producer;
 import org.slf4j.LoggerFactory;
 
 /** Writes rows to a topic, in one transaction unless said. Immutable. */
@@ -97,7 +99,9 @@ final class TopicWriter<T> implements KafkaWriter<T> {
     @Override
     public long save() {
         List<SourcePosition> positions = rows.positions();
+        ClientVersion.warnIfOld();
         if (isAtLeastOnce) {
+            requireTopic();
             long written = write(false, new PlainOutput(encoder.settings(), encoder.topic()));
             positions.forEach(SourcePosition::moveOn);
             return written;
@@ -110,27 +114,27 @@ final class TopicWriter<T> implements KafkaWriter<T> {
                             + ": read their topics by one reader, Kafka.topics(\"a\", \"b\")");
         }
         try (Admin admin = encoder.settings().admin()) {
-            Duration timeout = TransactionTimeout.of(admin, encoder.settings());
             String cluster = KafkaFailures.get(
                     "asking " + encoder.settings().servers(),
                     admin.describeCluster().clusterId());
             if (positions.isEmpty()) {
                 TransactionOwner owner = TransactionOwner.ofThisProcess();
                 owner.endAbandoned(admin);
-                return write(admin, owner.newId(), timeout, Optional.empty());
+                String output = owner.newId();
+                Duration timeout = prepare(admin, output, Set.of(encoder.topic()));
+                return write(true, new UnmarkedOutput(encoder.settings(), encoder.topic(), timeout, output));
             }
             if (positions.get(0) instanceof KafkaPosition position && position.isIn(cluster)) {
-                RunMark mark = position.mark();
-                long written = write(admin, mark.topic().topic(), timeout, Optional.of(mark));
+                long written = write(admin, position.mark());
                 position.moved();
                 return written;
             }
-            return writeMarked(positions.get(0), timeout, admin);
+            return writeMarked(positions.get(0), admin);
         }
     }
 
     /** What was read elsewhere moves on behind the transaction, which has a mark of the run. */
-    private long writeMarked(SourcePosition position, Duration timeout, Admin admin) {
+    private long writeMarked(SourcePosition position, Admin admin) {
         PositionTopic marks = PositionTopic.of(encoder.settings(), position.name());
         marks.prepare(admin);
         Kept last = marks.read(admin);
@@ -145,26 +149,46 @@ final class TopicWriter<T> implements KafkaWriter<T> {
         }
         position.commitWith(Optional.empty());
         byte[] next = KeptPosition.none().behind(position.run(), List.of()).bytes();
-        long written = write(
-                admin, marks.topic(), timeout, Optional.of(new RunMark(marks, position.run(), last.offset(), next)));
+        long written = write(admin, new RunMark(marks, position.run(), last.offset(), next));
         position.moveOn();
         return written;
     }
 
-    /**
-     * Ends first what was left open by a program that has died, and finds out now what would fail later. Returns when readers see the
-     * messages.
-     */
-    private long write(Admin admin, String transaction, Duration timeout, Optional<RunMark> mark) {
-        TransactionOutput output =
-                new TransactionOutput(encoder.settings(), encoder.topic(), transaction, timeout, mark.orElse(null));
-        try (KafkaTransaction open =
-                KafkaTransaction.open(encoder.settings(), admin, transaction, timeout, output.topics())) {
-            open.requireTopic(encoder.topic());
+    /** Writes a named run, and returns when readers see its messages. */
+    private long write(Admin admin, RunMark mark) {
+        String id = mark.topic().topic();
+        if (Heartbeat.isWriting(admin, id)) {
+            throw new EngineException(
+                    ErrorCode.OUTPUT_NOT_WRITABLE,
+                    "another run of the same name is writing in the transaction " + id
+                            + ": this one has written nothing; start it again when the other one has ended");
         }
-        long written = write(true, output);
-        TransactionEnd.await(admin, transaction, output.topics());
+        Set<String> topics = Set.of(encoder.topic(), id);
+        Duration timeout = prepare(admin, id, topics);
+        long written = write(true, new MarkedOutput(encoder.settings(), encoder.topic(), timeout, mark));
+        TransactionEnd.await(admin, id, topics);
         return written;
+    }
+
+    /**
+     * Aborts a transaction that a dead program left open, and checks the permissions and the topic before the job runs.
+     *
+     * @return the transaction timeout
+     */
+    private Duration prepare(Admin admin, String id, Set<String> topics) {
+        TransactionEnd.settle(admin, id, topics); // Choosing the timeout may erase the last outcome.
+        Duration timeout = TransactionTimeout.of(admin, encoder.settings(), id);
+        try (KafkaTransaction transaction = KafkaTransaction.open(encoder.settings(), admin, id, timeout, topics)) {
+            transaction.requireTopic(encoder.topic());
+        }
+        return timeout;
+    }
+
+    private void requireTopic() {
+        try (Producer<byte[], byte[]> producer = encoder.settings().producer(Map.of())) {
+            KafkaFailures.asking(
+                    "looking for the topic " + encoder.topic(), () -> producer.partitionsFor(encoder.topic()));
+        }
     }
 
     private long write(boolean together, PartitionAction<OutgoingMessage, Long> output) {

@@ -49,7 +49,9 @@ record TransactionOwner(String machine) {
 
     private boolean isAbandoned(String id) {
         return id.startsWith("evenkeel-" + label() + "-")
-                && DirectoryName.parse(id).filter(name -> !name.ownerIsSeen()).isPresent();
+                && DirectoryName.parse(WriteAttempt.outputOf(id))
+                        .filter(name -> !name.ownerIsSeen())
+                        .isPresent();
     }
 
     /** Ends what processes of this machine have left open that died. */

@@ -115,6 +115,10 @@ class KafkaReaderTest {
                 .isEqualTo(range(10, 20));
         Instant twenty = Instant.ofEpochMilli(1_700_000_020_000L);
         assertThat(read(reader(topic).from(twenty).to(twenty.plusSeconds(5)))).isEqualTo(range(20, 25));
+        assertThat(read(reader(topic).from(Instant.ofEpochMilli(-1)).to(Instant.MAX)))
+                .isEqualTo(range(0, 100));
+        assertThat(read(reader(topic).from(Instant.MIN).to(twenty.plusNanos(1))))
+                .isEqualTo(range(0, 21));
         assertThat(read(reader(topic).from(twenty.plusSeconds(1000)))).isEmpty();
         assertThatThrownBy(() -> read(reader(topic).from(twenty).to(twenty.minusSeconds(1))))
                 .hasMessageContaining("ends before that, at 2023-11-14T22:13:39Z");

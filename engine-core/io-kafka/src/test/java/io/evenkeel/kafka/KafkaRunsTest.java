@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.KafkaWriter;
 import io.evenkeel.jdbc.ConnectionFactory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,9 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,8 +27,12 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -194,5 +201,134 @@ class KafkaRunsTest {
     @Test
     void namesAreChecked() {
         assertThatThrownBy(() -> numbers("any", "daily report")).hasMessageContaining("not 'daily report'");
+    }
+
+    /** Moves a name past what it reads now. */
+    private static void advance(Dataset<?> rows) {
+        rows.positions().get(0).moveOn();
+    }
+
+    private void deleteRecords(String topic, int partition, long before) throws Exception {
+        try (Admin admin = broker.admin()) {
+            admin.deleteRecords(Map.of(new TopicPartition(topic, partition), RecordsToDelete.beforeOffset(before)))
+                    .all()
+                    .get();
+        }
+    }
+
+    private Dataset<String> values(KafkaReader reader, String name) {
+        return reader.bootstrap(broker.address()).sinceLastRun(name).values(session, KafkaFormat.text());
+    }
+
+    private KeptPosition stored(String name) {
+        return PositionTopic.of(broker.settings(), name).read().position();
+    }
+
+    private void awaitPartitions(String topic, int count) {
+        try (Admin admin = broker.admin()) {
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> count
+                            == KafkaFailures.ifAvailable(
+                                            "test",
+                                            admin.describeTopics(List.of(topic)).allTopicNames())
+                                    .map(topics -> topics.values()
+                                            .iterator()
+                                            .next()
+                                            .partitions()
+                                            .size())
+                                    .orElse(0));
+        }
+    }
+
+    @Test
+    void recordsThatExpireInNewPartitionsAndTopicsAreLost() throws Exception {
+        String from = topic(1);
+        String added = from + "-added";
+        advance(numbers(from, from));
+        broker.createTopic(added, 1);
+        write(added, 0, 10);
+        deleteRecords(added, 0, 6);
+        assertThatThrownBy(() -> values(Kafka.topicsLike(from + ".*"), from)).hasMessageContaining("up to 6");
+        assertThat(values(Kafka.topics(from, added), from).count())
+                .as("a topic that the program adds starts at its earliest offset")
+                .isEqualTo(4);
+
+        try (Admin admin = broker.admin()) {
+            admin.createPartitions(Map.of(from, NewPartitions.increaseTo(2)))
+                    .all()
+                    .get();
+        }
+        awaitPartitions(from, 2);
+        broker.write(Collections.nCopies(5, new ProducerRecord<>(from, 1, null, new byte[] {'7'})));
+        deleteRecords(from, 1, 3);
+        assertThatThrownBy(() -> numbers(from, from)).hasMessageContaining("up to 3");
+        assertThat(values(Kafka.topic(from).allowLostRecords(), from).count()).isEqualTo(2);
+    }
+
+    @Test
+    void anExpiredPositionIsNotAFirstRun() throws Exception {
+        String from = topic(1);
+        String positions = "evenkeel-position-" + from;
+        broker.createTopic(positions, 1, Map.of("retention.ms", "604800000"));
+        advance(numbers(from, from));
+        try (Admin admin = broker.admin()) {
+            assertThat(new PositionTopicSetup(admin, positions).expiry())
+                    .get()
+                    .asString()
+                    .contains("604800000 ms");
+        }
+        deleteRecords(positions, 0, -1);
+        assertThatThrownBy(() -> numbers(from, from)).hasMessageContaining("has deleted the position");
+    }
+
+    @Test
+    void onlyDeletedTopicsLeaveThePosition() throws Exception {
+        String from = topic(1);
+        String paused = topic(1);
+        String deleted = topic(1);
+        write(deleted, 0, 3);
+        KafkaReader all = Kafka.topics(from, paused, deleted);
+        advance(values(all, from));
+        write(deleted, 3, 5);
+        values(all, from).positions().get(0).commitWith(Optional.empty());
+        broker.deleteTopics(deleted);
+        awaitPartitions(deleted, 0);
+        assertThatThrownBy(() -> numbers(from, from)).as("the pending run").hasMessageContaining("up to 2");
+        advance(values(Kafka.topic(from).allowLostRecords(), from));
+        advance(numbers(from, from));
+        assertThat(stored(from).topics()).containsExactlyInAnyOrder(from, paused);
+    }
+
+    @Test
+    void aPositionWithoutTopicIdsIsContinued() throws Exception {
+        String from = topic(1);
+        write(from, 0, 10);
+        PositionTopic position = PositionTopic.of(broker.settings(), from);
+        try (Admin admin = broker.admin()) {
+            position.prepare(admin);
+        }
+        TopicPart withoutId = new TopicPart(from, Uuid.ZERO_UUID.toString(), 0);
+        position.replace(-1, new KeptPosition("old", Map.of(withoutId, 7L), Optional.empty()));
+        assertThat(numbers(from, from).collect()).isEqualTo(range(7, 10));
+    }
+
+    /** Tagged because a long pause of this JVM makes the live writer look dead. */
+    @Test
+    @Tag("kafka")
+    @SuppressWarnings("try") // the heartbeat only has to be open
+    void aLiveWriterOfTheSameNameIsNotFencedButADeadOneIs() throws Exception {
+        String from = topic(1);
+        String to = topic(1);
+        write(from, 0, 10);
+        KafkaWriter<Long> second = numbers(from, from).writeKafka(to).bootstrap(broker.address());
+        String id = "evenkeel-position-" + from;
+        broker.writeInTransaction(id, List.of(new ProducerRecord<>(to, new byte[] {'7'})), Optional.empty());
+        try (Admin admin = broker.admin();
+                Heartbeat heartbeat = new Heartbeat(admin, id)) {
+            assertThatThrownBy(second::save).hasMessageContaining("another run of the same name is writing");
+        }
+        assertThat(second.save()).isEqualTo(10);
+        assertThat(broker.committed(to)).hasSize(10);
     }
 }

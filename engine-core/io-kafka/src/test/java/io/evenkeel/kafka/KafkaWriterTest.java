@@ -155,7 +155,7 @@ class KafkaWriterTest {
     void whatADeadProgramHasLeftOpenIsEndedByTheNextOne() throws Exception {
         String topic = topic(1);
         String ours = TransactionOwner.ofThisProcess().newId();
-        String ofTheDead = ours.replaceFirst("-\\d+-\\d+-", "-999999999-1700000000000-");
+        String ofTheDead = ours.replaceFirst("-\\d+-\\d+-", "-999999999-1700000000000-") + "/0";
         broker.writeInTransaction(ofTheDead, List.of(new ProducerRecord<>(topic, new byte[] {'7'})), Optional.empty());
         broker.write(List.of(new ProducerRecord<>(topic, new byte[] {'8'})));
         assertThat(broker.committed(topic)).as("readers wait").isEmpty();
@@ -189,6 +189,11 @@ class KafkaWriterTest {
                 .hasMessageContaining("transaction.max.timeout.ms");
         assertThatThrownBy(() -> never.writeKafka("no topic!")
                         .bootstrap(broker.address())
+                        .save())
+                .hasMessageContaining("no topic!");
+        assertThatThrownBy(() -> never.writeKafka("no topic!")
+                        .bootstrap(broker.address())
+                        .atLeastOnce()
                         .save())
                 .hasMessageContaining("no topic!");
         assertThatThrownBy(() -> never.writeKafka(topic).save()).hasMessageContaining("bootstrap(");

@@ -73,6 +73,7 @@ final class TestBroker implements AutoCloseable {
                     broker.session.timeout.ms=4000
                     broker.heartbeat.interval.ms=500
                     log.retention.ms=-1
+                    transaction.max.timeout.ms=400000
                     """.formatted(port, controller, directory.resolve("data")));
     }
 

@@ -1,0 +1,89 @@
+package io.evenkeel.kafka;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.FenceProducersOptions;
+import org.apache.kafka.clients.admin.TransactionDescription;
+import org.apache.kafka.clients.admin.TransactionState;
+
+/**
+ * Shows other runs of the same name that the writer of an open transaction is alive, so that they abort only transactions of dead
+ * programs. A beat increments the producer epoch of a second transactional id. Correctness does not depend on it: a writer that is
+ * mistaken for dead is fenced and writes nothing. Thread-safe.
+ */
+final class Heartbeat implements AutoCloseable {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** A writer that is silent for this long counts as dead. */
+    private static final Duration SILENCE = Duration.ofSeconds(4);
+
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread thread = new Thread(task, "evenkeel-kafka-heartbeat");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    /** Beats until it is closed. */
+    Heartbeat(Admin admin, String transactionalId) {
+        FenceProducersOptions options = new FenceProducersOptions().timeoutMs(Math.toIntExact(SILENCE.toMillis()));
+        Future<?> unused = timer.scheduleWithFixedDelay(
+                () -> admin.fenceProducers(List.of(idOf(transactionalId)), options),
+                INTERVAL.toMillis(),
+                INTERVAL.toMillis(),
+                TimeUnit.MILLISECONDS);
+    }
+
+    /** A name cannot contain a slash, so this is not the id of another name. */
+    private static String idOf(String transactionalId) {
+        return transactionalId + "/heartbeat";
+    }
+
+    /** Whether the id has an open transaction whose writer is alive. Returns at once if none is open. */
+    static boolean isWriting(Admin admin, String transactionalId) {
+        if (!isOpen(admin, transactionalId)) {
+            return false;
+        }
+        Optional<Integer> first = lastBeat(admin, transactionalId);
+        long since = System.nanoTime();
+        while (System.nanoTime() - since < SILENCE.toNanos()) {
+            KafkaFailures.pause("waiting for the transaction " + transactionalId, POLL);
+            boolean hasBeaten = !lastBeat(admin, transactionalId).equals(first);
+            boolean isOpen = isOpen(admin, transactionalId);
+            if (hasBeaten || !isOpen) {
+                return isOpen;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isOpen(Admin admin, String transactionalId) {
+        return describe(admin, transactionalId)
+                .filter(transaction -> transaction.state() == TransactionState.ONGOING)
+                .isPresent();
+    }
+
+    private static Optional<Integer> lastBeat(Admin admin, String transactionalId) {
+        return describe(admin, idOf(transactionalId)).map(TransactionDescription::producerEpoch);
+    }
+
+    /** Empty if the id is unknown, this user may not see it, or the brokers are older than 3.0. */
+    private static Optional<TransactionDescription> describe(Admin admin, String id) {
+        return KafkaFailures.ifAvailable(
+                "describing the transaction " + id,
+                admin.describeTransactions(List.of(id)).description(id));
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}

@@ -1,0 +1,101 @@
+package io.evenkeel.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.internal.operator.RecordedTask;
+import io.evenkeel.internal.record.IteratorRecords;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Of several attempts to write an output without a name, exactly one commits. */
+@ExtendWith(BrokerForTests.class)
+@Timeout(120)
+class WriteAttemptTest {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    private final TestBroker broker;
+    private final String topic = "attempts-" + UUID.randomUUID();
+    private final String output = TransactionOwner.ofThisProcess().newId();
+
+    WriteAttemptTest(TestBroker broker) throws Exception {
+        this.broker = broker;
+        broker.createTopic(topic, 1);
+    }
+
+    private long runTask() throws Exception {
+        OutgoingMessage message = new OutgoingMessage(null, new byte[] {'7'}, null, List.of());
+        return new UnmarkedOutput(broker.settings(), topic, TIMEOUT, output)
+                .run(new IteratorRecords<>(List.of(message, message).iterator()), new RecordedTask(0, 0));
+    }
+
+    private KafkaTransaction flushedTransaction(Admin admin, WriteAttempt attempt) {
+        KafkaTransaction transaction =
+                KafkaTransaction.open(broker.settings(), admin, attempt.transactionalId(), TIMEOUT, Set.of(topic));
+        transaction.begin();
+        transaction.send(new ProducerRecord<>(topic, new byte[] {'1'}));
+        transaction.flush();
+        return transaction;
+    }
+
+    @Test
+    void attemptsAfterACommitWriteNothing() throws Exception {
+        for (int attempt = 0; attempt < 3; attempt++) {
+            assertThat(runTask()).isEqualTo(2);
+        }
+        assertThat(broker.committed(topic)).hasSize(2);
+    }
+
+    @Test
+    void anAttemptThatWasOvertakenCannotCommit() throws Exception {
+        try (Admin admin = broker.admin()) {
+            WriteAttempt slow = new WriteAttempt(admin, output, TIMEOUT);
+            try (KafkaTransaction transaction = flushedTransaction(admin, slow)) {
+                assertThat(runTask()).isEqualTo(2);
+                assertThat(broker.committed(topic)).hasSize(2);
+                assertThatThrownBy(slow::requireLatest).hasMessageContaining("another attempt has taken over");
+                assertThatThrownBy(transaction::commit).isInstanceOf(EngineException.class);
+            }
+        }
+    }
+
+    @Test
+    void anAttemptThatMayCommitIsAwaitedAndNotFenced() {
+        try (Admin admin = broker.admin()) {
+            WriteAttempt first = new WriteAttempt(admin, output, TIMEOUT);
+            try (KafkaTransaction transaction = flushedTransaction(admin, first)) {
+                first.requireLatest();
+                List<String> aborted = new ArrayList<>();
+                AtomicBoolean hasWaited = new AtomicBoolean();
+                Optional<String> committed = new WriteAttempt(admin, output, TIMEOUT)
+                        .endEarlierAttempts(aborted::add, () -> {
+                            if (!hasWaited.getAndSet(true)) {
+                                transaction.commit();
+                            }
+                        });
+                assertThat(committed).contains(first.transactionalId());
+                assertThat(aborted).doesNotContain(first.transactionalId());
+            }
+        }
+    }
+
+    @Test
+    void theTimeoutStepsDownToWhatTheBrokerAccepts() {
+        try (Admin admin = broker.admin()) {
+            assertThat(TransactionTimeout.of(admin, broker.settings(), output)).isEqualTo(Duration.ofSeconds(400));
+            assertThat(TransactionTimeout.longestAccepted(admin, output)).isEqualTo(Duration.ofMinutes(5));
+        }
+    }
+}
