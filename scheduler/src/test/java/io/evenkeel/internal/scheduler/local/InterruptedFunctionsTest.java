@@ -74,9 +74,13 @@ class InterruptedFunctionsTest {
         CALL {
             @Override
             long count(EngineSession session, Dataset<Long> rows, Path output) {
-                return interrupting(
-                                rows.mapAsync(row -> CompletableFuture.supplyAsync(() -> row), AsyncCalls.ordered(8)))
-                        .count();
+                // On two cores the default executor starts a thread for each call, so only some calls are asynchronous.
+                Dataset<Long> answers = rows.mapAsync(
+                        row -> row % 50 == 0
+                                ? CompletableFuture.supplyAsync(() -> row)
+                                : CompletableFuture.completedFuture(row),
+                        AsyncCalls.ordered(8));
+                return interrupting(answers).count();
             }
         },
         PIPE {

@@ -101,10 +101,11 @@ class SampleTest {
     @Test
     void neighbouringPartitionsDrawOtherPlaces() {
         int length = ROWS / PARTITIONS;
+        List<BitSet> samples =
+                LongStream.range(0, SEEDS / 4).mapToObj(this::drawn).toList();
         for (int shift = -3; shift <= 3; shift++) {
             int pairs = 0;
-            for (long seed = 0; seed < SEEDS / 4; seed++) {
-                BitSet drawn = drawn(seed);
+            for (BitSet drawn : samples) {
                 for (int partition = 0; partition + 1 < PARTITIONS; partition++) {
                     BitSet one = drawn.get(partition * length + 3, (partition + 1) * length - 3);
                     BitSet next = drawn.get((partition + 1) * length + 3 + shift, (partition + 2) * length - 3 + shift);
