@@ -2,6 +2,7 @@ package io.evenkeel.internal.file;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.file.StreamSinkOutputs.CommittedFile;
 import io.evenkeel.internal.packing.StoredFile;
 import io.evenkeel.internal.store.FilePath;
 import io.evenkeel.internal.store.FileStatus;
@@ -29,11 +30,9 @@ public final class InputListing {
     /** Directories that tell which files of a table hold its rows, and who writes them. */
     private static final Map<String, String> TABLE_LOGS = Map.of("_delta_log", "Delta Lake", ".hoodie", "Apache Hudi");
 
-    /** The log in which the file sink of Spark's Structured Streaming lists the committed files. */
-    private static final String STREAM_LOG = "_spark_metadata";
-
     private final List<FilePiece> files = new ArrayList<>();
     private final UnfinishedCommits commits = new UnfinishedCommits();
+    private final StreamSinkOutputs streams = new StreamSinkOutputs();
 
     private InputListing() {}
 
@@ -99,7 +98,12 @@ public final class InputListing {
         if (named.isDirectory()) {
             IcebergTables.rejectData(named.path());
             int first = files.size();
-            addDirectory(named.path(), List.of());
+            Optional<List<CommittedFile>> committed = streams.filesOfPartition(named.path());
+            if (committed.isPresent()) {
+                addCommitted(committed.get(), List.of());
+            } else {
+                addDirectory(named.path(), List.of());
+            }
             requireSameColumns(files.subList(first, files.size()));
         } else {
             addFile(named, List.of());
@@ -116,6 +120,10 @@ public final class InputListing {
         List<FileStatus> entries = wholeEntries(directory);
         entries.forEach(entry -> requireNoLog(directory, entry.path().name()));
         IcebergTables.rejectRoot(directory, entries);
+        if (entries.stream().anyMatch(entry -> entry.path().name().equals(StreamSinkLog.NAME))) {
+            addCommitted(streams.filesOf(directory), above);
+            return;
+        }
         boolean isOutput = !above.isEmpty()
                 || entries.stream().anyMatch(entry -> isMark(entry.path().name()));
         Optional<FileStatus> success =
@@ -142,6 +150,14 @@ public final class InputListing {
         }
         if (column != null && above.isEmpty()) {
             requireNoCommitSince(success, directory);
+        }
+    }
+
+    private void addCommitted(List<CommittedFile> committed, List<PathColumn> above) {
+        for (CommittedFile file : committed) {
+            addFile(
+                    file.file(),
+                    Stream.concat(above.stream(), file.columns().stream()).toList());
         }
     }
 
@@ -176,7 +192,7 @@ public final class InputListing {
 
     /** Whether a name is that of a log that lists the valid files of its table. */
     static boolean isTableLog(String name) {
-        return TABLE_LOGS.containsKey(name) || name.equals(STREAM_LOG);
+        return TABLE_LOGS.containsKey(name) || name.equals(StreamSinkLog.NAME);
     }
 
     /** Hadoop's shell gives a file this suffix until it is copied completely. */
@@ -220,13 +236,6 @@ public final class InputListing {
 
     /** Refuses tables that keep files whose rows were replaced or deleted: all files together are none of their states. */
     private static void requireNoLog(FilePath directory, String name) {
-        if (name.equals(STREAM_LOG)) {
-            throw new EngineException(
-                    ErrorCode.INPUT_UNREADABLE,
-                    directory + " was written by a Spark streaming query and may contain files of failed attempts;"
-                            + " only the log in " + name + " tells them apart. Export it as plain files with Spark,"
-                            + " or, if no task ever failed, name its files with " + directory + "/*");
-        }
         String table = TABLE_LOGS.get(name);
         if (table != null) {
             throw new EngineException(

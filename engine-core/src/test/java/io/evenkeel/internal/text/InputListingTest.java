@@ -187,13 +187,6 @@ class InputListingTest {
     }
 
     @Test
-    void theOutputOfASparkStreamingQueryIsRejected() throws Exception {
-        Files.createDirectory(directory.resolve("y/_spark_metadata"));
-        assertFails(directory + "/y", ErrorCode.INPUT_UNREADABLE, "_spark_metadata");
-        assertThat(readBelow("y/*")).containsExactly("y/a.txt");
-    }
-
-    @Test
     void emptyFilesHaveNoRows() throws Exception {
         Path file = Files.createFile(directory.resolve("empty.txt"));
         assertThat(TextLines.read(file, TextLines.options())).isEmpty();
