@@ -95,6 +95,14 @@ public final class CsvReader {
         return with(options.withEscape(escape));
     }
 
+    /**
+     * Skips every line that starts with this character, such as {@code '#'}, above the header and between rows. The character has
+     * no special meaning later in a line, nor at the start of a line inside a quoted field.
+     */
+    public CsvReader comment(char comment) {
+        return with(options.withComment(comment));
+    }
+
     /** How many lines stand above the names of the columns, or above the first row. */
     public CsvReader skipLines(int lines) {
         return with(options.withLinesAbove(lines));

@@ -73,6 +73,23 @@ public final class CsvWriter<T> {
         return new CsvWriter<>(save, look.withHeader(false));
     }
 
+    /**
+     * Writes for the default options of Spark's CSV reader: a backslash escapes quotes and backslashes, and a line break in a field
+     * fails the job. Evenkeel reads such files with {@link CsvReader#escape}.
+     */
+    public CsvWriter<T> sparkCompatible() {
+        return new CsvWriter<>(save, look.sparkCompatible());
+    }
+
+    /**
+     * Keeps spreadsheets from evaluating fields as formulas: a field or column name that starts with {@code =}, {@code +},
+     * {@code -}, {@code @}, a tab or a carriage return gets a leading apostrophe, unless it is a negative number. Other readers
+     * see the apostrophe as part of the value.
+     */
+    public CsvWriter<T> spreadsheetSafe() {
+        return new CsvWriter<>(save, look.spreadsheetSafe());
+    }
+
     /** UTF-8 unless said. */
     public CsvWriter<T> charset(Charset charset) {
         return new CsvWriter<>(save, look.withCharset(charset));

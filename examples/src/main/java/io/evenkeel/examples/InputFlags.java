@@ -27,6 +27,7 @@ public final class InputFlags {
     private static final String SEPARATOR = "--separator";
     private static final String QUOTE = "--quote";
     private static final String ESCAPE = "--escape";
+    private static final String COMMENT = "--comment";
     private static final String SKIP_LINES = "--skip-lines";
     private static final String SKIP_LAST = "--skip-last";
     private static final String HEADER = "--header";
@@ -55,7 +56,8 @@ public final class InputFlags {
               --skip-lines N       that stand above the header              --header yes|no
               --null WORD          for nothing, beside empty fields         --columns all|same, where files differ in them
               --bad-rows fail|skip                                          --malformed refuse|replace|keep, of no text
-              --skip-last N        lines below the last row                 --short-rows fail|fill, with nulls""";
+              --skip-last N        lines below the last row                 --short-rows fail|fill, with nulls
+              --comment CHAR       starts lines that are skipped""";
 
     private InputFlags() {}
 
@@ -75,6 +77,7 @@ public final class InputFlags {
                 SEPARATOR,
                 QUOTE,
                 ESCAPE,
+                COMMENT,
                 SKIP_LINES,
                 SKIP_LAST,
                 HEADER,
@@ -117,6 +120,7 @@ public final class InputFlags {
                 InputFlags::quote,
                 (csv, quote) -> quote.map(csv::quote).orElseGet(csv::withoutQuotes));
         reader = said(reader, arguments, ESCAPE, text -> character(ESCAPE, text), CsvReader::escape);
+        reader = said(reader, arguments, COMMENT, text -> character(COMMENT, text), CsvReader::comment);
         reader = said(reader, arguments, SKIP_LINES, text -> lines(SKIP_LINES, text), CsvReader::skipLines);
         reader = said(reader, arguments, SKIP_LAST, text -> lines(SKIP_LAST, text), CsvReader::skipLastLines);
         reader = said(reader, arguments, NULL, word -> word, CsvReader::nullWord);

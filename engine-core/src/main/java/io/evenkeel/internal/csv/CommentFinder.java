@@ -61,8 +61,8 @@ final class CommentFinder {
         throw new EngineException(
                 ErrorCode.MALFORMED_INPUT,
                 head.name() + " starts with " + comments.size() + (comments.size() == 1 ? " line" : " lines")
-                        + " beginning with '#'. To skip them as comments, use skipLines(" + comments.size()
-                        + "), or on the command line --skip-lines " + comments.size()
+                        + " beginning with '#'. To skip all comments, use " + CsvProblems.COMMENT_OPTION
+                        + "; to skip only these, skipLines(" + comments.size() + ") or --skip-lines " + comments.size()
                         + "; if one of them is the header, give the number of lines above it");
     }
 

@@ -22,15 +22,16 @@ import org.jspecify.annotations.Nullable;
 public final class CsvFormat<T> implements RowFormat<T> {
 
     private final FieldReader<T> fields;
-    private final char separator;
+    private final CsvQuoting quoting;
     private final boolean header;
     private final String charsetName;
     private final Malformed malformed;
 
-    private CsvFormat(FieldReader<T> fields, char separator, boolean header, String charsetName, Malformed malformed) {
+    private CsvFormat(
+            FieldReader<T> fields, CsvQuoting quoting, boolean header, String charsetName, Malformed malformed) {
         TextCharsets.requireWritable(Charset.forName(charsetName));
         this.fields = fields;
-        this.separator = separator;
+        this.quoting = quoting;
         this.header = header;
         this.charsetName = charsetName;
         this.malformed = malformed;
@@ -48,7 +49,11 @@ public final class CsvFormat<T> implements RowFormat<T> {
 
     private static <T> CsvFormat<T> of(FieldReader<T> fields, CsvLook look) {
         return new CsvFormat<>(
-                fields, look.separator(), look.header(), look.charset().name(), look.malformed());
+                fields,
+                new CsvQuoting(look.separator(), look.isSparkCompatible(), look.isSpreadsheetSafe()),
+                look.header(),
+                look.charset().name(),
+                look.malformed());
     }
 
     @Override
@@ -59,7 +64,7 @@ public final class CsvFormat<T> implements RowFormat<T> {
     @Override
     public RowWriter<T> open(OutputStream target, TaskContext context) throws IOException {
         LineWriter lines = new LineWriter(target, Charset.forName(charsetName), malformed);
-        Rows<T> rows = new Rows<>(lines, fields.columns(), fields.open(), separator);
+        Rows<T> rows = new Rows<>(lines, fields.columns(), fields.open(), quoting);
         if (header) {
             rows.writeFields(fields.columns().toArray());
         }
@@ -72,15 +77,15 @@ public final class CsvFormat<T> implements RowFormat<T> {
         private final LineWriter lines;
         private final List<String> columns;
         private final FieldReader.Opened<T> fields;
-        private final char separator;
+        private final CsvQuoting quoting;
         private final StringBuilder line = new StringBuilder();
         private long rows;
 
-        Rows(LineWriter lines, List<String> columns, FieldReader.Opened<T> fields, char separator) {
+        Rows(LineWriter lines, List<String> columns, FieldReader.Opened<T> fields, CsvQuoting quoting) {
             this.lines = lines;
             this.columns = columns;
             this.fields = fields;
-            this.separator = separator;
+            this.quoting = quoting;
         }
 
         @Override
@@ -98,11 +103,11 @@ public final class CsvFormat<T> implements RowFormat<T> {
             line.setLength(0);
             for (int i = 0; i < values.length; i++) {
                 if (i > 0) {
-                    line.append(separator);
+                    line.append(quoting.separator());
                 }
                 Object value = values[i];
                 if (value != null) {
-                    CsvText.append(line, text(value, i), separator, '"');
+                    quoting.append(line, text(value, i));
                 }
             }
             lines.write(line.toString());
@@ -116,6 +121,13 @@ public final class CsvFormat<T> implements RowFormat<T> {
                         "row " + rows + " of the partition has a "
                                 + value.getClass().getTypeName() + " in column '" + columns.get(column)
                                 + "', which has no text in CSV");
+            }
+            if (quoting.breaksRow(text.get())) {
+                throw new EngineException(
+                        ErrorCode.INVALID_ARGUMENT,
+                        "row " + rows + " of the partition has a line break in column '" + columns.get(column)
+                                + "', where Spark's default reader would end the row; write without sparkCompatible()"
+                                + " and read with the options multiLine=true and escape='\"', or write Parquet");
             }
             return text.get();
         }

@@ -125,8 +125,9 @@ record CsvHead(FoundText file, byte[] head, boolean isWhole, CsvOptions options)
 
     /** Whether a blank stands behind each of these characters in the first line. */
     boolean isProse(char character) {
-        for (int i = 0; i < head.length && head[i] != '\n' && head[i] != '\r'; i++) {
-            if (head[i] == character && (i + 1 == head.length || head[i + 1] != ' ')) {
+        String line = firstLine();
+        for (int at = line.indexOf(character); at >= 0; at = line.indexOf(character, at + 1)) {
+            if (!line.startsWith(" ", at + 1)) {
                 return false;
             }
         }
@@ -143,13 +144,26 @@ record CsvHead(FoundText file, byte[] head, boolean isWhole, CsvOptions options)
         return DRAWN.matcher(firstLine()).matches();
     }
 
+    /** Returns the first line that is no comment. */
     private String firstLine() {
-        int at = Math.min(head.length, file.text().dialect().markBytes());
-        int end = at;
+        int at = file.text().dialect().isConverted()
+                ? 0
+                : Math.min(head.length, file.text().dialect().markBytes());
+        while (options.comment() != CsvMarks.NONE && at < head.length && head[at] == options.comment()) {
+            at = endOfLine(at);
+            while (at < head.length && (head[at] == '\n' || head[at] == '\r')) {
+                at++;
+            }
+        }
+        return new String(head, at, endOfLine(at) - at, StandardCharsets.ISO_8859_1);
+    }
+
+    private int endOfLine(int from) {
+        int end = from;
         while (end < head.length && head[end] != '\n' && head[end] != '\r') {
             end++;
         }
-        return new String(head, at, end - at, StandardCharsets.ISO_8859_1);
+        return end;
     }
 
     /** Whether a quote stands somewhere behind a backslash. */

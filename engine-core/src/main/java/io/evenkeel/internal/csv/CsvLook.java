@@ -13,8 +13,16 @@ import java.nio.charset.StandardCharsets;
  * @param header whether each file begins with the names of the columns
  * @param charset UTF-8, ISO-8859-1 or US-ASCII
  * @param malformed what happens to characters that the charset has no bytes for
+ * @param isSparkCompatible whether quotes are escaped with backslashes, and line breaks in fields are rejected
+ * @param isSpreadsheetSafe whether fields that a spreadsheet would evaluate get a leading apostrophe
  */
-public record CsvLook(char separator, boolean header, Charset charset, Malformed malformed) {
+public record CsvLook(
+        char separator,
+        boolean header,
+        Charset charset,
+        Malformed malformed,
+        boolean isSparkCompatible,
+        boolean isSpreadsheetSafe) {
 
     /** Refuses separators that could not be told from what they separate. */
     public CsvLook {
@@ -28,22 +36,30 @@ public record CsvLook(char separator, boolean header, Charset charset, Malformed
 
     /** Commas, a header, UTF-8. */
     public static CsvLook of(Malformed malformed) {
-        return new CsvLook(',', true, StandardCharsets.UTF_8, malformed);
+        return new CsvLook(',', true, StandardCharsets.UTF_8, malformed, false, false);
     }
 
     public CsvLook withSeparator(char changed) {
-        return new CsvLook(changed, header, charset, malformed);
+        return new CsvLook(changed, header, charset, malformed, isSparkCompatible, isSpreadsheetSafe);
     }
 
     public CsvLook withHeader(boolean changed) {
-        return new CsvLook(separator, changed, charset, malformed);
+        return new CsvLook(separator, changed, charset, malformed, isSparkCompatible, isSpreadsheetSafe);
     }
 
     public CsvLook withCharset(Charset changed) {
-        return new CsvLook(separator, header, changed, malformed);
+        return new CsvLook(separator, header, changed, malformed, isSparkCompatible, isSpreadsheetSafe);
     }
 
     public CsvLook withMalformed(Malformed changed) {
-        return new CsvLook(separator, header, charset, changed);
+        return new CsvLook(separator, header, charset, changed, isSparkCompatible, isSpreadsheetSafe);
+    }
+
+    public CsvLook sparkCompatible() {
+        return new CsvLook(separator, header, charset, malformed, true, isSpreadsheetSafe);
+    }
+
+    public CsvLook spreadsheetSafe() {
+        return new CsvLook(separator, header, charset, malformed, isSparkCompatible, true);
     }
 }

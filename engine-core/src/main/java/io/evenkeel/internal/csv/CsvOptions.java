@@ -3,6 +3,7 @@ package io.evenkeel.internal.csv;
 import io.evenkeel.config.ByteSize;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.file.HeapLimit;
 import io.evenkeel.internal.text.TextOptions;
 import io.evenkeel.internal.text.TextSettings;
 import java.io.Serializable;
@@ -17,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class CsvOptions implements Serializable {
 
     private static final long serialVersionUID = 1;
-
-    /** A row takes no more than one part in so many of the heap. */
-    private static final int HEAP_PARTS = 8;
 
     private final Said said;
 
@@ -36,6 +34,7 @@ public final class CsvOptions implements Serializable {
         private @Nullable Character separator;
         private @Nullable Character quote;
         private @Nullable Character escape;
+        private char comment = CsvMarks.NONE;
         private @Nullable Integer linesAbove;
         private @Nullable Integer linesBelow;
         private boolean hasHeader = true;
@@ -56,6 +55,7 @@ public final class CsvOptions implements Serializable {
             this.separator = other.separator;
             this.quote = other.quote;
             this.escape = other.escape;
+            this.comment = other.comment;
             this.linesAbove = other.linesAbove;
             this.linesBelow = other.linesBelow;
             this.hasHeader = other.hasHeader;
@@ -122,6 +122,16 @@ public final class CsvOptions implements Serializable {
                     "the escape character must be an ASCII character that separates nothing, not '" + changed + "'");
         }
         return with(options -> options.escape = changed);
+    }
+
+    /** Skips lines that start with this character. */
+    public CsvOptions withComment(char changed) {
+        if (!isMark(changed) || changed <= ' ') {
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "the comment character must be a visible ASCII character, not '" + changed + "'");
+        }
+        return with(options -> options.comment = changed);
     }
 
     /** How many lines stand above the header. */
@@ -203,6 +213,11 @@ public final class CsvOptions implements Serializable {
         return Optional.ofNullable(said.escape);
     }
 
+    /** Returns the comment character, or {@link CsvMarks#NONE}. */
+    char comment() {
+        return said.comment;
+    }
+
     Optional<Integer> linesAbove() {
         return Optional.ofNullable(said.linesAbove);
     }
@@ -237,8 +252,7 @@ public final class CsvOptions implements Serializable {
 
     /** The longest row that is read: no more than a part of the heap, too. */
     int maxRowBytes() {
-        long heapPart = Runtime.getRuntime().maxMemory() / HEAP_PARTS;
-        return (int) Math.min(heapPart, Math.min(said.maxRowBytes, said.text.maxLineBytes()));
+        return Math.min(HeapLimit.lineBytes(), Math.min(said.maxRowBytes, said.text.maxLineBytes()));
     }
 
     /** What lets longer rows be read than so many bytes, which is the limit. */
@@ -246,8 +260,6 @@ public final class CsvOptions implements Serializable {
         if (limit == said.maxRowBytes) {
             return "raise " + CsvSettings.MAX_ROW_LENGTH.key();
         }
-        return limit == said.text.maxLineBytes()
-                ? "raise " + TextSettings.MAX_LINE_LENGTH.key()
-                : "give the process more memory, of which a row may fill one part in " + HEAP_PARTS;
+        return limit == said.text.maxLineBytes() ? "raise " + TextSettings.MAX_LINE_LENGTH.key() : HeapLimit.REMEDY;
     }
 }

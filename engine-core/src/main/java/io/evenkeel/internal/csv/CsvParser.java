@@ -1,10 +1,10 @@
 package io.evenkeel.internal.csv;
 
-import io.evenkeel.config.ByteSize;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.column.PlainNumbers;
 import io.evenkeel.internal.column.Slices;
+import io.evenkeel.internal.file.HeapLimit;
 import io.evenkeel.internal.packing.ByteFeed;
 import io.evenkeel.internal.text.CharsetProblem;
 import io.evenkeel.internal.text.LineDecoder;
@@ -23,47 +23,34 @@ import org.jspecify.annotations.Nullable;
  * Takes the rows of a piece of a file apart into fields, byte by byte, in the states of {@link CsvState}. A row belongs to
  * the piece in which its first byte lies. Fields become text only when they are asked for. Confined to the task's thread;
  * closes its bytes.
- *
- * <p>Longer than most files, since all of it works on one buffer, which a row may move at any byte.
  */
 final class CsvParser implements AutoCloseable {
 
-    private static final String NOT_CLOSED =
-            "a quote is not closed; where quotes are characters like any other, say withoutQuotes(), or on the command"
-                    + " line --quote none";
+    private static final int END = CsvBuffer.END;
 
-    /** What stands behind the last byte: no byte has this value. */
-    private static final int END = Integer.MIN_VALUE;
+    /** The heap that the index of a field needs while its arrays grow. */
+    private static final int BYTES_PER_FIELD = 16;
 
     private final String file;
-    private final ByteFeed bytes;
+    private final CsvBuffer input;
     private final CsvDialect dialect;
     private final CsvOptions options;
     private final byte separator;
 
-    /** A value that no byte has where there is none; the same goes for the escape character. */
+    /** A value that no byte has where there is none; the same goes for the escape and comment characters. */
     private final int quote;
 
     private final int escape;
     private final boolean escapesPlain;
     private final boolean hasBlanks;
-    private final int maxRowBytes;
+    private final int comment;
+    private final int maxFields;
 
     /** The byte that is counted to tell on which line a row is. */
     private final byte lineByte;
 
     /** Rows that start here or later belong to the next piece. */
     private final long end;
-
-    /** What is read and not yet given; {@code buffer[next]} is the first byte of the row, or of the next one. */
-    private byte[] buffer;
-
-    private final int bufferBytes;
-    private int next;
-    private int limit;
-
-    /** The place of {@code buffer[0]} in the unpacked file. */
-    private long offset;
 
     private final CsvFields fields;
     private int rowLength;
@@ -96,8 +83,6 @@ final class CsvParser implements AutoCloseable {
             CsvOptions options,
             int bufferBytes) {
         this.file = file;
-        this.bytes = bytes;
-        this.offset = offset;
         this.end = end;
         this.line = line;
         this.nextLine = line;
@@ -112,10 +97,15 @@ final class CsvParser implements AutoCloseable {
         LineDecoder decoder =
                 TextCharsets.decoder(dialect.text(), options.text().malformed());
         this.fields = new CsvFields(decoder, marks, dialect.nullWords());
-        this.maxRowBytes = options.maxRowBytes();
+        this.comment = marks.comment() == CsvMarks.NONE ? END : marks.comment();
+        this.maxFields = HeapLimit.lineBytes() / BYTES_PER_FIELD;
         this.lineByte = lineByte(dialect);
-        this.bufferBytes = bufferBytes;
-        this.buffer = new byte[bufferBytes + FieldStops.BLOCK];
+        this.input = new CsvBuffer(
+                bytes,
+                offset,
+                bufferBytes,
+                options.maxRowBytes(),
+                () -> malformed(CsvProblems.tooLong(isQuoted, options)));
     }
 
     /** What ends lines in a file: carriage returns do where nothing else does. */
@@ -146,32 +136,29 @@ final class CsvParser implements AutoCloseable {
             value = byteAt(++at);
         }
         int skipped = at + lineEnd(at, value); // which may move what is in the buffer
-        next += skipped;
+        input.consume(skipped);
     }
 
     /** Goes to the first place at which a row starts, given the state at the place where it stands. */
     void skipToRow(CsvState before) throws IOException {
         CsvState state = before;
         while (state != CsvState.ROW_START && position() < end) {
-            if (next == limit && !fill(0)) {
+            int value = byteAt(0);
+            if (value == END || (state == CsvState.AFTER_CARRIAGE_RETURN && value != '\n')) {
                 return;
             }
-            byte value = buffer[next];
-            if (state == CsvState.AFTER_CARRIAGE_RETURN && value != '\n') {
-                return;
-            }
-            state = state.next(CsvState.ByteClass.of(value, dialect.marks()));
+            state = state.next(CsvState.ByteClass.of((byte) value, dialect.marks()));
             nextLine += value == lineByte ? 1 : 0;
-            next++;
+            input.consume(1);
         }
     }
 
     /** Skips so many bytes and lines, which were read before. */
     void skip(long count, long lines) throws IOException {
         long left = count;
-        while (left > 0 && (next < limit || fill(0))) {
-            int step = (int) Math.min(left, limit - next);
-            next += step;
+        while (left > 0 && byteAt(0) != END) {
+            int step = (int) Math.min(left, input.limit() - input.start());
+            input.consume(step);
             left -= step;
         }
         nextLine += lines;
@@ -179,12 +166,11 @@ final class CsvParser implements AutoCloseable {
 
     /** Steps to the next row; false behind the last one. */
     boolean advance() throws IOException {
-        next += rowLength;
+        input.consume(rowLength);
         rowLength = 0;
         fields.clear();
         problem = null;
-        line = nextLine;
-        if (position() >= end || (next == limit && !fill(0))) {
+        if (!skipComments()) {
             return false;
         }
         int at = 0;
@@ -196,6 +182,9 @@ final class CsvParser implements AutoCloseable {
                 rowLength = at + lineEnd(at, stop);
                 return true;
             }
+            if (fields.count() > maxFields) {
+                throw malformed(CsvProblems.tooManyFields(maxFields));
+            }
             at++;
             while (hasBlanks && byteAt(at) == ' ') {
                 at++;
@@ -203,32 +192,44 @@ final class CsvParser implements AutoCloseable {
         }
     }
 
+    /** Skips comment lines; returns whether a row of this piece follows. */
+    private boolean skipComments() throws IOException {
+        while (true) {
+            line = nextLine;
+            int first = position() >= end ? END : byteAt(0);
+            if (first == END || first != comment) {
+                return first != END;
+            }
+            skipLine();
+        }
+    }
+
     /** What finds plain rows of so many columns; none where lines or fields end in unusual ways. */
     Optional<PlainRows> plainRows(int columns) {
         return columns == 0 || hasBlanks || escapesPlain || lineByte != '\n'
                 ? Optional.empty()
-                : Optional.of(new PlainRows(columns, separator, quote, escape));
+                : Optional.of(new PlainRows(columns, separator, quote, escape, comment));
     }
 
     /** Finds the next rows, as far as they are plain and lie in the buffer. They are read when it {@link #leave}s them. */
     void find(PlainRows rows, int most) throws IOException {
-        next += rowLength;
+        input.consume(rowLength);
         rowLength = 0;
         findInBuffer(rows, most);
         if (rows.isCut() && position() < end) {
-            fill(limit - next); // which moves the bytes, also where there are no more
+            input.fill(input.limit() - input.start()); // which moves the bytes, also where there are no more
             findInBuffer(rows, most);
         }
     }
 
     private void findInBuffer(PlainRows rows, int most) {
-        rows.find(buffer, next, limit, (int) Math.min(limit, end - offset), most);
+        rows.find(input.bytes(), input.start(), input.limit(), input.indexOf(end), most);
     }
 
     /** Stands at one field of one of the rows that were found; it knows no others then. */
     void standAt(PlainRows rows, int row, int field) {
-        next = rows.start(row);
-        rowLength = rows.start(row + 1) - next;
+        input.startAt(rows.start(row));
+        rowLength = rows.start(row + 1) - input.start();
         line = nextLine + row;
         if (field >= 0 && field < rows.columns()) {
             int start = rows.start(field, row);
@@ -236,7 +237,7 @@ final class CsvParser implements AutoCloseable {
             int marks = rows.isQuoted(start, end) ? 1 : 0;
             fields.setOnly(
                     field,
-                    start + marks - next,
+                    start + marks - input.start(),
                     end - start - 2 * marks,
                     marks == 0 ? CsvFields.PLAIN : rows.hasDoubled(start, end) ? CsvFields.DOUBLED : CsvFields.QUOTED);
         }
@@ -244,7 +245,7 @@ final class CsvParser implements AutoCloseable {
 
     /** Stands behind so many of the rows that were found. */
     void leave(PlainRows rows, int count) {
-        next = rows.start(count);
+        input.startAt(rows.start(count));
         rowLength = 0;
         nextLine += count;
     }
@@ -267,26 +268,26 @@ final class CsvParser implements AutoCloseable {
         if (escapesPlain) {
             return plainFieldWithEscapes(start, at);
         }
-        int i = next + at;
+        int i = input.start() + at;
         while (true) {
             i = endOfPlain(i);
-            int reached = i - next;
-            if (i < limit) {
+            int reached = i - input.start();
+            if (i < input.limit()) {
                 fields.add(start, reached - start, kind);
                 return reached;
             }
-            if (!fill(reached)) {
+            if (!input.fill(reached)) {
                 fields.add(start, reached - start, kind);
                 return reached;
             }
-            i = next + reached;
+            i = input.start() + reached;
         }
     }
 
     /** Where in the buffer the next separator or line end stands, or its end. */
     private int endOfPlain(int from) {
-        byte[] read = buffer;
-        int end = limit;
+        byte[] read = input.bytes();
+        int end = input.limit();
         byte between = separator;
         int i = from;
         while (i < end) {
@@ -320,22 +321,22 @@ final class CsvParser implements AutoCloseable {
     private int quotedField(int start) throws IOException {
         byte kind = CsvFields.QUOTED;
         isQuoted = true;
-        int i = next + start + 1;
+        int i = input.start() + start + 1;
         while (true) {
             i = endOfQuoted(i);
-            int at = i - next;
-            if (at + next == limit && !fill(at)) {
+            int at = i - input.start();
+            if (at + input.start() == input.limit() && !input.fill(at)) {
                 isQuoted = false;
-                problem = NOT_CLOSED;
+                problem = CsvProblems.NOT_CLOSED;
                 fields.add(start, at - start, CsvFields.PLAIN);
                 return at;
             }
-            if (buffer[next + at] == escape) {
+            if (input.bytes()[input.start() + at] == escape) {
                 kind = CsvFields.ESCAPED;
                 int escaped = byteAt(at + 1);
                 nextLine += escaped == lineByte ? 1 : 0;
                 at += escaped == END ? 1 : 2;
-            } else if (buffer[next + at] == quote) {
+            } else if (input.bytes()[input.start() + at] == quote) {
                 int following = byteAt(at + 1);
                 if (following != quote) {
                     return close(start, at, kind, following);
@@ -343,14 +344,14 @@ final class CsvParser implements AutoCloseable {
                 kind = kind == CsvFields.ESCAPED ? CsvFields.ESCAPED : CsvFields.DOUBLED;
                 at += 2;
             }
-            i = next + at;
+            i = input.start() + at;
         }
     }
 
     /** Where in the buffer the next quote or escape character stands, or its end. */
     private int endOfQuoted(int from) {
-        byte[] read = buffer;
-        int end = limit;
+        byte[] read = input.bytes();
+        int end = input.limit();
         int closing = quote;
         int escaping = escape;
         byte ending = lineByte;
@@ -374,17 +375,15 @@ final class CsvParser implements AutoCloseable {
             fields.add(start + 1, at - start - 1, kind);
             return at + 1;
         }
-        problem = escape == END && at > start + 1 && buffer[next + at - 1] == '\\'
-                ? "a quote stands behind a backslash and text behind it; where backslashes mean that quotes are part"
-                        + " of the field, say escape('\\\\'), or on the command line --escape '\\'"
-                : "text stands behind a closing quote; where quotes are characters like any other, say"
-                        + " withoutQuotes(), or on the command line --quote none";
+        problem = escape == END && at > start + 1 && input.bytes()[input.start() + at - 1] == '\\'
+                ? CsvProblems.TEXT_AFTER_ESCAPED_QUOTE
+                : CsvProblems.TEXT_AFTER_QUOTE;
         return plainField(start, at + 1, CsvFields.PLAIN);
     }
 
     /** The byte at a place in the row, as its value from -128 to 127; a value that no byte has behind the end. */
     private int byteAt(int at) throws IOException {
-        return next + at < limit || fill(at) ? buffer[next + at] : END;
+        return input.byteAt(at);
     }
 
     int fields() {
@@ -398,9 +397,10 @@ final class CsvParser implements AutoCloseable {
 
     /** Whether the row is a line without anything but blanks and tabs. */
     boolean isBlank() {
-        for (int i = next; i < next + rowLength; i++) {
-            boolean isEndOfOldFiles = buffer[i] == 0 || buffer[i] == 0x1A;
-            if (buffer[i] != ' ' && buffer[i] != '\t' && buffer[i] != '\n' && buffer[i] != '\r' && !isEndOfOldFiles) {
+        for (int at = 0; at < rowLength; at++) {
+            byte value = input.bytes()[input.start() + at];
+            boolean isEndOfOldFiles = value == 0 || value == 0x1A;
+            if (value != ' ' && value != '\t' && value != '\n' && value != '\r' && !isEndOfOldFiles) {
                 return false;
             }
         }
@@ -414,8 +414,8 @@ final class CsvParser implements AutoCloseable {
 
     /** Whether all fields are empty. */
     boolean isEmpty() {
-        for (int i = next; i < next + rowLength; i++) {
-            if (buffer[i] != separator && (buffer[i] > ' ' || buffer[i] < 0)) {
+        for (int i = input.start(); i < input.start() + rowLength; i++) {
+            if (input.bytes()[i] != separator && (input.bytes()[i] > ' ' || input.bytes()[i] < 0)) {
                 return false;
             }
         }
@@ -443,12 +443,7 @@ final class CsvParser implements AutoCloseable {
         if (problem != null || count == columns || (count < columns && options.fillsShortRows())) {
             return problem();
         }
-        return Optional.of("it has " + count + (count == 1 ? " field" : " fields") + " and not " + columns
-                + (buffer[next] == '#' ? "; if it is a comment, skipBadRows() leaves it out" : "")
-                + (count < columns
-                        ? "; where empty fields may be missing at the end of a row, say fillShortRows(), or on the"
-                                + " command line --short-rows fill"
-                        : ""));
+        return Optional.of(CsvProblems.fieldCount(count, columns, input.bytes()[input.start()] == '#'));
     }
 
     /** On which line the row at hand starts. */
@@ -463,7 +458,7 @@ final class CsvParser implements AutoCloseable {
 
     /** Where the row behind the one at hand starts. */
     long position() {
-        return offset + next + rowLength;
+        return input.position() + rowLength;
     }
 
     /** In how many fields bytes were replaced or kept so far. */
@@ -474,7 +469,7 @@ final class CsvParser implements AutoCloseable {
     /** A field's text; null for one that is empty without quotes, or says the word for "nothing" without quotes. */
     @Nullable
     String text(int field) throws MalformedLineException {
-        return fields.text(field, buffer, next);
+        return fields.text(field, input.bytes(), input.start());
     }
 
     /** Whether all rows have the same text in a field, whatever stands there. */
@@ -499,18 +494,18 @@ final class CsvParser implements AutoCloseable {
 
     /** The whole number that a field is, or {@link PlainNumbers#NO_WHOLE}. */
     long whole(int field) {
-        return fields.whole(field, buffer, next);
+        return fields.whole(field, input.bytes(), input.start());
     }
 
     /** The number that a field is, or NaN. */
     double decimal(int field, boolean mayHavePoint) {
-        return fields.decimal(field, buffer, next, mayHavePoint);
+        return fields.decimal(field, input.bytes(), input.start(), mayHavePoint);
     }
 
     /** What a field's bytes were read as before, null if that is not known. */
     @Nullable
     Object seen(int field, ValueCache cache) {
-        return fields.seen(field, buffer, next, cache);
+        return fields.seen(field, input.bytes(), input.start(), cache);
     }
 
     /** What to throw where a field can be read in two ways. */
@@ -526,17 +521,26 @@ final class CsvParser implements AutoCloseable {
         Charset charset = dialect.text().isConverted()
                 ? StandardCharsets.UTF_8
                 : dialect.text().charset();
-        String text = new String(buffer, next, length, charset).stripTrailing();
+        String text = new String(input.bytes(), input.start(), length, charset).stripTrailing();
         return length < rowLength ? text + "…" : text;
     }
 
     /** What to throw, or to say of the row, where a field has bytes that are no text. */
     BadFieldException noText(int field, String column, MalformedLineException e) {
-        int start = next + fields.start(field);
+        byte[] bytes = input.bytes();
+        int from = input.start();
+        int to = from + rowLength;
         boolean isSaid = options.text().charsetName() != null;
-        if (CharsetProblem.isOfOtherCharset(dialect.text(), isSaid, buffer, next, next + rowLength)) {
+        if (CharsetProblem.isOfOtherCharset(dialect.text(), isSaid, bytes, from, to)) {
             throw CharsetProblem.of(
-                    file, "line " + line, dialect.text(), isSaid, buffer, next, next + rowLength, start + e.index());
+                    file,
+                    "line " + line,
+                    dialect.text(),
+                    isSaid,
+                    bytes,
+                    from,
+                    to,
+                    from + fields.start(field) + e.index());
         }
         return new BadFieldException(
                 column,
@@ -546,68 +550,12 @@ final class CsvParser implements AutoCloseable {
                         + " it by charset(…), or on the command line --charset");
     }
 
-    /** Reads more, so that there is a byte at this place behind {@code next}; false at the end. */
-    private boolean fill(int at) throws IOException {
-        if (limit - next > maxRowBytes) {
-            throw tooLong();
-        }
-        if (next > 0 || limit == capacity()) {
-            int kept = limit - next;
-            byte[] target = roomFor(kept);
-            System.arraycopy(buffer, next, target, 0, kept);
-            buffer = target;
-            offset += next;
-            next = 0;
-            limit = kept;
-        }
-        while (limit <= at) {
-            int read = bytes.read(buffer, limit, capacity() - limit);
-            if (read < 0) {
-                return false;
-            }
-            limit += read;
-        }
-        return true;
-    }
-
-    /** How many bytes the buffer takes: the rest of it is there to be looked at with the last ones. */
-    private int capacity() {
-        return buffer.length - FieldStops.BLOCK;
-    }
-
-    /** The buffer itself, or a larger one where a row fills more than half of it. */
-    private byte[] roomFor(int kept) {
-        if (kept < capacity() / 2) {
-            return buffer;
-        }
-        long wanted = Math.min(2L * Math.max(kept, bufferBytes), Math.max(bufferBytes, maxRowBytes + 2L));
-        try {
-            return wanted > capacity()
-                    ? new byte[(int) Math.min(Integer.MAX_VALUE, Math.max(wanted, kept + 1L) + FieldStops.BLOCK)]
-                    : buffer;
-        } catch (OutOfMemoryError e) {
-            EngineException failure = tooLong();
-            failure.initCause(e);
-            throw failure;
-        }
-    }
-
-    private EngineException tooLong() {
-        String length = new ByteSize(maxRowBytes).toString();
-        return new EngineException(
-                ErrorCode.MALFORMED_INPUT,
-                file + ": line " + line + ": "
-                        + (isQuoted
-                                ? "a quote is not closed, nor does anything close it in the " + length
-                                        + " behind it; mend it, or where quotes are characters like any other say"
-                                        + " withoutQuotes(), or on the command line --quote none; where rows are that"
-                                        + " long "
-                                : "the row is longer than " + length + "; if rows are meant to be that long ")
-                        + options.raisingRowLength(maxRowBytes));
+    private EngineException malformed(String reason) {
+        return new EngineException(ErrorCode.MALFORMED_INPUT, file + ": line " + line + ": " + reason);
     }
 
     @Override
     public void close() throws IOException {
-        bytes.close();
+        input.close();
     }
 }

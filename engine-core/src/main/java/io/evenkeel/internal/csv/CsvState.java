@@ -24,7 +24,9 @@ enum CsvState {
     /** Behind an escape character in quotes. */
     ESCAPE_IN_QUOTED(6),
     /** Behind an escape character in a field that is not quoted. */
-    ESCAPE_IN_PLAIN(7);
+    ESCAPE_IN_PLAIN(7),
+    /** In a line that starts with the comment character; quotes and separators have no meaning here. */
+    COMMENT(8);
 
     private final int number;
 
@@ -48,7 +50,9 @@ enum CsvState {
         ESCAPE_OF_QUOTED(5),
         ESCAPE(6),
         /** A blank where it belongs to the separator before it. */
-        BLANK(7);
+        BLANK(7),
+        /** The comment character, which is special only as the first byte of a row. */
+        COMMENT_MARK(8);
 
         private final int number;
 
@@ -72,6 +76,9 @@ enum CsvState {
             if (value == marks.escape() && marks.escape() != CsvMarks.NONE) {
                 return marks.escapesPlain() ? ESCAPE : ESCAPE_OF_QUOTED;
             }
+            if (value == marks.comment() && marks.comment() != CsvMarks.NONE) {
+                return COMMENT_MARK;
+            }
             if (value == ' ' && marks.hasBlanks()) {
                 return BLANK;
             }
@@ -91,7 +98,13 @@ enum CsvState {
                 switch (byteClass) {
                     case QUOTE -> QUOTE_IN_QUOTED;
                     case ESCAPE, ESCAPE_OF_QUOTED -> ESCAPE_IN_QUOTED;
-                    case SEPARATOR, CARRIAGE_RETURN, LINE_FEED, OTHER, BLANK -> QUOTED;
+                    case SEPARATOR, CARRIAGE_RETURN, LINE_FEED, OTHER, BLANK, COMMENT_MARK -> QUOTED;
+                };
+            case COMMENT ->
+                switch (byteClass) {
+                    case CARRIAGE_RETURN -> AFTER_CARRIAGE_RETURN;
+                    case LINE_FEED -> ROW_START;
+                    case SEPARATOR, QUOTE, ESCAPE, ESCAPE_OF_QUOTED, OTHER, BLANK, COMMENT_MARK -> COMMENT;
                 };
             case ROW_START, AFTER_CARRIAGE_RETURN, FIELD_START, PLAIN, QUOTE_IN_QUOTED ->
                 switch (byteClass) {
@@ -102,6 +115,7 @@ enum CsvState {
                     case ESCAPE -> ESCAPE_IN_PLAIN;
                     case OTHER, ESCAPE_OF_QUOTED -> PLAIN;
                     case BLANK -> this == FIELD_START ? FIELD_START : PLAIN;
+                    case COMMENT_MARK -> this == ROW_START || this == AFTER_CARRIAGE_RETURN ? COMMENT : PLAIN;
                 };
         };
     }

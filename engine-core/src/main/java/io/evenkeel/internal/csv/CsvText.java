@@ -6,7 +6,6 @@ import java.math.BigInteger;
 import java.time.temporal.TemporalAccessor;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /** Values as fields: what is written is read back as the same value. Stateless. */
 final class CsvText {
@@ -43,35 +42,5 @@ final class CsvText {
                 || value instanceof Number
                 || value instanceof UUID;
         return plain ? Optional.of(value.toString()) : Optional.empty();
-    }
-
-    /** Puts a field behind a line: nothing for null, in quotes where it is needed to read the same text again. */
-    static void append(StringBuilder line, @Nullable String text, char separator, char quote) {
-        if (text == null) {
-            return;
-        }
-        if (!needsQuotes(text, separator, quote)) {
-            line.append(text);
-            return;
-        }
-        line.append(quote);
-        for (int i = 0; i < text.length(); i++) {
-            char character = text.charAt(i);
-            if (character == quote) {
-                line.append(quote);
-            }
-            line.append(character);
-        }
-        line.append(quote);
-    }
-
-    private static boolean needsQuotes(String text, char separator, char quote) {
-        for (int i = 0; i < text.length(); i++) {
-            char character = text.charAt(i);
-            if (character == separator || character == quote || character == '\n' || character == '\r') {
-                return true;
-            }
-        }
-        return text.isEmpty() || text.charAt(0) == ' ' || text.charAt(0) == '\uFEFF' || text.equals("\\N");
     }
 }

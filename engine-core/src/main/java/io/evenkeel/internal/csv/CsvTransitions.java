@@ -3,9 +3,11 @@ package io.evenkeel.internal.csv;
 import io.evenkeel.internal.csv.CsvState.ByteClass;
 import io.evenkeel.internal.text.ByteSearch;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What a stretch of bytes does to the state before it, for all states at once, by looking up bytes in a table.
@@ -14,18 +16,18 @@ import java.util.Map;
  * numbered and the extension of each by each class of byte is a table. This lets the pieces of a file be looked at side by
  * side; put together in order, they tell the state at each cut. (Ladner and Fischer, "Parallel prefix computation", 1980.)
  *
- * <p>A function is packed into an int: three bits for each state, the state that it leads to. Immutable.
+ * <p>A function is packed into a long: four bits for each state, the state that it leads to. Immutable.
  */
 final class CsvTransitions {
 
     private static final CsvState[] STATES = CsvState.values();
     private static final ByteClass[] CLASSES = ByteClass.values();
-    private static final int BITS = 3;
+    private static final int BITS = 4;
 
     /** The function of no bytes has the number 0. */
     static final int START = 0;
 
-    private final int[] functions;
+    private final long[] functions;
 
     /** The number of function {@code f} extended by class {@code c} stands at {@code f * classes + c}. */
     private final int[] extended;
@@ -38,19 +40,22 @@ final class CsvTransitions {
     private final byte quote;
 
     CsvTransitions(CsvMarks marks) {
-        hasQuotesOnly = marks.escape() == CsvMarks.NONE && !marks.hasBlanks();
+        hasQuotesOnly = marks.escape() == CsvMarks.NONE && !marks.hasBlanks() && marks.comment() == CsvMarks.NONE;
         quote = (byte) marks.quote();
+        Set<ByteClass> occurring = EnumSet.noneOf(ByteClass.class);
         for (int i = 0; i < 256; i++) {
-            classOfByte[i] = (byte) ByteClass.of((byte) i, marks).number();
+            ByteClass byteClass = ByteClass.of((byte) i, marks);
+            classOfByte[i] = (byte) byteClass.number();
+            occurring.add(byteClass);
         }
-        Map<Integer, Integer> numbers = new HashMap<>();
-        List<Integer> known = new ArrayList<>();
-        known.add(identity());
-        numbers.put(identity(), START);
+        Map<Long, Integer> numbers = new HashMap<>();
+        List<Long> known = new ArrayList<>();
+        known.add(identity(marks));
+        numbers.put(known.get(0), START);
         List<Integer> table = new ArrayList<>();
         for (int i = 0; i < known.size(); i++) {
             for (ByteClass byteClass : CLASSES) {
-                int function = extend(known.get(i), byteClass);
+                long function = occurring.contains(byteClass) ? extend(known.get(i), byteClass) : known.get(i);
                 Integer number = numbers.get(function);
                 if (number == null) {
                     number = known.size();
@@ -60,22 +65,24 @@ final class CsvTransitions {
                 table.add(number);
             }
         }
-        functions = known.stream().mapToInt(Integer::intValue).toArray();
+        functions = known.stream().mapToLong(Long::longValue).toArray();
         extended = table.stream().mapToInt(Integer::intValue).toArray();
     }
 
-    private static int identity() {
-        int function = 0;
+    /** Without a comment character no byte is in a comment, and that state needs no functions of its own. */
+    private static long identity(CsvMarks marks) {
+        long function = 0;
         for (CsvState state : STATES) {
-            function |= state.number() << (BITS * state.number());
+            boolean isUnreachable = state == CsvState.COMMENT && marks.comment() == CsvMarks.NONE;
+            function |= (long) (isUnreachable ? CsvState.PLAIN : state).number() << (BITS * state.number());
         }
         return function;
     }
 
-    private static int extend(int function, ByteClass byteClass) {
-        int changed = 0;
+    private static long extend(long function, ByteClass byteClass) {
+        long changed = 0;
         for (CsvState from : STATES) {
-            changed |= apply(function, from).next(byteClass).number() << (BITS * from.number());
+            changed |= (long) apply(function, from).next(byteClass).number() << (BITS * from.number());
         }
         return changed;
     }
@@ -110,12 +117,12 @@ final class CsvTransitions {
     }
 
     /** The function with this number, packed. */
-    int function(int number) {
+    long function(int number) {
         return functions[number];
     }
 
     /** The state behind a stretch, by the state before it. */
-    static CsvState apply(int function, CsvState before) {
-        return STATES[(function >>> (BITS * before.number())) & ((1 << BITS) - 1)];
+    static CsvState apply(long function, CsvState before) {
+        return STATES[(int) (function >>> (BITS * before.number())) & ((1 << BITS) - 1)];
     }
 }

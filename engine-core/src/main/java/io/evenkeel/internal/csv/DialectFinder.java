@@ -44,13 +44,13 @@ final class DialectFinder {
         char escape = said.escape().filter(mark -> mark != quote).orElse(CsvMarks.NONE);
         CsvDialect dialect = new CsvDialect(
                 file.text().dialect(),
-                new CsvMarks(SeparatorFinder.USUAL, quote, escape, false, false),
+                new CsvMarks(SeparatorFinder.USUAL, quote, escape, false, false, said.comment()),
                 Math.max(said.linesAbove().orElse(0), named.isPresent() ? 1 : 0),
                 said.hasHeader(),
                 false,
                 said.nullWords(),
                 ValueEvidence.NONE);
-        int comments = said.linesAbove().isEmpty() && said.hasHeader()
+        int comments = said.linesAbove().isEmpty() && said.hasHeader() && said.comment() == CsvMarks.NONE
                 ? CommentFinder.linesAbove(
                         text,
                         dialect,
@@ -60,6 +60,7 @@ final class DialectFinder {
         dialect = dialect.withLinesAbove(Math.max(comments, dialect.linesAbove()));
         SeparatorFinder.Found separator = separator(text, dialect, named, said);
         dialect = dialect.withMarks(dialect.marks().withSeparator(separator.separator()));
+        requireDistinctComment(text, dialect.marks());
         List<CsvHead.Row> rows = text.rows(dialect);
         if (!rows.isEmpty() && rows.get(0).hasBlanks() && rows.stream().noneMatch(CsvHead.Row::lacksBlanks)) {
             dialect = dialect.withMarks(dialect.marks().withBlanks());
@@ -95,6 +96,17 @@ final class DialectFinder {
                 && dialect.marks().separator() == SeparatorFinder.USUAL
                 && !values.suggestsComma();
         return new Found(dialect.withValues(values, endsWithSeparator), why, isUsual);
+    }
+
+    private static void requireDistinctComment(CsvHead text, CsvMarks marks) {
+        char comment = marks.comment();
+        if (comment != CsvMarks.NONE
+                && (comment == marks.separator() || comment == marks.quote() || comment == marks.escape())) {
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    text.name() + ": the comment character '" + comment
+                            + "' is also the separator, quote or escape character");
+        }
     }
 
     private static SeparatorFinder.Found separator(

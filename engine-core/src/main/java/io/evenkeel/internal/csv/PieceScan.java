@@ -6,4 +6,4 @@ package io.evenkeel.internal.csv;
  * @param function what its bytes do to the state before them, as {@link CsvTransitions} packs it
  * @param lines how many end in it
  */
-public record PieceScan(int function, long lines) {}
+public record PieceScan(long function, long lines) {}

@@ -5,7 +5,7 @@ import io.evenkeel.internal.text.ByteSearch;
 
 /**
  * Where the fields of many rows lie in a buffer. It stops before the first row that needs a closer look: one with more or fewer
- * fields than there are columns, or at which {@link FieldStops} are stuck. Used again for the next rows. Confined to one thread.
+ * fields than there are columns, a comment, or one at which {@link FieldStops} are stuck. Used again for the next rows. Confined to one thread.
  */
 final class PlainRows {
 
@@ -16,6 +16,7 @@ final class PlainRows {
 
     private final int columns;
     private final int quote;
+    private final int comment;
     private final int mostRows;
     private final FieldStops stops;
 
@@ -28,11 +29,12 @@ final class PlainRows {
     /**
      * Rows of so many columns.
      *
-     * @param quote a value below those of bytes where there is none; the same goes for the escape character
+     * @param quote a value below those of bytes where there is none; the same goes for the escape and comment characters
      */
-    PlainRows(int columns, byte separator, int quote, int escape) {
+    PlainRows(int columns, byte separator, int quote, int escape, int comment) {
         this.columns = columns;
         this.quote = quote;
+        this.comment = comment;
         this.mostRows = Math.min(Slices.MOST_ROWS, Math.max(FEWEST_ROWS, MOST_FIELDS / columns));
         this.stops = new FieldStops(columns * mostRows, separator, quote, escape);
         this.places = stops.places();
@@ -53,6 +55,11 @@ final class PlainRows {
         count = Math.min(wanted, wholeRows());
         while (count > 0 && start(count - 1) >= end) {
             count--;
+        }
+        for (int row = 0; comment >= 0 && row < count; row++) {
+            if (bytes[start(row)] == comment) {
+                count = row;
+            }
         }
     }
 

@@ -105,7 +105,8 @@ public final class WholeFileSource implements FileSource<Pair<String, byte[]>> {
 
     private byte[] read(FilePiece piece) {
         piece.requireUnchanged();
-        ByteArrayOutputStream all = new ByteArrayOutputStream((int) Math.min(piece.size(), 1 << 26));
+        requireFits(piece, piece.size());
+        ByteArrayOutputStream all = new ByteArrayOutputStream((int) piece.size());
         byte[] buffer = new byte[BUFFER_BYTES];
         try (ByteFeed bytes = unpacks
                 ? piece.open(0, BUFFER_BYTES)
@@ -113,18 +114,22 @@ public final class WholeFileSource implements FileSource<Pair<String, byte[]>> {
             for (int read = bytes.read(buffer, 0, buffer.length);
                     read >= 0;
                     read = bytes.read(buffer, 0, buffer.length)) {
+                requireFits(piece, (long) all.size() + read);
                 all.write(buffer, 0, read);
             }
         } catch (IOException e) {
             throw piece.failed(all.size(), e);
-        } catch (OutOfMemoryError e) {
-            throw new EngineException(
-                    ErrorCode.OUT_OF_MEMORY,
-                    piece.path() + " does not fit into memory as one row: it has " + piece.size()
-                            + " bytes; raise the memory of driver or executor, or read its lines or records instead",
-                    e);
         }
         piece.requireUnchanged();
         return all.toByteArray();
+    }
+
+    private static void requireFits(FilePiece piece, long bytes) {
+        if (bytes > HeapLimit.fileBytes()) {
+            throw new EngineException(
+                    ErrorCode.OUT_OF_MEMORY,
+                    piece.path() + " does not fit into memory as one row: it has more than " + HeapLimit.fileBytes()
+                            + " bytes; raise the memory of driver or executor, or read its lines or records instead");
+        }
     }
 }

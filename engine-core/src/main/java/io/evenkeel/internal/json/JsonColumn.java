@@ -37,6 +37,9 @@ public final class JsonColumn {
     private final Set<String> names = new LinkedHashSet<>();
     private boolean isFound;
 
+    /** Whether the field of the current object is an object or a list; an error unless the row is bad anyway. */
+    private boolean isNested;
+
     private JsonColumn(FoundText file, @Nullable String column) {
         this.file = file.file().name();
         this.path = column == null ? List.of() : List.of(column.split("\\.", -1));
@@ -86,9 +89,16 @@ public final class JsonColumn {
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 throw new BadValueException("", JsonObjects.excerpt(line), "it is no JSON object");
             }
+            isNested = false;
             String value = field(json, 0);
             if (json.nextToken() != null) {
                 throw new BadValueException("", JsonObjects.excerpt(line), "something stands behind the object");
+            }
+            if (isNested) {
+                throw new EngineException(
+                        ErrorCode.MALFORMED_INPUT,
+                        file + ": '" + String.join(".", path)
+                                + "' is an object or a list, which is no key; name a field of single values");
             }
             return fixed == null ? value : fixed.value();
         } catch (JacksonException e) {
@@ -124,10 +134,9 @@ public final class JsonColumn {
             return null;
         }
         if (token == JsonToken.START_OBJECT || token == JsonToken.START_ARRAY) {
-            throw new EngineException(
-                    ErrorCode.MALFORMED_INPUT,
-                    file + ": '" + String.join(".", path)
-                            + "' is an object or a list, which is no key; name a field of single values");
+            isNested = true;
+            json.skipChildren();
+            return null;
         }
         return json.getString();
     }

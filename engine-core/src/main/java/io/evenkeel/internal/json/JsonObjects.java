@@ -18,7 +18,8 @@ import tools.jackson.core.json.JsonReadFeature;
 public final class JsonObjects<R> {
 
     private static final int EXCERPT = 200;
-    private static final Pattern ADVICE = Pattern.compile("(?: \\((?:consider enabling|not recognized)|: enable `).*");
+    private static final Pattern ADVICE = Pattern.compile(
+            "(?: \\((?:consider enabling|not recognized|start marker at|for \\w+ starting at)|: enable `).*");
 
     private final RowReader reader;
     private final @Nullable WantedLines wanted;
@@ -100,6 +101,7 @@ public final class JsonObjects<R> {
     @SuppressWarnings({"unchecked", "NullAway"}) // the reader is of the type that this was made for; no object is null
     private R read(JsonParser json, @Nullable JsonToken first, Object text) throws BadValueException {
         if (first != JsonToken.START_OBJECT) {
+            json.skipChildren(); // which reports a list that is not closed
             throw new BadValueException("", excerpt(text), "the line is no object");
         }
         Object row = reader.read(json, first, "");

@@ -40,7 +40,7 @@ final class JsonRecords<R> implements Records<R> {
             BadRows badRows,
             int bufferBytes,
             TaskContext context) {
-        this.lines = new LinesOfSplit(split, options, bufferBytes, context);
+        this.lines = LinesOfSplit.ofJson(split, options, bufferBytes, context);
         this.objects = objects;
         this.badRows = badRows;
         this.context = context;
@@ -81,7 +81,7 @@ final class JsonRecords<R> implements Records<R> {
     /** Reads as many rows as there is room for; false at the end. A line that is read alone opens files and fills the buffer. */
     private boolean fill(OpenRecords rows) throws IOException {
         while (rows.room() > 0) {
-            if (plain != null && plain.read(lines, rows) > 0) {
+            if (plain != null && lines.isBetweenLines() && plain.read(lines, rows) > 0) {
                 continue;
             }
             if (!lines.advance()) {
@@ -100,7 +100,7 @@ final class JsonRecords<R> implements Records<R> {
         return true;
     }
 
-    /** The row of a line; null for a blank or a bad one. */
+    /** The row of a line; null for a blank or a bad one, and for one that is read again in other parts. */
     private @Nullable R row(String line) {
         if (line.isBlank()) {
             return null;
@@ -112,6 +112,9 @@ final class JsonRecords<R> implements Records<R> {
             }
             return objects.read(line);
         } catch (BadValueException e) {
+            if (lines.rescan()) {
+                return null;
+            }
             badRows.take(new BadRow(lines.file(), lines.linePlace(), e.field(), e.value(), e.reason()));
             context.counters().addMalformedInputs(1);
             return null;

@@ -4,6 +4,7 @@ import io.evenkeel.error.Closing;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.file.FilePiece;
+import io.evenkeel.internal.file.HeapLimit;
 import io.evenkeel.internal.packing.ByteFeed;
 import io.evenkeel.text.LineEnding;
 import java.io.IOException;
@@ -18,6 +19,9 @@ final class LineReader implements AutoCloseable {
 
     /** Up to this size the text before a piece is read again to tell the line that an error stands on. */
     private static final long MAX_COUNTED_BYTES = 1L << 30;
+
+    /** Stands for the first and last byte of a blank line. */
+    static final int BLANK = ' ';
 
     private final TextPiece text;
     private final FilePiece piece;
@@ -51,7 +55,7 @@ final class LineReader implements AutoCloseable {
         this.offset = offset;
         this.end = end;
         this.ending = text.dialect().lineEnding();
-        this.maxLineBytes = options.maxLineBytes();
+        this.maxLineBytes = Math.min(options.maxLineBytes(), HeapLimit.lineBytes());
         this.bufferBytes = bufferBytes;
         this.buffer = new byte[bufferBytes];
     }
@@ -133,9 +137,16 @@ final class LineReader implements AutoCloseable {
 
     /** Steps to the next line. */
     boolean advance() {
-        if (position() >= end) {
-            return false;
-        }
+        return hasOwnLine() && advanceBeyondPiece();
+    }
+
+    /** Returns whether the next line, if there is one, starts in this piece. */
+    boolean hasOwnLine() {
+        return position() < end;
+    }
+
+    /** Steps to the next line of the file, whichever piece it belongs to. */
+    boolean advanceBeyondPiece() {
         int scanned = 0;
         while (true) {
             int stop = lineEnd(next + scanned);
@@ -155,6 +166,36 @@ final class LineReader implements AutoCloseable {
                 return isLine;
             }
         }
+    }
+
+    /** Steps back before the line that was just found. */
+    void unread() {
+        next = lineStart;
+        lines--;
+    }
+
+    /** Returns the first byte of the line that is no white space, or {@link #BLANK}. */
+    int firstNonBlank() {
+        for (int at = lineStart; at < lineStart + lineLength; at++) {
+            if (!isBlank(buffer[at])) {
+                return buffer[at];
+            }
+        }
+        return BLANK;
+    }
+
+    /** Returns the last byte of the line that is no white space, or {@link #BLANK}. */
+    int lastNonBlank() {
+        for (int at = lineStart + lineLength - 1; at >= lineStart; at--) {
+            if (!isBlank(buffer[at])) {
+                return buffer[at];
+            }
+        }
+        return BLANK;
+    }
+
+    private static boolean isBlank(byte value) {
+        return value >= 0 && value <= ' ' && Character.isWhitespace(value);
     }
 
     /** The lines behind the one at hand, as far as the buffer has so many bytes behind them. */
@@ -186,12 +227,28 @@ final class LineReader implements AutoCloseable {
 
     private void requireLength(int length) {
         if (length > maxLineBytes) {
-            throw new EngineException(
-                    ErrorCode.MALFORMED_INPUT,
-                    piece.name() + ": the line at byte " + position() + piece.fromWhere() + " is longer than "
-                            + TextSettings.MAX_LINE_LENGTH.key() + " = " + maxLineBytes
-                            + " bytes; raise it if the lines are meant to be that long");
+            throw tooLong("line", position());
         }
+    }
+
+    /** Returns the length of the longest line that is read. */
+    int maxLineBytes() {
+        return maxLineBytes;
+    }
+
+    /** Returns the error for a line, or a row over several lines, that exceeds {@link #maxLineBytes}. */
+    EngineException tooLong(String what, long start) {
+        String problem = piece.name() + ": the " + what + " at " + place(start) + " is longer than ";
+        return maxLineBytes == options.maxLineBytes()
+                ? new EngineException(
+                        ErrorCode.MALFORMED_INPUT,
+                        problem + TextSettings.MAX_LINE_LENGTH.key() + " = " + maxLineBytes
+                                + " bytes; raise it if the lines are meant to be that long")
+                : new EngineException(
+                        ErrorCode.OUT_OF_MEMORY,
+                        problem + maxLineBytes
+                                + " bytes and does not fit into the heap; if it is meant to be that long, "
+                                + HeapLimit.REMEDY);
     }
 
     /** The line's characters. */
@@ -208,8 +265,6 @@ final class LineReader implements AutoCloseable {
                     lineStart,
                     lineStart + lineLength,
                     lineStart + e.index());
-        } catch (OutOfMemoryError e) {
-            throw tooLargeForHeap(lineLength, e);
         }
     }
 
@@ -232,6 +287,11 @@ final class LineReader implements AutoCloseable {
         return "line " + (before + lines);
     }
 
+    /** Returns how many lines of the piece were found. */
+    long lines() {
+        return lines;
+    }
+
     /** The file that is read, as messages call it. */
     String file() {
         return piece.name();
@@ -239,7 +299,17 @@ final class LineReader implements AutoCloseable {
 
     /** Where in the text the line at hand starts, for messages. */
     String linePlace() {
-        return "byte " + (offset + lineStart) + piece.fromWhere();
+        return place(lineOffset());
+    }
+
+    /** Describes an offset of the text for messages. */
+    String place(long position) {
+        return "byte " + position + piece.fromWhere();
+    }
+
+    /** Returns the offset at which the current line starts. */
+    long lineOffset() {
+        return offset + lineStart;
     }
 
     /** Where in the text the piece starts. */
@@ -291,26 +361,9 @@ final class LineReader implements AutoCloseable {
     private byte[] roomFor(int kept) {
         if (kept >= buffer.length / 2) {
             long wanted = Math.min(Math.max(bufferBytes, 2L * kept), Math.max(bufferBytes, maxLineBytes + 3L));
-            return wanted > buffer.length ? allocate((int) Math.max(wanted, kept + 1L)) : buffer;
+            return wanted > buffer.length ? new byte[(int) Math.max(wanted, kept + 1L)] : buffer;
         }
         return buffer.length > bufferBytes && kept < bufferBytes / 2 ? new byte[bufferBytes] : buffer;
-    }
-
-    private byte[] allocate(int size) {
-        try {
-            return new byte[size];
-        } catch (OutOfMemoryError e) {
-            throw tooLargeForHeap(limit - next, e);
-        }
-    }
-
-    private EngineException tooLargeForHeap(int length, OutOfMemoryError cause) {
-        return new EngineException(
-                ErrorCode.OUT_OF_MEMORY,
-                piece.name() + ": a line of at least " + length + " bytes near byte " + position()
-                        + " does not fit into the heap; raise the memory of driver or executor, or refuse such lines with "
-                        + TextSettings.MAX_LINE_LENGTH.key(),
-                cause);
     }
 
     /** Checks that the file is still the one that was listed; called when all of the piece was read. */

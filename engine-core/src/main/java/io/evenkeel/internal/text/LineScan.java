@@ -10,22 +10,19 @@ import org.slf4j.LoggerFactory;
 /** Reads the lines of JSON files at the driver, for checks that usually end at the first line. Stateless. */
 public final class LineScan {
 
-    private static final int BUFFER_BYTES = 1 << 13;
-
     private LineScan() {}
 
     /**
-     * Shows each line of a file, or each object of a document, to a visitor until that returns false.
+     * Shows each top-level object of a file to a visitor until that returns false.
      *
      * @return whether the visitor saw them all; false also if the file can't be read, which the job reports
      */
     public static boolean forEachObject(FilePiece file, TextOptions options, Predicate<String> visitor) {
         try {
             for (FoundText found : TextFinder.look(List.of(file), options, FoundText::ofObjects)) {
-                LineDecoder decoder = TextCharsets.decoder(found.text().dialect(), options.malformed());
-                try (LineReader reader = LineReader.open(found.text(), options, BUFFER_BYTES)) {
-                    while (reader.advance()) {
-                        if (!visitor.test(reader.line(decoder))) {
+                try (LinesOfFile objects = new LinesOfFile(found.text(), options)) {
+                    while (objects.advance()) {
+                        if (!visitor.test(objects.line())) {
                             return false;
                         }
                     }

@@ -3,37 +3,34 @@ package io.evenkeel.internal.text;
 import java.io.Closeable;
 import java.io.IOException;
 
-/** The lines of a whole text file, for tools that look at a file by itself. Confined to one thread; closes its bytes. */
+/** The top-level objects of a whole JSON file, one per line, for readers outside a task. Confined to one thread; closes its bytes. */
 public final class LinesOfFile implements Closeable {
 
-    private static final int BUFFER_BYTES = 1 << 17;
+    private static final int BUFFER_BYTES = 1 << 15;
 
-    private final TextDialect dialect;
+    private final boolean isDocument;
     private final LineReader reader;
-    private final LineDecoder decoder;
-    private long lines;
+    private final JsonTexts objects;
 
-    /** Opens a file, before its first line. */
+    /** Opens a file, before its first object. */
     public LinesOfFile(TextPiece file, TextOptions options) {
-        this.dialect = file.dialect();
+        this.isDocument = file.dialect().isDocument();
         this.reader = LineReader.open(file, options, BUFFER_BYTES);
-        this.decoder = TextCharsets.decoder(dialect, options.malformed());
+        this.objects = new JsonTexts(reader, file, TextCharsets.decoder(file.dialect(), options.malformed()), false);
     }
 
-    /** Steps to the next line; false behind the last one. */
+    /** Steps to the next object; returns false after the last one. */
     public boolean advance() {
-        boolean isLine = reader.advance();
-        lines += isLine ? 1 : 0;
-        return isLine;
+        return objects.advance();
     }
 
     public String line() {
-        return reader.line(decoder);
+        return objects.current().value();
     }
 
-    /** Which line it is, for messages; of a document each object is one. */
+    /** Describes where the current object is, for messages. */
     public String place() {
-        return (dialect.isDocument() ? "object " : "line ") + lines;
+        return (isDocument ? "object " : "line ") + objects.current().number();
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Steps over the lines of one split, file after file, and counts what is read. Confined to the task's thread; closes what it
+ * Steps over the lines of one split, or its JSON objects, file after file, and counts what is read. Confined to the task's thread; closes what it
  * opened.
  */
 public final class LinesOfSplit implements Closeable {
@@ -22,7 +22,15 @@ public final class LinesOfSplit implements Closeable {
     private final int bufferBytes;
     private final TaskContext context;
     private Iterator<TextPiece> pieces;
+    private final boolean readsJson;
     private @Nullable LineReader current;
+
+    /** Regroups the lines of the current piece; null unless JSON is read. */
+    private @Nullable JsonTexts objects;
+
+    /** Whether the next text was counted before it was put back. */
+    private boolean isCounted;
+
     private List<PathColumn> columns = List.of();
     private LineDecoder decoder = TextCharsets.decoder(TextDialect.USUAL, Malformed.REFUSE);
 
@@ -39,6 +47,17 @@ public final class LinesOfSplit implements Closeable {
      * @param bufferBytes how much is read at a time
      */
     public LinesOfSplit(TextSplit split, TextOptions options, int bufferBytes, TaskContext context) {
+        this(split, options, bufferBytes, context, false);
+    }
+
+    /** The same with a line for each top-level JSON object. The caller calls {@link #rescan} for a line that fails to parse. */
+    public static LinesOfSplit ofJson(TextSplit split, TextOptions options, int bufferBytes, TaskContext context) {
+        return new LinesOfSplit(split, options, bufferBytes, context, true);
+    }
+
+    private LinesOfSplit(
+            TextSplit split, TextOptions options, int bufferBytes, TaskContext context, boolean readsJson) {
+        this.readsJson = readsJson;
         this.options = options;
         this.bufferBytes = bufferBytes;
         this.context = context;
@@ -49,7 +68,7 @@ public final class LinesOfSplit implements Closeable {
     public boolean advance() throws IOException {
         LineReader reader = reader();
         while (reader != null) {
-            if (reader.advance()) {
+            if (objects == null ? reader.advance() : objects.advance()) {
                 return true;
             }
             finish(reader);
@@ -61,9 +80,25 @@ public final class LinesOfSplit implements Closeable {
     /** The line's text; called once for each. */
     public String line() {
         LineReader reader = current();
+        if (objects != null) {
+            count(reader, isCounted ? 0 : 1);
+            isCounted = false;
+            return objects.current().value();
+        }
         String line = reader.line(decoder);
         count(reader, 1);
         return line;
+    }
+
+    /** Puts back a line of JSON that may be more or less than one object; returns whether it did. */
+    public boolean rescan() {
+        isCounted = objects != null && objects.rescan();
+        return isCounted;
+    }
+
+    /** Returns whether {@link #ahead} may be used: no object or list of the earlier lines is pending. */
+    public boolean isBetweenLines() {
+        return objects == null || objects.isBetweenLines();
     }
 
     private void count(LineReader reader, int more) {
@@ -98,12 +133,14 @@ public final class LinesOfSplit implements Closeable {
     /** How many bytes of the split lie before the end of the line, as {@link TextPiece#places} counts them. */
     public long place() {
         LineReader reader = current();
-        return before + reader.position() - reader.start();
+        return before + (objects == null ? reader.position() : objects.current().end()) - reader.start();
     }
 
     /** Where the line starts, in the unpacked text of its file, for messages: {@code byte 4096}. */
     public String linePlace() {
-        return current().linePlace();
+        return objects == null
+                ? current().linePlace()
+                : current().place(objects.current().start());
     }
 
     private LineReader current() {
@@ -122,6 +159,7 @@ public final class LinesOfSplit implements Closeable {
             columns = piece.piece().file().columns();
             decoder = TextCharsets.decoder(piece.dialect(), options.malformed());
             reportedRepairs = 0;
+            objects = readsJson ? new JsonTexts(current, piece, decoder, true) : null;
             reportedPosition = current.position();
         }
         return current;

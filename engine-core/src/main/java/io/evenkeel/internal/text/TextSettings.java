@@ -35,7 +35,7 @@ public record TextSettings(
             "b",
             ByteSize.ofKib(1),
             ByteSize.ofMib(1024),
-            "The longest line that is read; a longer one fails the job. A line is held in memory whole.");
+            "The longest line that is read, and an eighth of the heap at most; a longer one fails the job.");
 
     public static final Setting<ByteSize> MIN_SPLIT_SIZE = Setting.size(
                     "evenkeel.text.minSplitSize",

@@ -97,7 +97,8 @@ class BoundColumnsTest {
 
     @Test
     void blocksOfBytesLeadToTheStatesThatSingleOnesDo() {
-        CsvTransitions transitions = new CsvTransitions(new CsvMarks(',', '"', CsvMarks.NONE, false, false));
+        CsvTransitions transitions =
+                new CsvTransitions(new CsvMarks(',', '"', CsvMarks.NONE, false, false, CsvMarks.NONE));
         Seeds.each("BoundColumnsTest#blocksOfBytesLeadToTheStatesThatSingleOnesDo", 1000, seed -> {
             SplittableRandom random = new SplittableRandom(seed);
             byte[] bytes = new byte[random.nextInt(300)];

@@ -63,6 +63,35 @@ class CsvWriteTest {
                         ",1,1970-01-01,false");
     }
 
+    private List<String> lines(CsvLook look, Object... values) throws Exception {
+        return Files.readAllLines(write(
+                CsvFormat.ofRows(List.of("@a"), List.of(), look),
+                Arrays.stream(values).map(List::of).toList()));
+    }
+
+    @Test
+    void spreadsheetSafeOutputMarksFormulasButNotNegativeNumbers() throws Exception {
+        assertThat(lines(LOOK.spreadsheetSafe(), "=1+1", "+49 30", "-1-2", "\tx", "a;=1", "a=b", -5, "-1.5e-3", -0.25))
+                .containsExactly(
+                        "\"'@a\"",
+                        "\"'=1+1\"",
+                        "\"'+49 30\"",
+                        "\"'-1-2\"",
+                        "\"'\tx\"",
+                        "\"a;=1\"",
+                        "a=b",
+                        "-5",
+                        "-1.5e-3",
+                        "-0.25");
+        assertThat(lines(LOOK, "=1+1", "#1")).containsExactly("@a", "=1+1", "\"#1\"");
+    }
+
+    @Test
+    void sparkCompatibleOutputEscapesWithBackslashesAndHasNoLineBreaks() throws Exception {
+        assertThat(lines(LOOK.sparkCompatible(), "a\"b", "C:\\")).containsExactly("@a", "\"a\\\"b\"", "\"C:\\\\\"");
+        assertThatThrownBy(() -> lines(LOOK.sparkCompatible(), "a\nb")).hasMessageContainingAll("'@a'", "multiLine");
+    }
+
     @Test
     void anEmptyPartitionHasAHeaderOnly() throws Exception {
         assertThat(write(CsvFormat.ofRecords(Sale.class, List.of(), LOOK), List.of()))

@@ -138,7 +138,7 @@ class JsonLinesTest {
     @Test
     void aTruncatedLineDoesNotHideTheLinesAfterIt() throws Exception {
         String rest = "{\"id\":7}\n".repeat(5);
-        assertThat(items("{\"id\":1}{\"id\":\n" + rest, Optional.empty())).hasSize(5);
+        assertThat(items("{\"id\":1}{\"id\":\n" + rest, Optional.empty())).hasSize(6);
         assertThatThrownBy(() -> items("{\"id\":1}{\"id\":2}\n{\"id\":\n" + rest, Optional.empty()))
                 .hasMessageContaining("not closed");
         assertThat(items("{\"id\":1}{\"id\":2}\n{\"id\":\n", Optional.empty())).hasSize(2);

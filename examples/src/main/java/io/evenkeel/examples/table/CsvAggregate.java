@@ -4,7 +4,6 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.dataset.Skew;
-import io.evenkeel.examples.InputFlags;
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.internal.launcher.ExampleProgram;
 import io.evenkeel.record.Pair;
@@ -54,7 +53,7 @@ public final class CsvAggregate implements ExampleProgram {
                 STRATEGY tells what to do about groups with very many rows: auto (unless said) looks at a sample and works
                 in two stages where it helps, salt always does, each group in ten parts first, and shuffle never. The result
                 is the same.
-                """ + InputFlags.TABLE_USAGE;
+                """ + TableArguments.USAGE;
     }
 
     @Override
@@ -80,7 +79,7 @@ public final class CsvAggregate implements ExampleProgram {
                         row.addAll(group.value());
                         return row;
                     });
-            job.output(job.dealt(rows), job.operand(1)).saveRows(columns);
+            job.report(job.dealt(rows), job.operand(1)).saveRows(columns);
         }
     }
 

@@ -4,7 +4,6 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.dataset.Skew;
-import io.evenkeel.examples.InputFlags;
 import io.evenkeel.internal.launcher.ExampleProgram;
 import io.evenkeel.record.Pair;
 import java.io.PrintStream;
@@ -57,7 +56,7 @@ public final class CsvJoin implements ExampleProgram {
                   salt       deal all rows of LEFT over ten tasks for each key, and copy those of RIGHT ten times
                   replicate  the same the other way round
                 A strategy that would have to copy rows of which the TYPE gives those without a match is refused.
-                """ + InputFlags.TABLE_USAGE;
+                """ + TableArguments.USAGE;
     }
 
     @Override

@@ -38,12 +38,19 @@ public final class DistinctRows implements ExampleProgram {
                 defined order. Lines are compared by their bytes, as LC_ALL=C sort -u does.
                 With --csv, INPUT is CSV with a header, and rows are equal when all their fields are, as text; an empty
                 field (null) is equal to another one, but not to "" (an empty text). OUTPUT is CSV too.
-                """ + InputFlags.TABLE_USAGE;
+                """ + TableArguments.USAGE;
     }
 
     @Override
     public void run(List<String> arguments, PrintStream out) {
-        Arguments job = Arguments.parse(arguments, Set.of(CSV, TableArguments.OVERWRITE), InputFlags.ofTables());
+        Arguments job = Arguments.parse(
+                arguments,
+                Set.of(
+                        CSV,
+                        TableArguments.OVERWRITE,
+                        TableArguments.SPREADSHEET_SAFE,
+                        TableArguments.NOT_SPREADSHEET_SAFE),
+                InputFlags.ofTables());
         if (job.operands().size() != 2) {
             throw new UsageException("an input and an output are needed, not " + job.operands());
         }
@@ -53,7 +60,7 @@ public final class DistinctRows implements ExampleProgram {
         try (EngineSession session = EngineSession.builder().build()) {
             if (job.has(CSV)) {
                 Table table = Table.read(session, input, job);
-                table.rows().distinct().writeCsv(output).overwrite(overwrite).saveRows(table.columns());
+                new TableArguments(job).output(table.rows().distinct(), output).saveRows(table.columns());
             } else {
                 session.text(input)
                         .charset(StandardCharsets.ISO_8859_1)

@@ -35,7 +35,7 @@ public final class PageRank implements ExampleProgram {
     @Override
     public String usage() {
         return """
-                [--iterations N] [--overwrite] [--partitions N] EDGES OUT
+                [--iterations N] [--overwrite] [--partitions N] [--spreadsheet-safe] EDGES OUT
                 Reads lines with two names, separated by white space: a link from the first to the second. Blank lines and
                 lines that begin with # are left out, a link that stands twice counts once.
                 Writes CSV files with the columns vertex and rank to the directory OUT. A rank is the share of time that

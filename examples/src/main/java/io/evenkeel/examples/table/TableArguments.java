@@ -16,10 +16,19 @@ record TableArguments(Arguments arguments) {
     static final String PARTITIONS = "--partitions";
     static final String STRATEGY = "--strategy";
 
+    static final String SPREADSHEET_SAFE = "--spreadsheet-safe";
+    static final String NOT_SPREADSHEET_SAFE = "--no-spreadsheet-safe";
+
+    /** The help on these flags, followed by that on inputs. */
+    static final String USAGE = """
+            --spreadsheet-safe writes an apostrophe before cells that start with = + - @, except negative numbers, so that
+            spreadsheets show them as text. It is the default of aggregate only; --no-spreadsheet-safe turns it off.
+            """ + InputFlags.TABLE_USAGE;
+
     static TableArguments parse(List<String> arguments, int operands, String... options) {
         Set<String> known = new TreeSet<>(InputFlags.ofTables(options));
         known.add(PARTITIONS);
-        Arguments parsed = Arguments.parse(arguments, Set.of(OVERWRITE), known);
+        Arguments parsed = Arguments.parse(arguments, Set.of(OVERWRITE, SPREADSHEET_SAFE, NOT_SPREADSHEET_SAFE), known);
         if (parsed.operands().size() != operands) {
             throw new UsageException(operands + " paths are needed, not " + parsed.operands());
         }
@@ -57,8 +66,18 @@ record TableArguments(Arguments arguments) {
         return partitions == 0 ? rows : rows.repartition((int) partitions);
     }
 
-    /** Where the result goes. */
+    /** Returns the writer of a result that programs read: its values are unchanged by default. */
     <T> CsvWriter<T> output(Dataset<T> rows, String directory) {
-        return rows.writeCsv(directory).overwrite(arguments.has(OVERWRITE));
+        return writer(rows, directory, arguments.has(SPREADSHEET_SAFE));
+    }
+
+    /** Returns the writer of a result that people read: it is spreadsheet-safe by default. */
+    <T> CsvWriter<T> report(Dataset<T> rows, String directory) {
+        return writer(rows, directory, true);
+    }
+
+    private <T> CsvWriter<T> writer(Dataset<T> rows, String directory, boolean isSafe) {
+        CsvWriter<T> writer = rows.writeCsv(directory).overwrite(arguments.has(OVERWRITE));
+        return isSafe && !arguments.has(NOT_SPREADSHEET_SAFE) ? writer.spreadsheetSafe() : writer;
     }
 }

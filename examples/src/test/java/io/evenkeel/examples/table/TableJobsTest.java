@@ -70,6 +70,28 @@ class TableJobsTest {
     }
 
     @Test
+    void onlyAggregateIsSpreadsheetSafeByDefault() throws Exception {
+        String file =
+                Files.writeString(directory.resolve("in.csv"), "k,v\n=A1,-2\n").toString();
+        assertThat(onlyRow(new CsvAggregate(), "sum_v", "--by=k", "--agg=sum:v", file))
+                .containsExactly("'=A1", "-2");
+        assertThat(onlyRow(new CsvAggregate(), "sum_v", "--by=k", "--agg=sum:v", "--no-spreadsheet-safe", file))
+                .containsExactly("=A1", "-2");
+        assertThat(onlyRow(new DistinctRows(), "v", "--csv", file)).containsExactly("=A1", "-2");
+        assertThat(onlyRow(new DistinctRows(), "v", "--csv", "--spreadsheet-safe", file))
+                .containsExactly("'=A1", "-2");
+    }
+
+    private List<@Nullable String> onlyRow(ExampleProgram program, String column, String... arguments)
+            throws Exception {
+        Path output = output();
+        String[] all = Arrays.copyOf(arguments, arguments.length + 1);
+        all[arguments.length] = output.toString();
+        run(program, all);
+        return CsvTables.read(output, List.of("k", column)).get(0);
+    }
+
+    @Test
     void joinsOfAllTypes() {
         String both = "SELECT coalesce(l.k, r.k), l.name, l.v, r.w, r.name FROM l ";
         Map<String, String> queries = Map.of(

@@ -60,6 +60,7 @@ public final class DiagnoseCommand implements Command {
           --separator CHARACTER               of CSV whose rows don't show it; or tab
           --quote CHARACTER                   around fields of CSV; or none
           --escape CHARACTER                  before quotes that are part of a field
+          --comment CHARACTER                 starts lines of CSV that are skipped
           --skip-lines N                      that stand above the header
           --skip-last N                       that stand below the last row
           --header yes|no                     whether CSV has one; else there are column1, column2, …

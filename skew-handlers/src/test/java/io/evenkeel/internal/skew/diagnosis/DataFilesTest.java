@@ -162,8 +162,8 @@ class DataFilesTest {
 
     @Test
     void badRowsAreLeftOutWhereThatIsSaid() throws IOException {
-        Path json = Files.writeString(
-                directory.resolve("a.json"), "{\"k\":1}\n{\"k\":\n[1]\n{\"k\":2}{\"k\":3}\n\n{\"k\":4}\n");
+        Path json =
+                Files.writeString(directory.resolve("a.json"), "{\"k\":1}\n{\"k\":\n[1]\n{\"k\":2} 3\n\n{\"k\":4}\n");
         Path csv = Files.writeString(directory.resolve("a.csv"), "k,n\n1,2\n1\n\"1\"x,3\n4,5\n");
         for (Path file : List.of(json, csv)) {
             Run refused = Run.of("--data", "--key", "k", file.toString());

@@ -29,6 +29,7 @@ public record DataInput(CsvOptions csv, boolean skipsBadRows) {
             "--separator",
             "--quote",
             "--escape",
+            "--comment",
             "--skip-lines",
             "--skip-last",
             "--header",
@@ -58,6 +59,7 @@ public record DataInput(CsvOptions csv, boolean skipsBadRows) {
             case "--separator" -> csv.withSeparator(character(value));
             case "--quote" -> value.equals("none") ? csv.withoutQuotes() : csv.withQuote(character(value));
             case "--escape" -> csv.withEscape(character(value));
+            case "--comment" -> csv.withComment(character(value));
             case "--skip-lines" -> csv.withLinesAbove(Integer.parseInt(value));
             case "--skip-last" -> csv.withLinesBelow(Integer.parseInt(value));
             case "--header" -> csv.withHeader(choice(value, "yes", "no"));
