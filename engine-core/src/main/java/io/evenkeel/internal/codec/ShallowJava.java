@@ -5,14 +5,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
-import java.io.ObjectStreamClass;
-import java.io.OutputStream;
 import java.io.Serializable;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Java serialization of one object without the objects that it refers to: those are handed to the caller, and the stream holds
@@ -63,34 +59,6 @@ final class ShallowJava {
             out.writeObject(value);
         }
         return bytes.toByteArray();
-    }
-
-    /** The objects that Java serialization finds in the fields of a value, at a fraction of the cost of a stream. */
-    static List<Object> fieldValues(Object value) throws IOException {
-        List<Object> found = new ArrayList<>(1);
-        try (ObjectOutputStream out = new ObjectOutputStream(OutputStream.nullOutputStream()) {
-            private boolean rootSeen;
-
-            {
-                enableReplaceObject(true);
-            }
-
-            @Override
-            protected void writeClassDescriptor(ObjectStreamClass descriptor) {}
-
-            @Override
-            protected @Nullable Object replaceObject(Object object) {
-                if (rootSeen) {
-                    found.add(object);
-                    return null;
-                }
-                rootSeen = true;
-                return object;
-            }
-        }) {
-            out.writeObject(value);
-        }
-        return found;
     }
 
     /** Reads an object, given the nested objects that were taken from it, in their order. */

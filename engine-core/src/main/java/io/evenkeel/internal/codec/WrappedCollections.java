@@ -17,7 +17,7 @@ import java.util.Set;
 
 /**
  * Encodes the unmodifiable, synchronized and checked wrappers of {@link Collections} with the collection that they wrap, which
- * decides how keys are looked up. Only Java serialization has access to that collection. Immutable.
+ * decides how keys are looked up. Only Java serialization has access to that collection. Thread-safe.
  *
  * <pre>
  * the objects that the wrapper refers to, as {@link ElementsCodec} writes them
@@ -33,16 +33,17 @@ final class WrappedCollections {
 
     private final CodecRegistry registry;
     private final ElementsCodec elements;
+    private final Unwrapper unwrapper = new Unwrapper();
 
     WrappedCollections(CodecRegistry registry, ElementsCodec elements) {
         this.registry = registry;
         this.elements = elements;
     }
 
-    private static byte[] streamOf(Object value, List<Object> nested) {
+    private byte[] streamOf(Object value, List<Object> nested) {
         try {
             if (UNMODIFIABLE.contains(value.getClass())) {
-                nested.addAll(ShallowJava.fieldValues(value));
+                nested.add(unwrapper.unwrap(value));
                 return new byte[0];
             }
             return ShallowJava.write(value, nested::add);
