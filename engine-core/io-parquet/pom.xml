@@ -155,13 +155,10 @@
 
   <profiles>
     <profile>
-      <!--
-        Generated programs run for milliseconds each, so the optimising compiler costs more time than it saves. Their
-        classes stay loaded, which takes about 60 MB of heap per 1,000 programs.
-      -->
+      <!-- Generated programs run for milliseconds each, so the optimising compiler costs more time than it saves. -->
       <id>fuzz</id>
       <properties>
-        <test.argLine>-Xms1g -Xmx4g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.argLine>
+        <test.argLine>-Xms1g -Xmx1g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.argLine>
       </properties>
     </profile>
   </profiles>
