@@ -2,7 +2,8 @@
   <!-- Standard output belongs to the job. -->
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
-    <encoder>
+    <!-- A pattern encoder that redacts credentials in URLs. -->
+    <encoder class="io.evenkeel.examples.RedactingEncoder">
       <pattern>%d{HH:mm:ss} %-5level %logger{1}: %msg%n</pattern>
     </encoder>
   </appender>

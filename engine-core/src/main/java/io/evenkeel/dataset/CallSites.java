@@ -12,6 +12,10 @@ final class CallSites {
     /** What modules of their own offer calls for the user. */
     private static final List<String> CONNECTORS = List.of("io.evenkeel.parquet.", "io.evenkeel.kafka.");
 
+    /** The libraries of JVM languages, which may call an operation on behalf of the user. */
+    private static final List<String> RUNTIMES =
+            List.of("java.", "jdk.", "sun.", "scala.", "kotlin.", "groovy.", "org.codehaus.groovy.", "clojure.lang.");
+
     private static final String BROADCAST = Broadcast.class.getName();
 
     private CallSites() {}
@@ -30,7 +34,6 @@ final class CallSites {
         return !className.startsWith(HERE)
                 && !className.startsWith(BROADCAST)
                 && CONNECTORS.stream().noneMatch(className::startsWith)
-                && !className.startsWith("java.")
-                && !className.startsWith("jdk.");
+                && RUNTIMES.stream().noneMatch(className::startsWith);
     }
 }

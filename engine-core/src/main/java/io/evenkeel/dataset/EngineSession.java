@@ -17,6 +17,7 @@ import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.combine.Combiner;
 import io.evenkeel.internal.config.ApplicationSettings;
 import io.evenkeel.internal.dataset.SkewStrategies;
+import io.evenkeel.internal.error.Credentials;
 import io.evenkeel.internal.event.ConsoleReport;
 import io.evenkeel.internal.event.EventBus;
 import io.evenkeel.internal.event.log.EventLog;
@@ -528,7 +529,7 @@ public final class EngineSession implements AutoCloseable {
 
     String explain(PlanNode plan, boolean dependsOnPartitions) {
         requireOpen();
-        return optimizer.explain(plan, dependsOnPartitions, runner);
+        return Credentials.redact(optimizer.explain(plan, dependsOnPartitions, runner));
     }
 
     private void requireOpen() {

@@ -3,7 +3,9 @@ package io.evenkeel.dataset;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.internal.event.EventBus;
+import io.evenkeel.internal.operator.NameOperator;
 import io.evenkeel.internal.plan.CacheNode;
+import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanRunner;
 import io.evenkeel.storage.StorageLevel;
 import io.evenkeel.storage.StoredDataset;
@@ -28,7 +30,9 @@ final class KeptDatasets {
     }
 
     void add(CacheNode node) {
-        String name = node.input().callSite().toString();
+        String name = node.input() instanceof PipeNode pipe && pipe.operator() instanceof NameOperator<?> named
+                ? named.name()
+                : node.input().callSite().toString();
         StoredDataset nothing = new StoredDataset(node.id(), name, node.level(), node.partitions(), 0, 0, 0);
         known.put(node.id(), new Known(name, node.level(), node.partitions(), nothing));
     }

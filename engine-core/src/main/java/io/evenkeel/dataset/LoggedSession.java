@@ -83,19 +83,20 @@ final class LoggedSession {
                             LivePageFactory.class, EngineSession.class.getClassLoader())
                     .findFirst();
             if (factory.isEmpty()) {
-                logger().warn("There is no live page: add evenkeel-skew-handlers to the class path");
+                logger().warn("The web UI is not available: add evenkeel-skew-handlers to the class path");
                 return null;
             }
-            LivePage page = factory.get().open(configuration.get(LivePageSettings.PORT));
+            LivePage page = factory.get()
+                    .open(configuration.get(LivePageSettings.PORT), configuration.get(LivePageSettings.TOKEN));
             String id = log == null ? "local-" + facts().startMillis() : log.id();
             if (configuration.get(ConsoleSettings.CONSOLE) == ConsoleSettings.Level.NONE) {
-                logger().info("The session can be watched at {}", page.address());
+                logger().info("Web UI available at {}", page.address());
             } else {
-                System.err.println("evenkeel: watch this at " + page.address());
+                System.err.println("evenkeel: web UI available at " + page.address());
             }
             return new ShownLog(page, EventLog.show(page, id, settings, facts(), version, System::currentTimeMillis));
         } catch (RuntimeException | LinkageError e) { // a JVM may lack the module jdk.httpserver
-            logger().warn("There is no live page, jobs run without it", e);
+            logger().warn("The web UI failed to start; jobs run without it", e);
             return null;
         }
     }

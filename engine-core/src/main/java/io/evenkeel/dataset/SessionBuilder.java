@@ -152,6 +152,9 @@ public final class SessionBuilder {
             }
             throw e;
         }
+        if (shown != null) {
+            shown.page().takeThreadDumpsFrom(runner::threadDump);
+        }
         SkewStrategies strategies = ServiceLoader.load(SkewStrategies.class, EngineSession.class.getClassLoader())
                 .findFirst()
                 .orElse(null);
@@ -160,7 +163,15 @@ public final class SessionBuilder {
 
     private static @Nullable ConsoleReport report(Configuration configuration) {
         ConsoleSettings.Level level = configuration.get(ConsoleSettings.CONSOLE);
-        return level == ConsoleSettings.Level.NONE ? null : new ConsoleReport(System.err, level, System::nanoTime);
+        return level == ConsoleSettings.Level.NONE
+                ? null
+                : new ConsoleReport(System.err, level, System::nanoTime, terminalColumns());
+    }
+
+    /** The start script exports the width of the terminal. */
+    private static int terminalColumns() {
+        String columns = System.getenv().getOrDefault("EVENKEEL_TERMINAL_COLUMNS", "");
+        return columns.matches("[1-9][0-9]{1,3}") ? Integer.parseInt(columns) : 120;
     }
 
     /** Whether the master is a cluster of Spark's, and the module that runs jobs there is on the class path. */

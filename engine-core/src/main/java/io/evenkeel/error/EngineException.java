@@ -1,10 +1,11 @@
 package io.evenkeel.error;
 
+import io.evenkeel.internal.error.Credentials;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A failure the engine knows: a code for tools, and a message for people that names the value, the place and the way
- * out.
+ * out. Credentials in URLs are redacted in the message.
  */
 public class EngineException extends RuntimeException {
 
@@ -18,7 +19,7 @@ public class EngineException extends RuntimeException {
     }
 
     public EngineException(ErrorCode code, String message, @Nullable Throwable cause) {
-        super(message, cause);
+        super(message == null ? null : Credentials.redact(message), cause);
         this.code = code;
     }
 

@@ -30,7 +30,7 @@ public final class DefaultLogging extends ContextAwareBase implements Configurat
 
     /** The same configuration as {@code conf/logback.xml}. */
     private static void logWarnings(LoggerContext loggers) {
-        PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+        PatternLayoutEncoder encoder = new RedactingEncoder();
         encoder.setContext(loggers);
         encoder.setPattern("%d{HH:mm:ss} %-5level %logger{1}: %msg%n");
         encoder.start();

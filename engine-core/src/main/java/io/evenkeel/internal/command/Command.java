@@ -1,6 +1,7 @@
 package io.evenkeel.internal.command;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * A subcommand of {@code bin/evenkeel}. A service: listed under {@code META-INF/services}, with a public constructor
@@ -22,4 +23,18 @@ public interface Command {
      * @return the exit code of the process: 0 done, 1 failed, 2 wrong usage or input, others as the command documents
      */
     int run(List<String> arguments, CommandStreams streams);
+
+    /** Whether the launcher resolves settings for it, and consumes {@code --conf} and {@code --properties-file} to do so. */
+    default boolean usesSettings() {
+        return false;
+    }
+
+    /**
+     * Runs a command that {@linkplain #usesSettings() uses settings}.
+     *
+     * @param settings the values that were set, by key
+     */
+    default int run(List<String> arguments, CommandStreams streams, Map<String, String> settings) {
+        return run(arguments, streams);
+    }
 }

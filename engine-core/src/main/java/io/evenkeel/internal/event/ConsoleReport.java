@@ -4,6 +4,7 @@ import io.evenkeel.event.EngineEvent;
 import io.evenkeel.event.EventListener;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.id.StageId;
+import io.evenkeel.internal.error.Credentials;
 import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Tells a person how far jobs are: on a terminal in one line that is written over and over, in a log by a line now and then;
@@ -33,6 +35,7 @@ public final class ConsoleReport implements EventListener, AutoCloseable {
     private final PrintStream out;
     private final ConsoleSettings.Level level;
     private final LongSupplier nanoClock;
+    private final int columns;
     private final long startNanos;
     private final RunTotals totals = new RunTotals();
     private final SlowestStage slowest = new SlowestStage();
@@ -47,8 +50,10 @@ public final class ConsoleReport implements EventListener, AutoCloseable {
      *
      * @param out where a person reads; not the stream of the job's output
      * @param level how much is told; {@code PROGRESS} only on a terminal, on which a line can be written over
+     * @param columns the width of the terminal; details are omitted from a progress line that would not fit
      */
-    public ConsoleReport(PrintStream out, ConsoleSettings.Level level, LongSupplier nanoClock) {
+    public ConsoleReport(PrintStream out, ConsoleSettings.Level level, LongSupplier nanoClock, int columns) {
+        this.columns = columns;
         this.out = out;
         this.level = level;
         this.nanoClock = nanoClock;
@@ -116,7 +121,7 @@ public final class ConsoleReport implements EventListener, AutoCloseable {
                     && hotStages.size() < MOST_HOT_KEYS
                     && hotStages.add(stage == null ? writer : stage.name())) {
                 clear();
-                out.println("evenkeel: hot key behind " + writer + ": " + key);
+                out.println("evenkeel: hot key behind " + writer + ": " + Credentials.redact(key));
             }
         }
     }
@@ -129,8 +134,14 @@ public final class ConsoleReport implements EventListener, AutoCloseable {
         toldNanos = now;
         StageProgress stage = running.values().iterator().next();
         int filled = (int) (BAR_CELLS * stage.share());
-        out.print(CLEAR_LINE + NO_WRAP + stage.stage() + " [" + "#".repeat(filled) + ".".repeat(BAR_CELLS - filled)
-                + "] " + stage.text(now) + "  " + stage.name() + others() + WRAP);
+        String bar = stage.stage() + " [" + "#".repeat(filled) + ".".repeat(BAR_CELLS - filled) + "] ";
+        String name = "  " + stage.name() + others();
+        String brief = stage.stage() + " " + stage.shortText(now) + name;
+        String line = Stream.of(bar + stage.text(now) + name, bar + stage.shortText(now) + name)
+                .filter(candidate -> candidate.length() <= columns)
+                .findFirst()
+                .orElseGet(() -> PlainText.line(brief, columns));
+        out.print(CLEAR_LINE + NO_WRAP + line + WRAP);
         out.flush();
         painted = true;
     }
@@ -166,7 +177,7 @@ public final class ConsoleReport implements EventListener, AutoCloseable {
         out.println("evenkeel: " + totals.summary(nanoClock.getAsLong() - startNanos));
         String stage = slowest.summary();
         if (!stage.isEmpty()) {
-            out.println("evenkeel: " + stage);
+            out.println("evenkeel: " + Credentials.redact(stage));
         }
     }
 }

@@ -9,6 +9,7 @@ import io.evenkeel.internal.error.Thrown;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -51,9 +52,18 @@ public final class EventBus implements AutoCloseable {
         own.add(listener);
     }
 
-    public synchronized void publish(EngineEvent event) {
+    public void publish(EngineEvent event) {
+        publish(event, null);
+    }
+
+    /** Publishes an event, with a detail for those of the engine's listeners that accept one. */
+    public synchronized void publish(EngineEvent event, @Nullable EventDetail detail) {
         for (EventListener listener : own) {
-            tell(listener, event);
+            if (detail != null && listener instanceof EventDetail.Listener detailed) {
+                tell(same -> detailed.on(same, detail), event);
+            } else {
+                tell(listener, event);
+            }
         }
         program.publish(event);
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.event;
 
+import io.evenkeel.internal.error.Credentials;
 import java.io.PrintStream;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -80,9 +81,9 @@ public final class PlainLoggers implements SLF4JServiceProvider {
                     + name.substring(name.lastIndexOf('.') + 1) + ": "
                     + MessageFormatter.basicArrayFormat(pattern, arguments);
             synchronized (out) {
-                out.println(text);
+                out.println(Credentials.redact(text));
                 if (thrown != null) {
-                    thrown.printStackTrace(out);
+                    out.print(Credentials.stackTrace(thrown));
                 }
             }
         }

@@ -82,6 +82,11 @@ final class StageProgress {
         return Math.max(0, longestNanos - doneNanos / atOnce);
     }
 
+    /** Returns its progress without rows and bytes, for a narrow terminal. */
+    String shortText(long now) {
+        return done + "/" + tasks + " tasks" + left(now);
+    }
+
     /** How far it is, in words. */
     String text(long now) {
         TaskMetrics sum = ended;
@@ -118,8 +123,8 @@ final class StageProgress {
             }
         }
         if (slowest != null && oldest >= Math.max(TELLING_NANOS, LONG * usual)) {
-            return "; task " + slowest.partition().value() + " runs for " + Amounts.time(oldest) + ", others took "
-                    + Amounts.time(usual);
+            return "; task " + slowest.partition().value() + " running for " + Amounts.time(oldest) + " (mean "
+                    + Amounts.time(usual) + ")";
         }
         long estimate = left / running.size();
         return estimate < TELLING_NANOS ? "" : ", about " + Amounts.time(estimate) + " left";

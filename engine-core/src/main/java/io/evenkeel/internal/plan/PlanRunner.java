@@ -3,9 +3,11 @@ package io.evenkeel.internal.plan;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.ShuffleId;
+import io.evenkeel.internal.event.ThreadDump;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.operator.PartitionAction;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +90,14 @@ public interface PlanRunner extends AutoCloseable {
      * @param remarks returns the text to print after a node; empty for none
      */
     String explainStages(PlanNode plan, Function<PlanNode, String> remarks);
+
+    /** Returns a thread dump of an executor or of the driver. May wait some seconds for another process. */
+    default ThreadDump threadDump(String executor) {
+        return executor.equals(ThreadDump.DRIVER)
+                ? ThreadDump.ofThisJvm(Map.of())
+                : ThreadDump.unavailable("This runner cannot take thread dumps of its executors."
+                        + " On Spark, use the Executors tab of the Spark UI.");
+    }
 
     /** How many tasks run at a time. */
     int slots();

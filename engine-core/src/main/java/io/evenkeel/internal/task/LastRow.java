@@ -28,6 +28,7 @@ final class LastRow {
     private @Nullable Object row;
     private boolean isPartial;
     private final Counter input = new Counter();
+    private final Counter cached = new Counter();
 
     private final ColumnRules rules;
 
@@ -39,6 +40,11 @@ final class LastRow {
     /** Watches a stream of rows. */
     Records<Object> watch(Records<Object> rows) {
         return new Watched(rows, false, input);
+    }
+
+    /** Watches the rows of a partition that was found in the cache. */
+    Records<Object> watchCached(Records<Object> rows) {
+        return new Watched(rows, false, cached);
     }
 
     /** Watches rows that were counted when they entered the task. */
@@ -53,7 +59,10 @@ final class LastRow {
 
     /** How the input rows were processed so far. */
     RowCounts counts() {
-        return new RowCounts(input.vectorized, input.rowWise);
+        return new RowCounts(
+                input.vectorized + cached.vectorized,
+                input.rowWise + cached.rowWise,
+                cached.vectorized + cached.rowWise);
     }
 
     /** The row as text, cut where it is long; null if there was none. */

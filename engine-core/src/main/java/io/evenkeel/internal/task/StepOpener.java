@@ -149,6 +149,7 @@ final class StepOpener implements Closeable {
         @Override
         public Optional<Records<Object>> cache(Step.CacheStep step) throws Exception {
             Place input = new Place(step.input(), at.partition());
+            boolean[] isComputed = {false};
             Records<Object> rows = services.blocks()
                     .readOrKeep(
                             new BlockId.DatasetBlock(step.dataset(), new PartitionIndex(at.partition())),
@@ -156,8 +157,11 @@ final class StepOpener implements Closeable {
                             step.isTemporary(),
                             task.attempt(),
                             task::checkCancelled,
-                            () -> new Path(input).open());
-            return Optional.of(lastRow.watch(rows));
+                            () -> {
+                                isComputed[0] = true;
+                                return new Path(input).open();
+                            });
+            return Optional.of(isComputed[0] ? lastRow.watch(rows) : lastRow.watchCached(rows));
         }
 
         @Override

@@ -283,6 +283,11 @@ public final class TaskRun implements TaskContext {
                 };
     }
 
+    /** Returns the id of the task's thread, or -1 if the task is not running. */
+    public synchronized long threadId() {
+        return thread == null ? -1 : thread.getId();
+    }
+
     /** What the task's thread is at, the latest call first; nothing if the task does not run. */
     public StackTraceElement[] stackTrace() {
         Thread running;

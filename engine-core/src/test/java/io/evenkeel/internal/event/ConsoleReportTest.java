@@ -35,7 +35,7 @@ class ConsoleReportTest {
     private final AtomicLong clock = new AtomicLong();
 
     private ConsoleReport report(ConsoleSettings.Level level) {
-        return new ConsoleReport(new PrintStream(written, true, StandardCharsets.UTF_8), level, clock::get);
+        return new ConsoleReport(new PrintStream(written, true, StandardCharsets.UTF_8), level, clock::get, 130);
     }
 
     private String text() {
@@ -91,8 +91,8 @@ class ConsoleReportTest {
         pass(57);
         report.on(new EngineEvent.TaskProgressed(task(1), EXECUTOR, read(4000, 1 << 20)));
         assertThat(text())
-                .contains(
-                        "5.5 thousand rows, 7.0 MB, 1 spill, 1 min 0 s; task 1 runs for 1 min 0 s, others took 2.0 s");
+                .endsWith(
+                        "[#####...........] 1/3 tasks; task 1 running for 1 min 0 s (mean 2.0 s)  map at Main.java:3\u001b[?7h");
         endTheOthers(report);
         assertThat(text()).endsWith("\r\u001b[K");
     }
@@ -121,7 +121,7 @@ class ConsoleReportTest {
         }
         assertThat(text())
                 .startsWith("evenkeel: stage 3, map at Main.java:3: 1/3 tasks, 2 running, 1.0 thousand rows, 5.0 MB, "
-                        + "1 spill, 10.0 s; task 1 runs for 10.0 s, others took 2.0 s\n")
+                        + "1 spill, 10.0 s; task 1 running for 10.0 s (mean 2.0 s)\n")
                 .doesNotContain("\u001b");
         assertThat(text().lines()).hasSizeBetween(10, 40);
     }

@@ -3,6 +3,7 @@ package io.evenkeel.internal.launcher;
 import io.evenkeel.internal.config.ResolvedConfiguration;
 import io.evenkeel.internal.config.Setting;
 import io.evenkeel.internal.config.SparkOnly;
+import io.evenkeel.internal.error.Credentials;
 import java.io.PrintStream;
 import java.util.stream.Collectors;
 
@@ -87,6 +88,6 @@ final class ConfigurationReport {
     private static String line(Setting<?> setting, ResolvedConfiguration resolved) {
         String value = resolved.configuration().values().getOrDefault(setting.key(), setting.defaultText());
         String origin = resolved.originOf(setting).orElse("default");
-        return setting.key() + "=" + value + "  (" + origin + ")";
+        return setting.key() + "=" + Credentials.redactSetting(setting.key(), value) + "  (" + origin + ")";
     }
 }

@@ -3,6 +3,7 @@ package io.evenkeel.internal.launcher;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.error.ErrorKind;
+import io.evenkeel.internal.error.Credentials;
 import io.evenkeel.internal.error.Thrown;
 import java.io.PrintStream;
 import java.util.List;
@@ -36,18 +37,18 @@ final class FailureReport {
         if (failure instanceof EngineException engine) {
             err.println("evenkeel: " + engine.code() + ": " + engine.getMessage());
         } else {
-            err.println("evenkeel: the program failed: " + shown);
+            err.println("evenkeel: the program failed: " + Credentials.redact(shown.toString()));
         }
         Throwable cause = chain.stream()
                 .filter(link -> !(link instanceof EngineException))
                 .findFirst()
                 .orElse(shown);
         if (cause != shown) {
-            err.println("caused by " + cause);
+            err.println("caused by " + Credentials.redact(cause.toString()));
         }
         boolean shortened = printFrames(cause);
         for (Throwable link : chain.subList(chain.indexOf(cause) + 1, chain.size())) {
-            err.println("caused by " + link);
+            err.println("caused by " + Credentials.redact(link.toString()));
             shortened |= printFrames(link);
         }
         // What ran out in a task says what to do, and may be the heap of another process.
@@ -57,7 +58,7 @@ final class FailureReport {
                     + " MB: --driver-memory SIZE gives the program more.");
         }
         if (verbose || isDefect(failure)) {
-            shown.printStackTrace(err);
+            err.print(Credentials.stackTrace(shown));
         } else if (shortened) {
             err.println("(--verbose prints whole stack traces)");
         }

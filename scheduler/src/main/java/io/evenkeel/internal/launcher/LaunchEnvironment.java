@@ -4,6 +4,7 @@ import io.evenkeel.internal.command.Command;
 import io.evenkeel.internal.command.CommandStreams;
 import io.evenkeel.internal.command.PackageFinder;
 import io.evenkeel.internal.config.SettingCatalog;
+import io.evenkeel.internal.error.Credentials;
 import io.evenkeel.internal.event.ConsoleSettings;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -94,6 +95,6 @@ record LaunchEnvironment(
 
     /** Says something to the user, beside the job's output. */
     void tell(String line) {
-        err.println("evenkeel: " + line);
+        err.println("evenkeel: " + Credentials.redact(line));
     }
 }

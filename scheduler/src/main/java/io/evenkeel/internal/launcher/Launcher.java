@@ -73,7 +73,7 @@ public final class Launcher {
         String[] arguments = withFlags(given);
         Optional<Command> command = arguments.length == 0 ? Optional.empty() : environment.command(arguments[0]);
         int exitCode = command.isPresent()
-                ? command.get().run(List.of(arguments).subList(1, arguments.length), environment.streams())
+                ? CommandRun.run(command.get(), List.of(arguments).subList(1, arguments.length), environment)
                 : parseAndRun(arguments).value();
         environment.out().flush();
         if (environment.out().checkError() && exitCode == ExitCode.DONE.value()) {

@@ -7,6 +7,7 @@ import io.evenkeel.internal.config.JobMaster;
 import io.evenkeel.internal.config.LocalCluster;
 import io.evenkeel.internal.config.ResolvedConfiguration;
 import io.evenkeel.internal.config.Setting;
+import io.evenkeel.internal.error.Credentials;
 import io.evenkeel.internal.event.ConsoleSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -139,8 +140,8 @@ final class ProgramRun {
         tellWhatHasNoEffect(resolved);
         if (request.verbose()) {
             environment.tell("program: " + defaultName + ", arguments: " + arguments());
-            values.forEach((key, value) -> environment.tell(
-                    key + "=" + value + "  (" + resolved.origins().get(key) + ")"));
+            values.forEach((key, value) -> environment.tell(key + "=" + Credentials.redactSetting(key, value) + "  ("
+                    + resolved.origins().get(key) + ")"));
         }
     }
 

@@ -17,7 +17,7 @@ record ApplicationLines(String id, ApplicationFacts facts, Redaction redaction) 
 
     void applicationStart(JsonGenerator json) {
         json.writeStringProperty("Event", "SparkListenerApplicationStart");
-        json.writeStringProperty("App Name", facts.name());
+        json.writeStringProperty("App Name", Texts.cut(facts.name()));
         json.writeStringProperty("App ID", id);
         json.writeNumberProperty("Timestamp", facts.startMillis());
         json.writeStringProperty("User", facts.property("user.name"));
@@ -40,7 +40,7 @@ record ApplicationLines(String id, ApplicationFacts facts, Redaction redaction) 
         write(json, "System Properties", redaction.of(facts.systemProperties()));
         write(json, "Metrics Properties", Map.of());
         Map<String, String> classPath = new LinkedHashMap<>();
-        facts.classPath().forEach(part -> classPath.put(part, "System Classpath"));
+        facts.classPath().forEach(part -> classPath.put(Texts.cut(part), "System Classpath"));
         write(json, "Classpath Entries", classPath);
     }
 

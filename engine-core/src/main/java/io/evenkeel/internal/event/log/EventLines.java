@@ -2,11 +2,13 @@ package io.evenkeel.internal.event.log;
 
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.internal.event.EventDetail;
 import java.io.ByteArrayOutputStream;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
@@ -58,11 +60,11 @@ final class EventLines {
         line(json -> OwnLines.missing(json, millis, events));
     }
 
-    void event(long millis, EngineEvent event) {
+    void event(long millis, EngineEvent event, @Nullable EventDetail detail) {
         if (event instanceof EngineEvent.TaskStarted started) {
             taskStarted(millis, started);
         } else if (event instanceof EngineEvent.TaskEnded ended) {
-            taskEnded(millis, ended);
+            taskEnded(millis, ended, detail);
         } else if (event instanceof EngineEvent.TaskRowsCounted counted) {
             rows.put(counted.task(), counted);
         } else if (event instanceof EngineEvent.TaskProgressed progressed) {
@@ -77,18 +79,18 @@ final class EventLines {
             stages.add(job);
             line(json -> StageLines.jobStarted(json, millis, job, stages));
         } else if (event instanceof EngineEvent.JobEnded job) {
-            jobEnded(millis, job);
+            jobEnded(millis, job, detail instanceof EventDetail.Failure failure ? failure : null);
         } else {
             rareEvent(millis, event);
         }
     }
 
-    private void jobEnded(long millis, EngineEvent.JobEnded job) {
-        Optional<String> reason = Optional.of("its job ended");
+    private void jobEnded(long millis, EngineEvent.JobEnded job, EventDetail.@Nullable Failure failure) {
+        Optional<String> reason = Optional.of(failure == null ? "its job ended" : failure.message());
         for (StageRun open : stages.remove(job.job())) {
             line(json -> StageLines.ended(json, open, millis, reason));
         }
-        line(json -> StageLines.jobEnded(json, millis, job));
+        line(json -> StageLines.jobEnded(json, millis, job, failure, own));
         if (eventsMissing && stages.isIdle()) {
             tasks.clear(); // their ends may be among what is missing
             rows.clear();
@@ -134,19 +136,20 @@ final class EventLines {
         }
     }
 
-    private void taskEnded(long millis, EngineEvent.TaskEnded ended) {
+    private void taskEnded(long millis, EngineEvent.TaskEnded ended, @Nullable EventDetail detail) {
+        EndedTask end = new EndedTask(ended, detail);
         RunningTask known = tasks.remove(ended.task());
         RunningTask task = known != null ? known : unseen(millis, ended);
         Optional<StageRun> run = stages.run(ended.task().stage(), ended.task().stageAttempt());
         if (ended.problem().isEmpty()) {
-            run.ifPresent(found -> found.add(ended.task().partition().value(), ended.added()));
+            run.ifPresent(found -> found.add(ended.task().partition().value(), end.updates()));
         }
         boolean isMapTask = stages.description(ended.task().stage())
                 .flatMap(stage -> stage.output())
                 .isPresent();
         Optional<EngineEvent.TaskRowsCounted> counted = Optional.ofNullable(rows.remove(ended.task()));
         line(json -> {
-            TaskLines.ended(json, task, isMapTask, run.orElse(null), millis, ended);
+            TaskLines.ended(json, task, isMapTask, run.orElse(null), millis, end, own);
             counted.ifPresent(found -> TaskLines.rows(json, found));
         });
     }

@@ -3,7 +3,7 @@ package io.evenkeel.internal.event.log;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.event.EngineEvent;
-import io.evenkeel.event.EventListener;
+import io.evenkeel.internal.event.EventDetail;
 import io.evenkeel.internal.storage.BlockFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>{@link #on} is called by the event bus, {@link #close} by any thread; everything else belongs to the log's thread.
  */
-public final class EventLog implements EventListener, AutoCloseable {
+public final class EventLog implements EventDetail.Listener, AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration JOB_PATIENCE = Duration.ofSeconds(2);
@@ -41,7 +41,10 @@ public final class EventLog implements EventListener, AutoCloseable {
     private static final long LINGER_NANOS = 200_000_000;
 
     /** An event and when it happened; without an event it only wakes the log's thread. */
-    private record Entry(long millis, @Nullable EngineEvent event) {}
+    private record Entry(
+            long millis,
+            @Nullable EngineEvent event,
+            @Nullable EventDetail detail) {}
 
     private final LineSink sink;
     /** What messages call it. */
@@ -79,7 +82,11 @@ public final class EventLog implements EventListener, AutoCloseable {
         this.version = version;
         this.queue = new ArrayBlockingQueue<>(settings.queueCapacity());
         this.lines = new EventLines(
-                new ApplicationLines(id, facts, new Redaction(settings.redaction())),
+                new ApplicationLines(
+                        id,
+                        facts,
+                        new Redaction(
+                                settings.redaction(), facts.settings().getOrDefault(LivePageSettings.TOKEN.key(), ""))),
                 new OwnLines(settings.redactKeys()),
                 tellsProgress,
                 batch);
@@ -123,7 +130,7 @@ public final class EventLog implements EventListener, AutoCloseable {
             ApplicationFacts facts,
             String version,
             LongSupplier clock) {
-        return new EventLog(id, page.lines(), "of the live page", true, settings, facts, version, clock).begun();
+        return new EventLog(id, page.lines(), "of the web UI", true, settings, facts, version, clock).begun();
     }
 
     private EventLog begun() {
@@ -152,12 +159,21 @@ public final class EventLog implements EventListener, AutoCloseable {
 
     @Override
     public void on(EngineEvent event) {
+        enqueue(event, null);
+    }
+
+    @Override
+    public void on(EngineEvent event, EventDetail detail) {
+        enqueue(event, detail);
+    }
+
+    private void enqueue(EngineEvent event, @Nullable EventDetail detail) {
         if (event instanceof EngineEvent.JobStarted) {
             runningJobs.incrementAndGet();
         } else if (event instanceof EngineEvent.JobEnded) {
             runningJobs.decrementAndGet();
         }
-        if (!queue.offer(new Entry(clock.getAsLong(), event)) && missing.getAndIncrement() == 0) {
+        if (!queue.offer(new Entry(clock.getAsLong(), event, detail)) && missing.getAndIncrement() == 0) {
             log().warn(
                             "The event log {} is incomplete: more happens than it can take. The job goes on. "
                                     + "A larger {} may help.",
@@ -196,7 +212,7 @@ public final class EventLog implements EventListener, AutoCloseable {
             if (batch.size() == 0) {
                 batchNanos = System.nanoTime();
             }
-            lines.event(entry.millis(), event);
+            lines.event(entry.millis(), event, entry.detail());
             tellMissing();
         }
         boolean waitedEnough = System.nanoTime() - batchNanos >= LINGER_NANOS;
@@ -266,7 +282,7 @@ public final class EventLog implements EventListener, AutoCloseable {
 
     private void finish() {
         closing.set(true);
-        queue.offer(new Entry(0, null)); // wakes the thread, as an event does that takes the last place
+        queue.offer(new Entry(0, null, null)); // wakes the thread, as an event does that takes the last place
         waitForThread(PATIENCE, () -> true);
         if (thread.isAlive()) {
             log().warn("The event log {} is incomplete: writing it takes too long", place);

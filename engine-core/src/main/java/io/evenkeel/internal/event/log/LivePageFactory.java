@@ -1,12 +1,13 @@
 package io.evenkeel.internal.event.log;
 
-/** Opens pages of sessions: a service, which the module that draws them lists under {@code META-INF/services}. */
+/** Starts the web UI of a session. A service, listed under {@code META-INF/services}. */
 public interface LivePageFactory {
 
     /**
-     * Opens one for browsers of this machine.
+     * Starts a server on the loopback interface.
      *
-     * @param port where to listen; 0, or one that is taken, for any that is free
+     * @param port the port to listen on; a free port is chosen if it is 0 or in use
+     * @param token required of every request; empty for no authentication
      */
-    LivePage open(int port);
+    LivePage open(int port, String token);
 }

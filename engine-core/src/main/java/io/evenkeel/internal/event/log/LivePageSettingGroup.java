@@ -9,11 +9,11 @@ public final class LivePageSettingGroup implements SettingGroup {
 
     @Override
     public String name() {
-        return "Live page";
+        return "Web UI";
     }
 
     @Override
     public List<Setting<?>> settings() {
-        return List.of(LivePageSettings.ENABLED, LivePageSettings.PORT);
+        return List.of(LivePageSettings.ENABLED, LivePageSettings.PORT, LivePageSettings.TOKEN);
     }
 }

@@ -2,12 +2,15 @@ package io.evenkeel.internal.event.log;
 
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.event.HotKey;
+import io.evenkeel.internal.error.Credentials;
+import io.evenkeel.internal.event.EventDetail;
 import io.evenkeel.storage.StorageLevel;
 import io.evenkeel.storage.StoredDataset;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
 /**
@@ -24,6 +27,14 @@ record OwnLines(boolean redactKeys) {
     static void logStart(JsonGenerator json, String version) {
         json.writeStringProperty("Event", NAMES + "LogStart");
         json.writeStringProperty("Evenkeel Version", version);
+    }
+
+    /** Adds the row at which a task failed to an exception, unless keys are redacted: the row contains its key. */
+    void inputRow(JsonGenerator json, EventDetail.@Nullable Failure failure) {
+        String row = failure == null ? null : failure.inputRow();
+        if (row != null && !redactKeys) {
+            json.writeStringProperty("Input Row", Texts.cut(row));
+        }
     }
 
     static void writerChosen(JsonGenerator json, long millis, EngineEvent.WriterChosen chosen) {
@@ -98,7 +109,8 @@ record OwnLines(boolean redactKeys) {
         if (redactKeys) {
             return "sha256:" + hash(key);
         }
-        return key.length() <= MAX_KEY_CHARS ? key : key.substring(0, MAX_KEY_CHARS) + "…";
+        String shown = Credentials.redact(key);
+        return shown.length() <= MAX_KEY_CHARS ? shown : shown.substring(0, MAX_KEY_CHARS) + "…";
     }
 
     private static String hash(String key) {

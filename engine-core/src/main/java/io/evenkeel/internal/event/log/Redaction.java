@@ -1,6 +1,7 @@
 package io.evenkeel.internal.event.log;
 
 import io.evenkeel.internal.config.ResolvedConfiguration;
+import io.evenkeel.internal.error.Credentials;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,11 +12,13 @@ import java.util.stream.Stream;
 /**
  * Takes out of pairs of keys and values what must not be seen: a value is replaced if the key or the value itself, such as
  * a command line with a password in it, has the pattern. Settings of Hadoop's, many of which are secret under names of their
- * own, are never shown. Immutable.
+ * own, are never shown; nor is the token of the web UI, whatever the pattern. Immutable.
+ *
+ * @param uiToken empty if none is set
  */
-record Redaction(Pattern pattern) {
+record Redaction(Pattern pattern, String uiToken) {
 
-    private static final String REPLACEMENT = "*********(redacted)";
+    private static final String REPLACEMENT = Credentials.REDACTED;
 
     /**
      * What precedes a secret, and the secret: a Hadoop setting on a command line, the password in {@code scheme://user:password@host}
@@ -38,8 +41,9 @@ record Redaction(Pattern pattern) {
             boolean isHidden = key.startsWith(ResolvedConfiguration.STORES)
                     || PASSWORD_KEY.matcher(key).find()
                     || hides(key)
-                    || hides(value);
-            shown.put(key, isHidden ? REPLACEMENT : withoutEmbeddedSecrets(value));
+                    || hides(value)
+                    || (!uiToken.isEmpty() && value.contains(uiToken));
+            shown.put(key, isHidden ? REPLACEMENT : Credentials.redactSetting(key, withoutEmbeddedSecrets(value)));
         });
         return shown;
     }

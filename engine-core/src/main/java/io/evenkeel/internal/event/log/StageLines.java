@@ -5,10 +5,12 @@ import io.evenkeel.event.OperatorDescription;
 import io.evenkeel.event.StageDescription;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.StageId;
+import io.evenkeel.internal.event.EventDetail;
 import io.evenkeel.storage.StorageLevel;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
 /** Writes what the log says of jobs and stages. Stateless. */
@@ -38,7 +40,12 @@ final class StageLines {
         json.writeEndObject();
     }
 
-    static void jobEnded(JsonGenerator json, long millis, EngineEvent.JobEnded job) {
+    static void jobEnded(
+            JsonGenerator json,
+            long millis,
+            EngineEvent.JobEnded job,
+            EventDetail.@Nullable Failure failure,
+            OwnLines own) {
         json.writeStringProperty("Event", "SparkListenerJobEnd");
         json.writeNumberProperty("Job ID", job.job().value());
         json.writeNumberProperty("Completion Time", millis);
@@ -48,9 +55,14 @@ final class StageLines {
         } else {
             json.writeStringProperty("Result", "JobFailed");
             json.writeObjectPropertyStart("Exception");
-            json.writeStringProperty("Message", job.error().get().name());
+            String code = job.error().get().name();
+            json.writeStringProperty("Message", failure == null ? code : Texts.cut(code + ": " + failure.message()));
             json.writeArrayPropertyStart("Stack Trace");
             json.writeEndArray();
+            if (failure != null && !failure.stackTrace().isEmpty()) {
+                json.writeStringProperty("Full Stack Trace", Texts.stackTrace(failure.stackTrace()));
+            }
+            own.inputRow(json, failure);
             json.writeEndObject();
         }
         json.writeEndObject();
@@ -75,11 +87,11 @@ final class StageLines {
         json.writeNumberProperty("Completion Time", millis);
         problem.ifPresent(reason -> json.writeStringProperty("Failure Reason", Texts.cut(reason)));
         json.writeArrayPropertyStart("Accumulables");
-        for (StageRun.Sum sum : run.sums()) {
+        for (EventDetail.Update sum : run.sums()) {
             json.writeStartObject();
             json.writeNumberProperty("ID", sum.id());
             json.writeStringProperty("Name", Texts.cut(sum.name()));
-            json.writeStringProperty("Value", Long.toString(sum.value()));
+            json.writeStringProperty("Value", sum.amount().toString());
             json.writeBooleanProperty("Internal", false);
             json.writeBooleanProperty("Count Failed Values", false);
             json.writeEndObject();

@@ -1,9 +1,9 @@
 package io.evenkeel.internal.event.log;
 
-import io.evenkeel.event.AccumulatorUpdate;
 import io.evenkeel.event.StageDescription;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.StageAttempt;
+import io.evenkeel.internal.event.EventDetail;
 import io.evenkeel.storage.StorageLevel;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -13,16 +13,13 @@ import java.util.Map;
 /** An attempt of a stage that runs. Confined to the log's thread. */
 final class StageRun {
 
-    /** An accumulator and what was added to it. */
-    record Sum(int id, String name, long value) {}
-
     private final StageDescription description;
     private final StageAttempt attempt;
     private final int tasks;
     private final long submittedMillis;
     private final Map<NodeId, StorageLevel> levels;
     private final BitSet counted = new BitSet();
-    private final Map<Integer, Sum> sums = new LinkedHashMap<>();
+    private final Map<Integer, EventDetail.Update> sums = new LinkedHashMap<>();
 
     StageRun(
             StageDescription description,
@@ -60,26 +57,21 @@ final class StageRun {
     }
 
     /** A task succeeded; the first of its partition counts. */
-    void add(int partition, List<AccumulatorUpdate> added) {
+    void add(int partition, List<EventDetail.Update> added) {
         if (added.isEmpty() || counted.get(partition)) {
             return;
         }
         counted.set(partition);
-        for (AccumulatorUpdate update : added) {
-            sums.merge(
-                    update.id(),
-                    new Sum(update.id(), update.name(), update.amount()),
-                    (old, one) -> new Sum(old.id(), old.name(), old.value() + one.value()));
-        }
+        added.forEach(update -> sums.merge(update.id(), update, EventDetail.Update::plus));
     }
 
-    /** What was added to an accumulator so far. */
-    long sum(int id) {
-        Sum sum = sums.get(id);
-        return sum == null ? 0 : sum.value();
+    /** Returns what was added to an accumulator so far. */
+    Number sum(int id) {
+        EventDetail.Update sum = sums.get(id);
+        return sum == null ? Long.valueOf(0) : sum.amount();
     }
 
-    List<Sum> sums() {
+    List<EventDetail.Update> sums() {
         return List.copyOf(sums.values());
     }
 }

@@ -1,9 +1,9 @@
 package io.evenkeel.internal.event.log;
 
-import io.evenkeel.event.AccumulatorUpdate;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.event.TaskProblem;
 import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.internal.event.EventDetail;
 import io.evenkeel.stats.TaskMetrics;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ final class TaskLines {
         json.writeObjectPropertyStart("Task Info");
         json.writeNumberProperty("Task ID", task.id());
         json.writeEndObject();
-        metrics(json, metrics);
+        metrics(json, metrics, 0);
     }
 
     /**
@@ -44,16 +44,19 @@ final class TaskLines {
             boolean isMapTask,
             @Nullable StageRun run,
             long millis,
-            EngineEvent.TaskEnded ended) {
+            EndedTask end,
+            OwnLines own) {
+        EngineEvent.TaskEnded ended = end.event();
         TaskProblem problem = ended.problem().orElse(null);
         json.writeStringProperty("Event", "SparkListenerTaskEnd");
         stage(json, task.attempt());
         json.writeStringProperty("Task Type", isMapTask ? "ShuffleMapTask" : "ResultTask");
         json.writeObjectPropertyStart("Task End Reason");
         reason(json, task, problem);
+        own.inputRow(json, end.failure());
         json.writeEndObject();
-        info(json, task, millis, problem, ended.added(), run);
-        metrics(json, ended.metrics());
+        info(json, task, millis, problem, end.updates(), run);
+        metrics(json, ended.metrics(), end.cachedRows());
     }
 
     /** An addition to the end of an attempt, which Spark ignores. */
@@ -74,7 +77,7 @@ final class TaskLines {
             RunningTask task,
             long finished,
             @Nullable TaskProblem problem,
-            List<AccumulatorUpdate> added,
+            List<EventDetail.Update> added,
             @Nullable StageRun run) {
         json.writeObjectPropertyStart("Task Info");
         json.writeNumberProperty("Task ID", task.id());
@@ -92,12 +95,12 @@ final class TaskLines {
         json.writeBooleanProperty("Failed", problem != null && !killed);
         json.writeBooleanProperty("Killed", killed);
         json.writeArrayPropertyStart("Accumulables");
-        for (AccumulatorUpdate update : added) {
+        for (EventDetail.Update update : added) {
             json.writeStartObject();
             json.writeNumberProperty("ID", update.id());
             json.writeStringProperty("Name", Texts.cut(update.name()));
-            json.writeStringProperty("Update", Long.toString(update.amount()));
-            json.writeStringProperty("Value", Long.toString(run == null ? update.amount() : run.sum(update.id())));
+            json.writeStringProperty("Update", update.amount().toString());
+            json.writeStringProperty("Value", String.valueOf(run == null ? update.amount() : run.sum(update.id())));
             json.writeBooleanProperty("Internal", false);
             json.writeBooleanProperty("Count Failed Values", false);
             json.writeEndObject();
@@ -113,10 +116,10 @@ final class TaskLines {
         } else if (problem instanceof TaskProblem.Failed failed) {
             json.writeStringProperty("Reason", "ExceptionFailure");
             json.writeStringProperty("Class Name", failed.className());
-            json.writeStringProperty("Description", Texts.cut(failed.message()));
+            json.writeStringProperty("Description", Texts.cut(description(failed)));
             json.writeArrayPropertyStart("Stack Trace");
             json.writeEndArray();
-            json.writeStringProperty("Full Stack Trace", Texts.cut(failed.stackTrace()));
+            json.writeStringProperty("Full Stack Trace", Texts.stackTrace(failed.stackTrace()));
             updates(json);
         } else if (problem instanceof TaskProblem.FetchFailed fetch) {
             json.writeStringProperty("Reason", "FetchFailed");
@@ -145,12 +148,19 @@ final class TaskLines {
         }
     }
 
+    /** Returns the message without the class name, which has a field of its own. */
+    private static String description(TaskProblem.Failed failed) {
+        String prefix = failed.className() + ": ";
+        return failed.message().startsWith(prefix) ? failed.message().substring(prefix.length()) : failed.message();
+    }
+
     private static void updates(JsonGenerator json) {
         json.writeArrayPropertyStart("Accumulator Updates");
         json.writeEndArray();
     }
 
-    private static void metrics(JsonGenerator json, TaskMetrics metrics) {
+    /** Rows from cached partitions count as input records, as in Spark. */
+    private static void metrics(JsonGenerator json, TaskMetrics metrics, long cachedRows) {
         json.writeObjectPropertyStart("Task Metrics");
         json.writeNumberProperty("Executor Deserialize Time", metrics.times().deserializeNanos() / NANOS_PER_MILLI);
         json.writeNumberProperty(
@@ -180,7 +190,7 @@ final class TaskLines {
         json.writeNumberProperty("Shuffle Write Time", metrics.shuffleWriteNanos());
         json.writeNumberProperty("Shuffle Records Written", metrics.shuffleRecordsWritten());
         json.writeEndObject();
-        amounts(json, "Input Metrics", "Read", metrics.bytesRead(), metrics.recordsRead());
+        amounts(json, "Input Metrics", "Read", metrics.bytesRead(), metrics.recordsRead() + cachedRows);
         amounts(json, "Output Metrics", "Written", metrics.bytesWritten(), metrics.recordsWritten());
         json.writeArrayPropertyStart("Updated Blocks");
         json.writeEndArray();

@@ -11,6 +11,7 @@ import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.codec.EncodedRows;
 import io.evenkeel.internal.event.EventBus;
+import io.evenkeel.internal.event.EventDetail;
 import io.evenkeel.internal.plan.adapt.TaskReadSpec;
 import io.evenkeel.internal.scheduler.dag.PlannedJob;
 import io.evenkeel.internal.scheduler.dag.PlannedStage;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -190,9 +192,13 @@ final class DecisionCarrier {
         } else if (decision instanceof Decision.DropMapOutput drop) {
             drop(drop.output());
         } else if (decision instanceof Decision.JobSucceeded succeeded) {
-            end(succeeded.job(), new RunningJob.Succeeded(), Optional.empty());
+            end(succeeded.job(), new RunningJob.Succeeded(), Optional.empty(), null);
         } else if (decision instanceof Decision.JobFailed failed) {
-            end(failed.job(), new RunningJob.Failed(failure(failed)), Optional.of(failed.code()));
+            EventDetail detail = failed.cause()
+                    .map(failures::get)
+                    .map(cause -> cause.detail(failed.message()))
+                    .orElseGet(() -> new EventDetail.Failure(failed.message(), "", null));
+            end(failed.job(), new RunningJob.Failed(failure(failed)), Optional.of(failed.code()), detail);
         } else {
             notice(decision);
         }
@@ -254,7 +260,7 @@ final class DecisionCarrier {
         }
     }
 
-    private void end(JobId id, RunningJob.News news, Optional<ErrorCode> error) {
+    private void end(JobId id, RunningJob.News news, Optional<ErrorCode> error, @Nullable EventDetail detail) {
         RunningJob job = jobs.remove(id);
         if (job == null) {
             return;
@@ -262,7 +268,7 @@ final class DecisionCarrier {
         accumulations.stageEnded(job.resultStage());
         stages.remove(job.resultStage());
         tasksOf.remove(job.resultStage());
-        events.publish(new EngineEvent.JobEnded(id, error, System.nanoTime() - job.startNanos()));
+        events.publish(new EngineEvent.JobEnded(id, error, System.nanoTime() - job.startNanos()), detail);
         job.tell(news);
         if (jobs.isEmpty()) {
             failures.clear();
@@ -316,7 +322,11 @@ final class DecisionCarrier {
         attempts.giveUpAll(message);
         for (RunningJob job : List.copyOf(jobs.values())) {
             String text = job.id() + " (" + job.description() + ") ended: " + message;
-            end(job.id(), new RunningJob.Failed(new EngineException(code, text)), Optional.of(code));
+            end(
+                    job.id(),
+                    new RunningJob.Failed(new EngineException(code, text)),
+                    Optional.of(code),
+                    new EventDetail.Failure(text, "", null));
         }
     }
 }

@@ -17,6 +17,7 @@ import io.evenkeel.internal.broadcast.DriverBroadcasts;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.event.EventBus;
+import io.evenkeel.internal.event.ThreadDump;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.memory.MemorySettings;
 import io.evenkeel.internal.operator.PartitionAction;
@@ -267,6 +268,18 @@ public abstract class DriverRunner implements PlanRunner {
 
     private void cancel(RunningJob job, String reason) {
         loop.tell(new DriverMessage.Event(new SchedulerEvent.JobCancelled(job.id(), reason)));
+    }
+
+    @Override
+    public ThreadDump threadDump(String executor) {
+        for (ExecutorHandle handle : executors.values()) {
+            if (handle.id().value().equals(executor)) {
+                return handle.threadDump();
+            }
+        }
+        return executor.equals(ThreadDump.DRIVER)
+                ? ThreadDump.ofThisJvm(Map.of())
+                : ThreadDump.unavailable("Executor " + executor + " is not running.");
     }
 
     @Override

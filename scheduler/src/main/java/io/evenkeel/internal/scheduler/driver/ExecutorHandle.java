@@ -2,6 +2,7 @@ package io.evenkeel.internal.scheduler.driver;
 
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.internal.event.ThreadDump;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.storage.block.KeptBlocks;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An executor as the driver deals with it, wherever it runs. Thread-safe. No call waits for tasks or for another process but
- * {@link #close}.
+ * {@link #close} and {@link #threadDump}.
  */
 public interface ExecutorHandle extends AutoCloseable {
 
@@ -43,6 +44,9 @@ public interface ExecutorHandle extends AutoCloseable {
     /** What an attempt counted so far, that was launched so long ago; null if that is not known. */
     @Nullable
     TaskMetrics progress(TaskAttemptId attempt, long nanos);
+
+    /** Returns the threads of its JVM. Not for the driver's loop: it may wait some seconds. */
+    ThreadDump threadDump();
 
     /** Deletes a map output that nobody reads any more. */
     void drop(MapStatus output) throws IOException;

@@ -5,6 +5,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.event.TaskProblem;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.error.Thrown;
+import io.evenkeel.internal.event.EventDetail;
 import io.evenkeel.internal.scheduler.task.SchedulingSettings;
 import io.evenkeel.internal.scheduler.task.TaskFailure;
 import io.evenkeel.internal.task.TaskOutcome;
@@ -45,6 +46,12 @@ public record FailedAttempt(
         EngineException cause = new EngineException(ErrorCode.TASK_CANCELLED, message);
         return new FailedAttempt(
                 new TaskFailure.GivenUp(message), cause.getClass().getName(), cause, null);
+    }
+
+    /** Returns its stack trace and input row for the event log, under a message. */
+    EventDetail detail(String message) {
+        String stackTrace = failure instanceof TaskFailure.Failed failed ? failed.stackTrace() : "";
+        return new EventDetail.Failure(message, stackTrace, recordAtHand);
     }
 
     /** The same for listeners. */

@@ -1,11 +1,12 @@
 package io.evenkeel.internal.scheduler.driver;
 
-import io.evenkeel.event.AccumulatorUpdate;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.event.TaskProblem;
 import io.evenkeel.id.ExecutorId;
+import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.event.EventBus;
+import io.evenkeel.internal.id.AccumulatorId;
 import io.evenkeel.internal.scheduler.job.StageBytes;
 import io.evenkeel.internal.scheduler.task.Decision;
 import io.evenkeel.internal.task.TaskOutcome;
@@ -51,12 +52,19 @@ final class RunningAttempts {
         }
         running.remove(ended.attempt());
         ended.outcome().rows().event(ended.attempt()).ifPresent(events::publish);
-        events.publish(new EngineEvent.TaskEnded(
-                ended.attempt(),
-                ended.executor(),
-                Optional.ofNullable(ended.failure()).map(FailedAttempt::problem),
-                ended.outcome().metrics(),
-                added(ended.attempt(), ended.outcome())));
+        StageId stage = ended.attempt().stage();
+        Map<AccumulatorId, Object> added = added(ended.outcome());
+        FailedAttempt failure = ended.failure();
+        events.publish(
+                new EngineEvent.TaskEnded(
+                        ended.attempt(),
+                        ended.executor(),
+                        Optional.ofNullable(failure).map(FailedAttempt::problem),
+                        ended.outcome().metrics(),
+                        stages.updates(stage, added)),
+                failure == null
+                        ? stages.detail(stage, added, ended.outcome().rows())
+                        : failure.detail(failure.failure().message()));
     }
 
     boolean isEmpty() {
@@ -103,11 +111,9 @@ final class RunningAttempts {
                 new EngineEvent.TaskEnded(attempt, executor, Optional.of(problem), TaskMetrics.none(), List.of()));
     }
 
-    private List<AccumulatorUpdate> added(TaskAttemptId attempt, TaskOutcome outcome) {
-        return stages.updates(
-                attempt.stage(),
-                outcome instanceof TaskOutcome.Mapped mapped
-                        ? mapped.added()
-                        : outcome instanceof TaskOutcome.Answered answered ? answered.added() : Map.of());
+    private static Map<AccumulatorId, Object> added(TaskOutcome outcome) {
+        return outcome instanceof TaskOutcome.Mapped mapped
+                ? mapped.added()
+                : outcome instanceof TaskOutcome.Answered answered ? answered.added() : Map.of();
     }
 }

@@ -3,10 +3,12 @@ package io.evenkeel.internal.scheduler.job;
 import io.evenkeel.event.AccumulatorUpdate;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.StageId;
+import io.evenkeel.internal.event.EventDetail;
 import io.evenkeel.internal.id.AccumulatorId;
 import io.evenkeel.internal.scheduler.dag.PlannedStage;
 import io.evenkeel.internal.storage.block.BlockId;
 import io.evenkeel.internal.task.JavaBytes;
+import io.evenkeel.internal.task.RowCounts;
 import io.evenkeel.internal.task.StageProgram;
 import io.evenkeel.internal.task.Step;
 import io.evenkeel.internal.task.TaskDescription;
@@ -107,6 +109,17 @@ public final class StageBytes {
             }
         }
         return updates;
+    }
+
+    /** Returns what the event log records of a successful attempt in addition to its {@link #updates}. */
+    public EventDetail detail(StageId id, Map<AccumulatorId, Object> added, RowCounts rows) {
+        List<EventDetail.Update> updates = new ArrayList<>();
+        for (Accumulator accumulator : added.isEmpty() ? List.<Accumulator>of() : accumulators(id)) {
+            if (added.get(accumulator.identity()) instanceof Double amount) {
+                updates.add(new EventDetail.Update(accumulator.id(), accumulator.name(), amount));
+            }
+        }
+        return new EventDetail.Success(rows.cached(), updates);
     }
 
     private synchronized Entry entry(StageId id) {

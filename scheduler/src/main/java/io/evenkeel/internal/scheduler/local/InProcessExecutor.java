@@ -6,6 +6,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.broadcast.ExecutorBroadcasts;
+import io.evenkeel.internal.event.ThreadDump;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.scheduler.driver.AttemptEnded;
 import io.evenkeel.internal.scheduler.driver.ExecutorHandle;
@@ -205,6 +206,17 @@ public final class InProcessExecutor implements ExecutorHandle {
             task = running.get(attempt);
         }
         return task == null ? null : task.progress(nanos);
+    }
+
+    @Override
+    public ThreadDump threadDump() {
+        Map<TaskAttemptId, TaskRun> tasks;
+        synchronized (this) {
+            tasks = Map.copyOf(running);
+        }
+        Map<Long, TaskAttemptId> byThread = new HashMap<>();
+        tasks.forEach((attempt, task) -> byThread.put(task.threadId(), attempt));
+        return ThreadDump.ofThisJvm(byThread);
     }
 
     private void report(TaskAttemptId attempt, TaskOutcome outcome) {

@@ -3,9 +3,11 @@ package io.evenkeel.internal.skew.page;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.command.Command;
 import io.evenkeel.internal.command.CommandStreams;
+import io.evenkeel.internal.event.log.LivePageSettings;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 
 /** The subcommand {@code history}: shows event logs as pages, until it is interrupted. Confined to one thread. */
@@ -18,12 +20,15 @@ public final class HistoryCommand implements Command {
     private static final String USAGE = """
         usage: history [--port N] PATH
 
-        Shows the event logs of a directory, or one log, to browsers of this machine, until Ctrl-C.
-        PATH is what 'diagnose' reads too: logs of this engine and of Apache Spark, also packed.
+        Starts a history server on the loopback interface, until Ctrl-C. PATH is an event log or
+        a directory of them, written by this engine or by Apache Spark, compressed or not.
 
-          --port N        where to listen (any free port)
+          --port N        the port to listen on (default: a free port)
 
-        Exit codes: 2 wrong usage or nothing to show, 130 interrupted.
+        The setting evenkeel.ui.token protects the server with a token. As for 'submit', settings
+        come from evenkeel-defaults.conf, a properties file or the command line.
+
+        Exit codes: 2 wrong usage or no event log, 130 interrupted.
         """;
 
     /** For the service loader. */
@@ -36,11 +41,22 @@ public final class HistoryCommand implements Command {
 
     @Override
     public String summary() {
-        return "show event logs in a browser: jobs, stages, tasks, hot keys";
+        return "start a history server: the web UI for event logs";
+    }
+
+    @Override
+    public boolean usesSettings() {
+        return true;
     }
 
     @Override
     public int run(List<String> arguments, CommandStreams streams) {
+        return run(arguments, streams, Map.of());
+    }
+
+    @Override
+    public int run(List<String> arguments, CommandStreams streams, Map<String, String> settings) {
+        String token = settings.getOrDefault(LivePageSettings.TOKEN.key(), "");
         if (arguments.contains("--help") || arguments.contains("-h")) {
             streams.out().print(USAGE);
             return DONE;
@@ -66,7 +82,7 @@ public final class HistoryCommand implements Command {
                 path = argument;
             }
         }
-        return path.isEmpty() ? refuse(streams, "a directory or a log is missing") : show(path, port, streams);
+        return path.isEmpty() ? refuse(streams, "a directory or a log is missing") : show(path, port, token, streams);
     }
 
     private static int refuse(CommandStreams streams, String reason) {
@@ -75,14 +91,14 @@ public final class HistoryCommand implements Command {
         return WRONG_INPUT;
     }
 
-    private static int show(String path, int port, CommandStreams streams) {
+    private static int show(String path, int port, String token, CommandStreams streams) {
         try {
             LoggedApplications applications = new LoggedApplications(Path.of(path));
             int found = applications.list().size();
             if (found == 0) {
                 return refuse(streams, "no event log in " + path);
             }
-            try (SiteServer server = SiteServer.start(port, new Site(applications))) {
+            try (SiteServer server = SiteServer.start(port, token, new Site(applications))) {
                 streams.out().println(found + (found == 1 ? " application: " : " applications: ") + server.address());
                 streams.out().flush();
                 new CountDownLatch(1).await(); // until the process is interrupted

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.skew.page;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.evenkeel.internal.event.ThreadDump;
 import io.evenkeel.internal.event.log.LineSink;
 import io.evenkeel.internal.skew.diagnosis.judge.ApplicationJudge;
 import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
@@ -24,6 +25,18 @@ final class LiveApplication implements Applications, ShownApplication, LineSink 
 
     @GuardedBy("this")
     private long judgedNanos;
+
+    private volatile Function<String, ThreadDump> executors =
+            id -> ThreadDump.unavailable("The executors are starting.");
+
+    void takeThreadDumpsFrom(Function<String, ThreadDump> source) {
+        executors = source;
+    }
+
+    @Override
+    public ThreadDump threadDump(String executor) {
+        return executors.apply(executor);
+    }
 
     @Override
     public void write(byte[] lines, int length) {

@@ -1,8 +1,10 @@
 package io.evenkeel.internal.skew.page;
 
+import io.evenkeel.internal.event.ThreadDump;
 import io.evenkeel.internal.event.log.LineSink;
 import io.evenkeel.internal.event.log.LivePage;
 import java.net.URI;
+import java.util.function.Function;
 
 /** The site of a session that runs in this process. Thread-safe. */
 final class LiveSite implements LivePage {
@@ -15,9 +17,9 @@ final class LiveSite implements LivePage {
         this.server = server;
     }
 
-    static LiveSite open(int port) {
+    static LiveSite open(int port, String token) {
         LiveApplication application = new LiveApplication();
-        return new LiveSite(application, SiteServer.start(port, new Site(application)));
+        return new LiveSite(application, SiteServer.start(port, token, new Site(application)));
     }
 
     @Override
@@ -28,6 +30,11 @@ final class LiveSite implements LivePage {
     @Override
     public LineSink lines() {
         return application;
+    }
+
+    @Override
+    public void takeThreadDumpsFrom(Function<String, ThreadDump> executors) {
+        application.takeThreadDumpsFrom(executors);
     }
 
     @Override

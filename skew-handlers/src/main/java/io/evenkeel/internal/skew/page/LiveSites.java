@@ -10,7 +10,7 @@ public final class LiveSites implements LivePageFactory {
     public LiveSites() {}
 
     @Override
-    public LivePage open(int port) {
-        return LiveSite.open(port);
+    public LivePage open(int port, String token) {
+        return LiveSite.open(port, token);
     }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.skew.page;
 
+import io.evenkeel.internal.event.ThreadDump;
 import io.evenkeel.internal.skew.diagnosis.judge.ApplicationJudge;
 import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
@@ -11,6 +12,11 @@ record LoggedApplication(Applications.Entry entry, ApplicationLog log, Applicati
 
     LoggedApplication(Applications.Entry entry, ApplicationLog log) {
         this(entry, log, new ApplicationJudge().judge(log, entry.source()));
+    }
+
+    @Override
+    public ThreadDump threadDump(String executor) {
+        return ThreadDump.unavailable("Thread dumps are not available through the history server.");
     }
 
     @Override

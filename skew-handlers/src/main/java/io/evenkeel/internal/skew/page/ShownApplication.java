@@ -1,5 +1,6 @@
 package io.evenkeel.internal.skew.page;
 
+import io.evenkeel.internal.event.ThreadDump;
 import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import java.util.function.Function;
@@ -14,4 +15,7 @@ interface ShownApplication {
 
     /** What is said about it; not always of this very moment. */
     ApplicationVerdict verdict();
+
+    /** Returns the threads of an executor. May wait for another process, so it is not called within {@link #look}. */
+    ThreadDump threadDump(String executor);
 }

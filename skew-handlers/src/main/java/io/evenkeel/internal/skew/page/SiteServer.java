@@ -45,8 +45,9 @@ final class SiteServer implements AutoCloseable {
      * Starts one.
      *
      * @param port 0, or one that is taken, for any that is free
+     * @param token required of every request; empty for no authentication
      */
-    static SiteServer start(int port, Function<Request, Answer> site) {
+    static SiteServer start(int port, String token, Function<Request, Answer> site) {
         ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> {
             Thread thread = new Thread(task, "evenkeel-page");
             thread.setDaemon(true);
@@ -54,13 +55,14 @@ final class SiteServer implements AutoCloseable {
         });
         try {
             HttpServer server = bind(port);
+            AccessToken access = new AccessToken(token);
             server.setExecutor(threads);
-            server.createContext("/", exchange -> answer(exchange, site));
+            server.createContext("/", exchange -> answer(exchange, access, site));
             startAsDaemon(server);
             return new SiteServer(server, threads);
         } catch (IOException e) {
             threads.shutdown();
-            throw new EngineException(ErrorCode.INTERNAL, "no port for a page on this machine: " + e.getMessage(), e);
+            throw new EngineException(ErrorCode.INTERNAL, "the web UI cannot listen on a port: " + e.getMessage(), e);
         }
     }
 
@@ -92,9 +94,10 @@ final class SiteServer implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
     }
 
-    private static void answer(HttpExchange exchange, Function<Request, Answer> site) throws IOException {
+    private static void answer(HttpExchange exchange, AccessToken access, Function<Request, Answer> site)
+            throws IOException {
         try (exchange) {
-            Answer answer = answer(exchange.getRequestMethod(), exchange, site);
+            Answer answer = answer(exchange.getRequestMethod(), exchange, access, site);
             Headers headers = exchange.getResponseHeaders();
             headers.set("Content-Type", answer.type());
             headers.set("Cache-Control", "no-store");
@@ -114,23 +117,32 @@ final class SiteServer implements AutoCloseable {
         }
     }
 
-    private static Answer answer(String method, HttpExchange exchange, Function<Request, Answer> site) {
+    private static Answer answer(
+            String method, HttpExchange exchange, AccessToken access, Function<Request, Answer> site) {
         String host = exchange.getRequestHeaders().getFirst("Host");
         if (host == null || !LOCAL_HOST.matcher(host).matches()) {
-            return Answer.refusal(403, "This page is for browsers of its own machine: ask for localhost or 127.0.0.1.");
+            return Answer.refusal(403, "The web UI only accepts requests for localhost or 127.0.0.1.");
+        }
+        if (!access.permits(exchange.getRequestHeaders().getFirst("Authorization"))) {
+            exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"Evenkeel\", charset=\"UTF-8\"");
+            return Answer.refusal(
+                    401,
+                    "Authentication required. Send the value of evenkeel.ui.token as a bearer token,"
+                            + " or as the password of any user name.");
         }
         if (!method.equals("GET") && !method.equals("HEAD")) {
-            return Answer.refusal(405, "This page can only be read.");
+            return Answer.refusal(405, "The web UI is read-only.");
         }
         try {
             return site.apply(Request.of(exchange.getRequestURI()));
         } catch (EngineException e) {
             return Answer.refusal(500, String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
-            return Answer.refusal(400, "This request can't be read.");
+            return Answer.refusal(400, "Malformed request.");
         } catch (RuntimeException | Error e) {
-            LoggerFactory.getLogger(SiteServer.class).warn("{} has no answer", exchange.getRequestURI(), e);
-            return Answer.refusal(500, "This page has failed; the log says why.");
+            LoggerFactory.getLogger(SiteServer.class)
+                    .warn("The request for {} failed", exchange.getRequestURI().getRawPath(), e);
+            return Answer.refusal(500, "Internal error. See the log for details.");
         }
     }
 

@@ -17,7 +17,7 @@ final class LiveSiteTest {
 
     private static final String APPLICATION = "/applications/local-" + SkewedRun.START + "/";
 
-    private final LiveSite site = LiveSite.open(0);
+    private final LiveSite site = LiveSite.open(0, "");
 
     @AfterEach
     void close() {
@@ -126,7 +126,7 @@ final class LiveSiteTest {
 
     @Test
     void aPortThatIsTakenIsNoReasonToFail() {
-        try (LiveSite other = LiveSite.open(site.address().getPort())) {
+        try (LiveSite other = LiveSite.open(site.address().getPort(), "")) {
             assertThat(other.address().getPort())
                     .isPositive()
                     .isNotEqualTo(site.address().getPort());

@@ -62,7 +62,7 @@ final class PageScreenshotTest {
 
     @Test
     void theBrowserShowsTheHotKeyWhileItsTaskRuns() throws IOException, InterruptedException {
-        try (LiveSite site = LiveSite.open(0)) {
+        try (LiveSite site = LiveSite.open(0, "")) {
             SkewedRun run = SkewedRun.shown(site).runMaps().runToTheHotKey();
             URI address = site.address();
             Awaitility.await()

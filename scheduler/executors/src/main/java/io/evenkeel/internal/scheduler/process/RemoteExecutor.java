@@ -5,6 +5,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.internal.event.ThreadDump;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.rpc.Endpoint;
 import io.evenkeel.internal.rpc.EndpointRef;
@@ -37,6 +38,8 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe: one lock for the attempts that run.
  */
 final class RemoteExecutor implements ExecutorHandle, Endpoint {
+
+    private static final Duration THREAD_DUMP_TIMEOUT = Duration.ofSeconds(10);
 
     private final ExecutorId id;
     private final int slots;
@@ -115,6 +118,14 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
             LoggerFactory.getLogger(RemoteExecutor.class).debug("{} does not answer", id, e);
             return Optional.empty();
         }
+    }
+
+    @Override
+    public ThreadDump threadDump() {
+        return ask(new ToExecutor.DumpThreads(), THREAD_DUMP_TIMEOUT, ThreadDump.class)
+                .orElseGet(
+                        () -> ThreadDump.unavailable("Executor " + id.value() + " did not respond. It may be paused by"
+                                + " garbage collection. Try: jstack " + process.pid()));
     }
 
     @Override

@@ -108,6 +108,8 @@ final class TaskEndpoint implements Endpoint {
             services.blocks().remove(remove.dataset());
         } else if (message instanceof ToExecutor.CountKept count) {
             answer.give(services.blocks().keptBytes(count.dataset()));
+        } else if (message instanceof ToExecutor.DumpThreads) {
+            answer.give(executor.threadDump());
         } else if (message instanceof ToExecutor.Stop) {
             stop();
         }

@@ -56,6 +56,9 @@ sealed interface ToExecutor extends Serializable {
     /** Asks how many bytes of a dataset are kept: in memory, then on disk. */
     record CountKept(NodeId dataset) implements ToExecutor {}
 
+    /** Asks for a thread dump. */
+    record DumpThreads() implements ToExecutor {}
+
     /** The session is over. */
     record Stop() implements ToExecutor {}
 }

@@ -85,7 +85,11 @@ class TaskFormsTest {
         BlockId made = new BlockId.DatasetBlock(new NodeId(1), new PartitionIndex(2));
         for (ToDriver.Ended ended : List.of(
                 new ToDriver.Ended(
-                        ATTEMPT, new ToDriver.Answered(answer, Map.of()), METRICS, new RowCounts(1024, 7), List.of()),
+                        ATTEMPT,
+                        new ToDriver.Answered(answer, Map.of()),
+                        METRICS,
+                        new RowCounts(1024, 7, 3),
+                        List.of()),
                 new ToDriver.Ended(
                         ATTEMPT,
                         new ToDriver.Answered(answer, Map.of(new AccumulatorId(1, 3), answer)),

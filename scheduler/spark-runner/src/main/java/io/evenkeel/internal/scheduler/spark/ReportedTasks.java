@@ -146,12 +146,14 @@ final class ReportedTasks implements AutoCloseable {
         }
         events.publish(new EngineEvent.TaskStarted(report.attempt(), report.executor(), false));
         report.rows().event(report.attempt()).ifPresent(events::publish);
-        events.publish(new EngineEvent.TaskEnded(
-                report.attempt(),
-                report.executor(),
-                Optional.empty(),
-                report.metrics(),
-                stages.updates(report.attempt().stage(), added)));
+        events.publish(
+                new EngineEvent.TaskEnded(
+                        report.attempt(),
+                        report.executor(),
+                        Optional.empty(),
+                        report.metrics(),
+                        stages.updates(report.attempt().stage(), added)),
+                stages.detail(report.attempt().stage(), added, report.rows()));
     }
 
     /** Decides what the tasks of a stage read whose inputs are written. */

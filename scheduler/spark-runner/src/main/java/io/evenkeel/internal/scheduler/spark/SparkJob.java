@@ -11,6 +11,7 @@ import io.evenkeel.id.StageId;
 import io.evenkeel.internal.codec.EncodedRows;
 import io.evenkeel.internal.error.Thrown;
 import io.evenkeel.internal.event.EventBus;
+import io.evenkeel.internal.event.EventDetail;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.scheduler.dag.PlannedJob;
 import io.evenkeel.internal.scheduler.dag.PlannedStage;
@@ -73,6 +74,7 @@ final class SparkJob implements Runnable {
     public void run() {
         Optional<ErrorCode> error = Optional.empty();
         RunningJob.News end = new RunningJob.Succeeded();
+        EventDetail detail = null;
         try {
             spark.context().setJobGroup(group, job.description(), true);
             spark.context().setCallSite(job.description());
@@ -86,6 +88,7 @@ final class SparkJob implements Runnable {
         } catch (Throwable e) { // an Error too: somebody waits for the end
             EngineException failure = failure(e);
             error = Optional.of(failure.code());
+            detail = detail(failure);
             end = new RunningJob.Failed(failure);
         } finally {
             kept.forEach(dataset -> spark.kept().failed(dataset.node().id()));
@@ -96,8 +99,18 @@ final class SparkJob implements Runnable {
         } catch (RuntimeException e) {
             end = new RunningJob.Failed(failure(e));
         }
-        events.publish(new EngineEvent.JobEnded(job.id(), error, System.nanoTime() - job.startNanos()));
+        events.publish(new EngineEvent.JobEnded(job.id(), error, System.nanoTime() - job.startNanos()), detail);
         job.tell(end);
+    }
+
+    /** Separates the input row from the message, so that the event log can omit it. */
+    private EventDetail detail(EngineException failure) {
+        if (failure.getCause() instanceof TaskFailedException task) {
+            return new EventDetail.Failure(
+                    job.id() + " failed: " + task.getMessage(), Thrown.of(task).stackTrace(), task.recordAtHand());
+        }
+        return new EventDetail.Failure(
+                String.valueOf(failure.getMessage()), Thrown.of(failure).stackTrace(), null);
     }
 
     private void announce() {

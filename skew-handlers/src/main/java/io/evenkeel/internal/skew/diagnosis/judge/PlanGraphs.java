@@ -174,7 +174,8 @@ final class PlanGraphs {
         if (nodes.isEmpty() && log != null) {
             log.rdds().stream()
                     .sorted(Comparator.comparingInt(RddInfo::id))
-                    .map(rdd -> rdd.operator().isEmpty() ? rdd.name() : rdd.operator())
+                    .map(rdd ->
+                            rdd.operator().isEmpty() || rdd.operator().equals("setName") ? rdd.name() : rdd.operator())
                     .distinct()
                     .forEach(name -> found.add(new PlanGraph.Operator(name, UNKNOWN, UNKNOWN)));
         }

@@ -20,6 +20,7 @@ public final class ApplicationDetails {
     private final Map<String, Map<String, String>> environment = new LinkedHashMap<>();
     private final Map<Integer, DatasetLog> datasets = new TreeMap<>();
     private final Map<String, ExecutorPlace> executors = new LinkedHashMap<>();
+    private final UiDetails ui = new UiDetails();
     String user = "";
 
     /**
@@ -56,6 +57,12 @@ public final class ApplicationDetails {
     /** Forgets the plans of all other stages. */
     void keepPlans(Set<Integer> stages) {
         planned.keySet().retainAll(stages);
+        ui.retain(stages);
+    }
+
+    /** Returns errors, accumulators and totals. */
+    public UiDetails ui() {
+        return ui;
     }
 
     /** A stage as the last job with it planned it, whether it ran or not. */

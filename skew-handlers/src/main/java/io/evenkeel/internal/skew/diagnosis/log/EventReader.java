@@ -64,6 +64,9 @@ final class EventReader {
             Runnable change = readEvent(event, cursor);
             cursor.finish();
             change.run();
+            if (detailed) {
+                UiEventReader.read(event, new JsonCursor(buffer, start, length, names), application);
+            }
             damagedLines += cursor.damaged() ? 1 : 0;
             count(event);
             return true;
@@ -252,6 +255,9 @@ final class EventReader {
             }
         }
         application.alive(task.get(Measure.FINISHED));
+        if (detailed) {
+            application.details().ui().totals().add(task);
+        }
         boolean measured = measuredTasks < limits.maxTasks();
         measuredTasks += measured ? 1 : 0;
         stage.add(task, application.executorNumber(task.executor, task.host), measured);

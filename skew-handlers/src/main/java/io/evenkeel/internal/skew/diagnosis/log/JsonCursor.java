@@ -1,5 +1,6 @@
 package io.evenkeel.internal.skew.diagnosis.log;
 
+import io.evenkeel.internal.error.Credentials;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -180,7 +181,7 @@ final class JsonCursor {
         return buffer[place] == 't';
     }
 
-    /** A string, cut at a length; empty if it is something else. */
+    /** A string without credentials, cut at a length; empty if it is something else. */
     String text(int maxLength) {
         if (!pending || buffer[place] != '"') {
             return "";
@@ -190,6 +191,7 @@ final class JsonCursor {
         pending = false;
         String text =
                 escaped ? decoded(from, place - 1) : new String(buffer, from, place - 1 - from, StandardCharsets.UTF_8);
+        text = Credentials.redact(text);
         return text.length() <= maxLength ? text : text.substring(0, maxLength);
     }
 

@@ -25,7 +25,7 @@ final class RddPlan {
                 operator.name,
                 operator.kind,
                 "",
-                callSite,
+                operator.callSite.isEmpty() ? callSite : operator.callSite,
                 stage.parents(),
                 query.map(SqlExecution::id).orElse(-1L),
                 streaming,
@@ -52,7 +52,9 @@ final class RddPlan {
 
     private static Operator operator(RddInfo rdd) {
         String name = rdd.operator().isEmpty() ? rdd.name() : rdd.operator();
-        return new Operator(name, OperatorKind.of(name, ""));
+        String prefix = name + " at ";
+        String callSite = rdd.callSite().startsWith(prefix) ? rdd.callSite().substring(prefix.length()) : "";
+        return new Operator(name, OperatorKind.of(name, ""), callSite);
     }
 
     private static boolean readsShuffle(RddInfo rdd) {
@@ -65,7 +67,7 @@ final class RddPlan {
     private static Operator fromName(StageLog stage) {
         Matcher matcher = NAME.matcher(stage.name());
         String name = matcher.matches() ? matcher.group(1) : "";
-        return new Operator(name, OperatorKind.of(name, ""));
+        return new Operator(name, OperatorKind.of(name, ""), "");
     }
 
     private static Partitioning partitioning(StageLog stage) {
@@ -97,5 +99,6 @@ final class RddPlan {
         return new Partitioning(by, stage.declaredTasks(), List.of());
     }
 
-    private record Operator(String name, OperatorKind kind) {}
+    /** @param callSite where the operator itself was called; empty if only the stage's call site is known */
+    private record Operator(String name, OperatorKind kind, String callSite) {}
 }

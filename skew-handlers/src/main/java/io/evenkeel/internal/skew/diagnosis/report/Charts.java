@@ -199,10 +199,11 @@ final class Charts {
 
     /** Lines from top to bottom, with the time below each. */
     static void axis(Html html, double height, long millis) {
-        for (int tick = 0; tick <= 4; tick++) {
-            double x = LEFT + PLOT_WIDTH * tick / 4;
+        long step = TimeTicks.step(millis);
+        for (long tick = 0; tick <= millis; tick += step) {
+            double x = LEFT + PLOT_WIDTH * (double) tick / Math.max(1, millis);
             line(html, "axis", x, 0, x, height - 20);
-            label(html, "soft", x, height - 6, "middle", Words.time(millis * (double) tick / 4));
+            label(html, "soft", x, height - 6, "middle", TimeTicks.label(tick));
         }
     }
 

@@ -1,0 +1,20 @@
+package io.evenkeel.examples;
+
+import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import io.evenkeel.internal.error.Credentials;
+import java.nio.charset.Charset;
+
+/** Logback's pattern encoder, with the credentials in URLs redacted in messages and stack traces. Thread-safe once started. */
+public final class RedactingEncoder extends PatternLayoutEncoder {
+
+    /** For Logback. */
+    public RedactingEncoder() {}
+
+    @Override
+    public byte[] encode(ILoggingEvent event) {
+        Charset charset = getCharset();
+        return Credentials.redact(getLayout().doLayout(event))
+                .getBytes(charset == null ? Charset.defaultCharset() : charset);
+    }
+}
