@@ -6,6 +6,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.record.Pair;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,12 +20,15 @@ import org.junit.jupiter.api.io.TempDir;
 class ClassUnloadingTest {
 
     private static final int ROWS = 3_000;
+    private static final int MAX_COLLECTIONS = 300;
 
     /** A class that outlives the program, as {@link Pair} does. */
     public record Sale(int shop, long cents, String note) {}
 
     @TempDir
     private Path directory;
+
+    private final ReferenceQueue<ClassLoader> collected = new ReferenceQueue<>();
 
     @Test
     void theClassLoaderOfAClosedSessionIsCollected() throws Exception {
@@ -36,9 +40,10 @@ class ClassUnloadingTest {
         try (TestCluster longLived = TestCluster.of(1, 2, Files.createTempDirectory(directory, "local"))) {
             WeakReference<ClassLoader> loader = runInOwnLoader(file);
             assertThat(new UnloadedProgram().apply(longLived.session(), file)).isPositive();
-            // Each collection frees what the one before handed to a cleaner.
-            for (int i = 0; i < 20 && !loader.refersTo(null); i++) {
+            // A collection may only hand objects to a cleaner, whose thread must run before the next one frees them.
+            for (int i = 0; i < MAX_COLLECTIONS && !loader.refersTo(null); i++) {
                 System.gc();
+                collected.remove(100);
             }
             assertThat(loader.get()).isNull();
         }
@@ -59,7 +64,7 @@ class ClassUnloadingTest {
         } finally {
             thread.setContextClassLoader(before);
         }
-        return new WeakReference<>(loader);
+        return new WeakReference<>(loader, collected);
     }
 
     /** Defines its own copy of the program. */
