@@ -16,10 +16,13 @@ import io.evenkeel.internal.file.BadRows;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.text.TextOptions;
 import io.evenkeel.internal.text.TextSettings;
+import io.evenkeel.internal.text.TimeFormats;
 import io.evenkeel.packing.Packing;
 import io.evenkeel.stats.CollectionAccumulator;
 import io.evenkeel.text.Malformed;
 import java.nio.charset.Charset;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +50,7 @@ public final class CsvReader {
                 path,
                 CsvOptions.of(TextOptions.ofFields(
                                 TextSettings.from(session.configuration()), session.defaultPartitions()))
+                        .withTimes(TimeFormats.from(session.configuration()))
                         .withMaxRowLength(session.configuration().get(CsvSettings.MAX_ROW_LENGTH)),
                 new BadRows.Refuse(),
                 Set.of(),
@@ -124,6 +128,26 @@ public final class CsvReader {
     /** Whether the day stands before the month in dates such as 1/2/2026; by default it is detected for each column. */
     public CsvReader dayFirst(boolean dayFirst) {
         return with(options.withDayFirst(dayFirst));
+    }
+
+    /** Sets the pattern that dates are read in, as {@link java.time.format.DateTimeFormatter} defines it: {@code dd.MM.yyyy}. */
+    public CsvReader dateFormat(String pattern) {
+        return with(options.withTimes(options.times().withDates(pattern)));
+    }
+
+    /** Sets the pattern that timestamps are read in: {@code dd.MM.yyyy HH:mm}. Without an offset they are in the time zone, or UTC. */
+    public CsvReader timestampFormat(String pattern) {
+        return with(options.withTimes(options.times().withTimestamps(pattern)));
+    }
+
+    /** Reads numbers as timestamps that count {@code SECONDS}, {@code MILLIS}, {@code MICROS} or {@code NANOS} since 1970. */
+    public CsvReader epochUnit(ChronoUnit unit) {
+        return with(options.withTimes(options.times().withEpochUnit(unit)));
+    }
+
+    /** Sets the time zone of timestamps without an offset; the default is {@code evenkeel.session.timeZone}. */
+    public CsvReader timeZone(ZoneId zone) {
+        return with(options.withTimes(options.times().withZone(zone)));
     }
 
     /** Refuses files whose columns are not those of the first one; else a row has null where its file has no such column. */
@@ -230,10 +254,9 @@ public final class CsvReader {
     }
 
     /**
-     * The rows as records of a class: each component from the column of its name, whatever the order of the columns, or
-     * without a header from the column in its place. Components may be texts, numbers, booleans, enums (by name), dates and
-     * times of {@code java.time} and UUIDs; what is empty is null, and in a primitive component a bad row. A row that the
-     * record's constructor refuses is a bad row.
+     * The rows as instances of a record, a JavaBean or another row class: each property from the column of its name, or without
+     * a header from the column in its place. Properties are single values or optionals. An empty field is null, and a bad row
+     * for a primitive property. A row that the constructor or a setter rejects is a bad row.
      *
      * @throws io.evenkeel.error.EngineException if there is nothing to read, it can't be read, or a file lacks a column
      */

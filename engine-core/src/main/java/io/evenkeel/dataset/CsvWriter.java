@@ -6,8 +6,11 @@ import io.evenkeel.internal.csv.CsvFormat;
 import io.evenkeel.internal.csv.CsvLook;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.text.TextSettings;
+import io.evenkeel.internal.text.TimeFormats;
 import io.evenkeel.text.Malformed;
 import java.nio.charset.Charset;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
@@ -26,7 +29,8 @@ public final class CsvWriter<T> {
     CsvWriter(Dataset<T> rows, String directory) {
         this(
                 new FileSave<>(rows, directory),
-                CsvLook.of(TextSettings.from(rows.session.configuration()).malformed()));
+                CsvLook.of(TextSettings.from(rows.session.configuration()).malformed())
+                        .withTimes(TimeFormats.from(rows.session.configuration())));
     }
 
     private CsvWriter(FileSave<T> save, CsvLook look) {
@@ -68,6 +72,26 @@ public final class CsvWriter<T> {
         return new CsvWriter<>(save, look.withSeparator(separator));
     }
 
+    /** Sets the pattern that dates are written in, as {@link java.time.format.DateTimeFormatter} defines it: {@code dd.MM.yyyy}. */
+    public CsvWriter<T> dateFormat(String pattern) {
+        return new CsvWriter<>(save, look.withTimes(look.times().withDates(pattern)));
+    }
+
+    /** Sets the pattern that timestamps are written in: {@code dd.MM.yyyy HH:mm}. Without an offset they are in the time zone, or UTC. */
+    public CsvWriter<T> timestampFormat(String pattern) {
+        return new CsvWriter<>(save, look.withTimes(look.times().withTimestamps(pattern)));
+    }
+
+    /** Writes timestamps as numbers that count {@code SECONDS}, {@code MILLIS}, {@code MICROS} or {@code NANOS} since 1970. */
+    public CsvWriter<T> epochUnit(ChronoUnit unit) {
+        return new CsvWriter<>(save, look.withTimes(look.times().withEpochUnit(unit)));
+    }
+
+    /** Sets the time zone that instants are written in; the default is {@code evenkeel.session.timeZone}. */
+    public CsvWriter<T> timeZone(ZoneId zone) {
+        return new CsvWriter<>(save, look.withTimes(look.times().withZone(zone)));
+    }
+
     /** Files don't begin with the names of the columns. */
     public CsvWriter<T> withoutHeader() {
         return new CsvWriter<>(save, look.withHeader(false));
@@ -100,7 +124,7 @@ public final class CsvWriter<T> {
         return new CsvWriter<>(save, look.withMalformed(malformed));
     }
 
-    /** Runs the job that writes rows that are records of a class, a column for each component. */
+    /** Runs the job that writes instances of a record, a JavaBean or another row class, a column for each property. */
     public void saveRecords(Class<T> type) {
         CallSite site = CallSites.of("saveRecords");
         save.run(CsvFormat.ofRecords(type, save.partitionColumns(), look), site);

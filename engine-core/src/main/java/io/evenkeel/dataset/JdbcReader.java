@@ -32,7 +32,7 @@ public final class JdbcReader {
     }
 
     JdbcReader(EngineSession session, ConnectionFactory connections, String query) {
-        this(session, connections, query, new Choices(QueryCut.none(), Zones.unlessSaid(), false));
+        this(session, connections, query, new Choices(QueryCut.none(), Zones.from(session.configuration()), false));
     }
 
     private JdbcReader(EngineSession session, ConnectionFactory connections, String query, Choices choices) {

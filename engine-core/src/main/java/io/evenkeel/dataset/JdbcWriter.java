@@ -40,7 +40,10 @@ public final class JdbcWriter<T> {
     private record Choices(Optional<String> ledger, Optional<String> run, Zones zones) {}
 
     JdbcWriter(Dataset<T> rows, ConnectionFactory connections) {
-        this(rows, connections, new Choices(Optional.of(LEDGER), Optional.empty(), Zones.unlessSaid()));
+        this(
+                rows,
+                connections,
+                new Choices(Optional.of(LEDGER), Optional.empty(), Zones.from(rows.session.configuration())));
     }
 
     private JdbcWriter(Dataset<T> rows, ConnectionFactory connections, Choices choices) {

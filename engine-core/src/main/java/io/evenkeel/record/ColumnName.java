@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Says which column a component of a record stands for, where its own name does not: in CSV, JSON, Parquet and databases, as
+ * Says which column a record component, field or getter stands for, where its own name does not: in CSV, JSON, Parquet and databases, as
  * they are read and written.
  *
  * <pre>{@code
@@ -19,7 +19,7 @@ import java.lang.annotation.Target;
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.RECORD_COMPONENT)
+@Target({ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.METHOD})
 public @interface ColumnName {
 
     /** The column's name. */

@@ -1,13 +1,13 @@
 package io.evenkeel.kafka;
 
 import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.MalformedEncodingException;
 import io.evenkeel.internal.json.BadValueException;
 import io.evenkeel.internal.json.JsonObjects;
+import io.evenkeel.internal.record.DataFormat;
 import io.evenkeel.operator.TaskContext;
 import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
@@ -60,13 +60,10 @@ public final class KafkaFormat<T> implements Serializable {
     /**
      * JSON objects as records of a class, as {@link io.evenkeel.dataset.JsonReader#records} has them.
      *
-     * @throws EngineException if the class is no record class, or has a component that can't be read
+     * @throws EngineException if the class is no row class, or has a property that can't be read
      */
     public static <R> KafkaFormat<R> json(Class<R> type) {
-        if (!type.isRecord()) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, type.getName() + " is no record class");
-        }
-        JsonObjects.of(type);
+        DataFormat.JSON.requireReadable(type);
         return new KafkaFormat<>((context, settings, isKey) -> {
             JsonObjects<R> objects = JsonObjects.of(type);
             return (topic, headers, bytes) -> objects.read(bytes);

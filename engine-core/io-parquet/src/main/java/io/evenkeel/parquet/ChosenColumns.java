@@ -5,6 +5,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.PathColumn;
 import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.record.TypeMapping;
 import io.evenkeel.internal.text.ConditionRewrites;
 import java.io.Serializable;
 import java.math.BigDecimal;
@@ -156,7 +157,8 @@ record ChosenColumns<R>(List<Column> columns, boolean asMaps) implements RowShap
             if (fixed != null) {
                 readings.add(new FixedReading(fixed.value()));
             } else if (file.containsField(column.name())) {
-                readings.add(ColumnReading.of(column.type(), file.getType(column.name()), column.name()));
+                readings.add(ColumnReading.of(
+                        TypeMapping.of(column.type()).stored(), file.getType(column.name()), column.name()));
             } else {
                 readings.add(new FixedReading(null));
             }

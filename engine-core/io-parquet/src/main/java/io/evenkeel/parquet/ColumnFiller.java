@@ -7,9 +7,9 @@ import io.evenkeel.internal.column.Slices;
 import io.evenkeel.internal.column.ValueColumn;
 import io.evenkeel.internal.column.ValueMaker;
 import io.evenkeel.internal.column.Words;
+import io.evenkeel.internal.record.Property;
 import java.io.IOException;
 import java.lang.reflect.Array;
-import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 import org.apache.parquet.io.api.Binary;
@@ -24,7 +24,7 @@ final class ColumnFiller {
 
     private final ScalarReading reading;
     private final PrimitiveTypeName physical;
-    private final RecordComponent component;
+    private final Property component;
     private final PageValues pages;
     private final boolean isCopied;
     private final ScalarConverter converter;
@@ -48,16 +48,17 @@ final class ColumnFiller {
     private @Nullable RuntimeException refusal;
 
     /** @param columns how many the record has */
-    ColumnFiller(ScalarReading reading, RecordComponent component, ChunkPages chunks, int columns) {
+    ColumnFiller(ScalarReading reading, Property component, ChunkPages chunks, int columns) {
         this.reading = reading;
         this.physical = reading.projection().getPrimitiveTypeName();
         this.component = component;
         this.pages = new PageValues(reading.projection(), chunks);
-        this.isCopied = NumberArrays.takes(reading.projection(), component.getType());
+        this.isCopied =
+                NumberArrays.takes(reading.projection(), component.type().javaClass());
         this.converter = new ScalarConverter(reading.decoding(), reading.place(), value -> last = value);
-        Class<?> made = component.getType() == Object.class
+        Class<?> made = component.type().javaClass() == Object.class
                 ? Decodings.natural(reading.projection()).orElseThrow()
-                : component.getType();
+                : component.type().javaClass();
         this.plain = new SliceValues(slices, row -> value(slices, row), made, columns);
     }
 
@@ -77,9 +78,7 @@ final class ColumnFiller {
                     : primitives(into, present == rows ? rows : beforeNull());
             at += read;
             if (read < rows) {
-                throw refusal != null
-                        ? refusal
-                        : RecordReading.nullIn(reading.place(), component.getType(), component.getDeclaringRecord());
+                throw refusal != null ? refusal : RecordReading.nullIn(reading.place(), component);
             }
         }
     }
@@ -159,7 +158,7 @@ final class ColumnFiller {
         dictionary = changed;
         int count = changed.starts().length;
         if (isCopied) {
-            entries = Array.newInstance(component.getType(), count);
+            entries = Array.newInstance(component.type().javaClass(), count);
             NumberArrays.copy(ByteBuffer.wrap(changed.bytes()), physical, entries, 0, count);
         } else {
             entries = new NumberedValues(count + 1, number -> number == count ? null : value(changed, number));

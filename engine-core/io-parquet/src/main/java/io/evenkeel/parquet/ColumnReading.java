@@ -1,15 +1,15 @@
 package io.evenkeel.parquet;
 
-import java.lang.reflect.ParameterizedType;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import io.evenkeel.internal.record.ValueType;
 import org.apache.parquet.io.api.Converter;
 import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /** How a column of a file, or a group of columns, becomes a value. Immutable. */
 interface ColumnReading {
+
+    /** The type of values that are read as the file has them. */
+    ValueType ANY = new ValueType.Any();
 
     /** The part of the file's columns that is read for it. */
     Type projection();
@@ -29,45 +29,35 @@ interface ColumnReading {
      * @param place the names on the way to it
      * @throws BadValueException if it can't become that
      */
-    static ColumnReading of(java.lang.reflect.Type wanted, Type stored, String place) {
+    static ColumnReading of(ValueType wanted, Type stored, String place) {
         if (stored.isRepetition(Type.Repetition.REPEATED)) {
             return ofRepeated(wanted, stored, place);
         }
-        if (wanted == Object.class) {
+        if (wanted instanceof ValueType.Any) {
             return ofAny(stored, place);
+        } else if (wanted instanceof ValueType.Row row) {
+            return RecordReading.of(row.rowClass(), stored, place);
+        } else if (wanted instanceof ValueType.ListOf list) {
+            return ListReading.of(list.element(), stored, place);
+        } else if (wanted instanceof ValueType.MapOf map) {
+            return isStructure(stored) && map.key().javaClass() == String.class
+                    ? GroupReading.ofMap(map.value(), stored.asGroupType(), place)
+                    : MapReading.of(map.key(), map.value(), stored, place);
         }
-        if (wanted instanceof Class<?> plain) {
-            return plain.isRecord() ? RecordReading.of(plain, stored, place) : ScalarReading.of(plain, stored, place);
-        }
-        if (wanted instanceof ParameterizedType generic) {
-            java.lang.reflect.Type[] arguments = generic.getActualTypeArguments();
-            if (generic.getRawType() == Optional.class) {
-                return new OptionalReading(of(arguments[0], stored, place));
-            }
-            if (generic.getRawType() == List.class) {
-                return ListReading.of(arguments[0], stored, place);
-            }
-            if (generic.getRawType() == Map.class) {
-                if (!MapReading.isMap(stored) && isStructure(stored) && arguments[0] == String.class) {
-                    return GroupReading.ofMap(arguments[1], stored.asGroupType(), place);
-                }
-                return MapReading.of(arguments[0], arguments[1], stored, place);
-            }
-        }
-        throw new BadValueException(place, wanted.getTypeName() + " is no type that can be read from Parquet");
+        return ScalarReading.of(wanted.javaClass(), stored, place);
     }
 
-    private static ColumnReading ofRepeated(java.lang.reflect.Type wanted, Type stored, String place) {
-        if (wanted == Object.class) {
+    private static ColumnReading ofRepeated(ValueType wanted, Type stored, String place) {
+        if (wanted instanceof ValueType.Any) {
             return RepeatedReading.of(wanted, stored, place);
         }
-        if (wanted instanceof ParameterizedType generic && generic.getRawType() == List.class) {
-            return RepeatedReading.of(generic.getActualTypeArguments()[0], stored, place);
+        if (wanted instanceof ValueType.ListOf list) {
+            return RepeatedReading.of(list.element(), stored, place);
         }
         throw new BadValueException(
                 place,
-                "it is '" + shown(stored) + "', which can't be a " + wanted.getTypeName()
-                        + "; declare the component as a List");
+                "it is '" + shown(stored) + "', which can't be a "
+                        + wanted.javaClass().getTypeName() + "; declare the component as a List");
     }
 
     /** Reads a column as what it is best: groups without a meaning as maps with their columns. */
@@ -76,13 +66,13 @@ interface ColumnReading {
             return ScalarReading.ofAny(stored.asPrimitiveType(), place);
         }
         if (ListReading.isList(stored)) {
-            return ListReading.of(Object.class, stored, place);
+            return ListReading.of(ANY, stored, place);
         }
         if (MapReading.isMap(stored)) {
-            return MapReading.of(Object.class, Object.class, stored, place);
+            return MapReading.of(ANY, ANY, stored, place);
         }
         if (isStructure(stored)) {
-            return GroupReading.ofMap(Object.class, stored.asGroupType(), place);
+            return GroupReading.ofMap(ANY, stored.asGroupType(), place);
         }
         throw new BadValueException(place, "it is '" + shown(stored) + "', which can't be read");
     }

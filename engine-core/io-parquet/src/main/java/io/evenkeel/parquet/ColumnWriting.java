@@ -1,9 +1,7 @@
 package io.evenkeel.parquet;
 
-import java.lang.reflect.ParameterizedType;
+import io.evenkeel.internal.record.ValueType;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.apache.parquet.io.api.RecordConsumer;
 import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
@@ -17,48 +15,29 @@ interface ColumnWriting {
     /** Writes a value that is there. */
     void write(Object value, RecordConsumer target);
 
-    /** What is written for a value; null for nothing. */
-    default @Nullable Object present(@Nullable Object value) {
-        return value;
-    }
-
     /**
      * Finds how values of a type are written: primitive ones are always there, others may be null.
      *
      * @param place the names on the way to the column
-     * @throws BadValueException if Parquet has no column for them
+     * @param type one that Parquet {@linkplain io.evenkeel.internal.record.DataFormat#holds holds}
      */
-    static ColumnWriting of(java.lang.reflect.Type type, String name, String place, WriteTypes types) {
-        if (type instanceof Class<?> plain) {
-            if (plain.isRecord()) {
-                return RecordWriting.of(plain, List.of(), name, place, types);
-            }
-            return ScalarWriting.of(plain, name, place, types)
-                    .orElseThrow(() -> new BadValueException(
-                            place, plain.getTypeName() + " is no type that can be written to Parquet"));
+    static ColumnWriting of(ValueType type, String name, String place, WriteTypes types) {
+        if (type instanceof ValueType.Row row) {
+            return RecordWriting.of(row.rowClass(), List.of(), name, place, types);
+        } else if (type instanceof ValueType.ListOf list) {
+            return ListWriting.of(list.element(), name, place, types);
+        } else if (type instanceof ValueType.MapOf map) {
+            return MapWriting.of(map.key(), map.value(), name, place, types);
         }
-        if (type instanceof ParameterizedType generic) {
-            java.lang.reflect.Type[] arguments = generic.getActualTypeArguments();
-            if (generic.getRawType() == Optional.class) {
-                return new OptionalWriting(of(arguments[0], name, place, types));
-            }
-            if (generic.getRawType() == List.class) {
-                return ListWriting.of(arguments[0], name, place, types);
-            }
-            if (generic.getRawType() == Map.class) {
-                return MapWriting.of(arguments[0], arguments[1], name, place, types);
-            }
-        }
-        throw new BadValueException(place, type.getTypeName() + " is no type that can be written to Parquet");
+        return ScalarWriting.of((ValueType.Scalar) type, name, place, types);
     }
 
     /** Writes a value as the field of a group, or nothing if there is none. */
     static void field(ColumnWriting column, int index, @Nullable Object value, RecordConsumer target) {
-        Object present = column.present(value);
-        if (present != null) {
+        if (value != null) {
             String name = column.column().getName();
             target.startField(name, index);
-            column.write(present, target);
+            column.write(value, target);
             target.endField(name, index);
         }
     }

@@ -1,5 +1,7 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.internal.record.ScalarType;
+import io.evenkeel.internal.text.FieldType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -72,48 +74,45 @@ final class Decodings {
         if (meaning instanceof UnknownLogicalTypeAnnotation) {
             return Optional.of(new Decoding.OfNothing());
         }
-        if (wanted.isEnum()) {
-            return isText(column) ? binary(bytes -> constant(wanted, text(bytes))) : Optional.empty();
+        return ScalarType.of(wanted).flatMap(kind -> switch (kind) {
+            case BOOLEAN ->
+                physical == PrimitiveTypeName.BOOLEAN ? Optional.of(new Decoding.OfBoolean()) : Optional.empty();
+            case BYTE, SHORT, INT, LONG -> ofWhole(wanted, column);
+            case FLOAT -> ofFloat(physical, meaning);
+            case DOUBLE -> ofDouble(physical, column);
+            case BIG_INTEGER, BIG_DECIMAL -> ofDecimal(wanted, meaning, column);
+            case CHARACTER -> isText(column) ? binary(bytes -> character(text(bytes))) : Optional.empty();
+            case STRING -> isText(column) ? binary(Decodings::text) : Optional.empty();
+            case ENUM -> isText(column) ? binary(bytes -> constant(wanted, text(bytes))) : Optional.empty();
+            case BYTES -> isBytes(physical, meaning) ? binary(Binary::getBytes) : Optional.empty();
+            case UUID ->
+                meaning instanceof UUIDLogicalTypeAnnotation ? binary(Decodings::uuid) : parsed(wanted, meaning);
+            case LOCAL_DATE, LOCAL_DATE_TIME, INSTANT -> TimeDecodings.of(wanted, physical, meaning);
+            case LOCAL_TIME, OFFSET_DATE_TIME, ZONED_DATE_TIME, OFFSET_TIME, YEAR, YEAR_MONTH, MONTH_DAY, DURATION ->
+                TimeDecodings.of(wanted, physical, meaning).or(() -> parsed(wanted, meaning));
+        });
+    }
+
+    private static boolean isBytes(PrimitiveTypeName physical, @Nullable LogicalTypeAnnotation meaning) {
+        return (physical == PrimitiveTypeName.BINARY || physical == PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY)
+                && !(meaning instanceof DecimalLogicalTypeAnnotation);
+    }
+
+    private static Optional<Decoding> ofFloat(PrimitiveTypeName physical, @Nullable LogicalTypeAnnotation meaning) {
+        if (meaning instanceof Float16LogicalTypeAnnotation) {
+            return binary(Decodings::half);
         }
-        if (wanted == String.class) {
-            return isText(column) ? binary(Decodings::text) : Optional.empty();
-        }
-        if (wanted == char.class || wanted == Character.class) {
-            return isText(column) ? binary(bytes -> character(text(bytes))) : Optional.empty();
-        }
-        if (wanted == byte[].class) {
-            boolean isBytes =
-                    (physical == PrimitiveTypeName.BINARY || physical == PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY)
-                            && !(meaning instanceof DecimalLogicalTypeAnnotation);
-            return isBytes ? binary(Binary::getBytes) : Optional.empty();
-        }
-        if (meaning instanceof StringLogicalTypeAnnotation && (wanted == UUID.class || wanted == LocalTime.class)) {
-            return binary(bytes -> wanted == UUID.class ? UUID.fromString(text(bytes)) : LocalTime.parse(text(bytes)));
-        }
-        if (wanted == UUID.class) {
-            return meaning instanceof UUIDLogicalTypeAnnotation ? binary(Decodings::uuid) : Optional.empty();
-        }
-        if (wanted == boolean.class || wanted == Boolean.class) {
-            return physical == PrimitiveTypeName.BOOLEAN ? Optional.of(new Decoding.OfBoolean()) : Optional.empty();
-        }
-        if (wanted == float.class || wanted == Float.class) {
-            if (meaning instanceof Float16LogicalTypeAnnotation) {
-                return binary(Decodings::half);
-            }
-            return physical == PrimitiveTypeName.FLOAT && meaning == null
-                    ? Optional.of(new Decoding.OfFloat(value -> (float) value))
-                    : Optional.empty();
-        }
-        if (wanted == double.class || wanted == Double.class) {
-            return ofDouble(physical, column);
-        }
-        if (wanted == BigDecimal.class || wanted == BigInteger.class) {
-            return ofDecimal(wanted, meaning, column);
-        }
-        if (wanted.getPackageName().equals("java.time")) {
-            return TimeDecodings.of(wanted, physical, meaning);
-        }
-        return ofWhole(wanted, column);
+        return physical == PrimitiveTypeName.FLOAT && meaning == null
+                ? Optional.of(new Decoding.OfFloat(value -> (float) value))
+                : Optional.empty();
+    }
+
+    /** For the types that are written as strings. */
+    private static Optional<Decoding> parsed(Class<?> wanted, @Nullable LogicalTypeAnnotation meaning) {
+        Function<String, Object> parser = FieldType.of(wanted).orElseThrow().reader();
+        return meaning instanceof StringLogicalTypeAnnotation
+                ? binary(bytes -> parser.apply(text(bytes)))
+                : Optional.empty();
     }
 
     private static Optional<Decoding> binary(Function<Binary, Object> value) {

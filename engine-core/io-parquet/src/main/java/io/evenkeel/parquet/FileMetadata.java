@@ -34,8 +34,7 @@ record FileMetadata(Map<String, String> entries) {
             return adjustedScalar(scalar);
         } else if (reading instanceof GroupReading group) {
             return applyTo(group);
-        } else if (reading instanceof OptionalReading optional) {
-            return new OptionalReading(adjusted(optional.value()));
+
         } else if (reading instanceof ListReading list) {
             return new ListReading(list.projection(), adjusted(list.element()), list.isWrapped());
         } else if (reading instanceof RepeatedReading list) {

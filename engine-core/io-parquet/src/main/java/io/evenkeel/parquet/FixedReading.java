@@ -1,9 +1,8 @@
 package io.evenkeel.parquet;
 
 import io.evenkeel.internal.file.PathColumn;
-import io.evenkeel.internal.text.FieldType;
-import java.lang.reflect.ParameterizedType;
-import java.util.Optional;
+import io.evenkeel.internal.record.ValueType;
+import io.evenkeel.internal.text.ValueOrder;
 import org.apache.parquet.io.api.Converter;
 import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
@@ -23,19 +22,18 @@ record FixedReading(@Nullable Object value, @Nullable String missing) implements
      *
      * @throws BadValueException if it can't become what is wanted
      */
-    static FixedReading of(java.lang.reflect.Type wanted, PathColumn column) {
-        if (wanted instanceof ParameterizedType generic && generic.getRawType() == Optional.class) {
-            return new FixedReading(Optional.ofNullable(
-                    of(generic.getActualTypeArguments()[0], column).value()));
-        }
+    static FixedReading of(ValueType wanted, PathColumn column) {
+
         String text = column.value();
-        if (text == null || wanted == Object.class) {
+        if (text == null || wanted instanceof ValueType.Any) {
             return new FixedReading(text);
         }
-        Optional<FieldType> type = wanted instanceof Class<?> plain ? FieldType.of(plain) : Optional.empty();
-        Object value = type.flatMap(known -> known.parse(text))
+        Object value = ValueOrder.TextReading.USUAL
+                .read(wanted.javaClass(), text)
                 .orElseThrow(() -> new BadValueException(
-                        column.name(), "its path has '" + text + "', which can't be a " + wanted.getTypeName()));
+                        column.name(),
+                        "its path has '" + text + "', which can't be a "
+                                + wanted.javaClass().getTypeName()));
         return new FixedReading(value);
     }
 

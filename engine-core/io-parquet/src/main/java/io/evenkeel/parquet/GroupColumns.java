@@ -2,9 +2,10 @@ package io.evenkeel.parquet;
 
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.column.OpenRecords;
+import io.evenkeel.internal.record.Property;
+import io.evenkeel.internal.record.RowClass;
 import java.io.Closeable;
 import java.io.IOException;
-import java.lang.reflect.RecordComponent;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +34,7 @@ final class GroupColumns implements Closeable {
     private final SeekableInputStream file;
     private final Footer footer;
     private final List<ColumnReading> components;
-    private final RecordComponent[] types;
+    private final Property[] types;
 
     private int group;
 
@@ -59,7 +60,7 @@ final class GroupColumns implements Closeable {
         this.footer = Footer.read(part.file(), file);
         this.components = ParquetSource.reading(part.file(), footer.columns(), footer.metadata(), shape)
                 .parts();
-        this.types = shape.type().getRecordComponents();
+        this.types = RowClass.of(shape.type()).properties().toArray(Property[]::new);
         this.group = part.first() - 1;
         this.fillers = new ColumnFiller[types.length];
         for (BlockMetaData block : footer.rowGroups().subList(0, part.first())) {
@@ -139,14 +140,11 @@ final class GroupColumns implements Closeable {
 
     /** The same value for all rows: it stands in the file's path. */
     private int repeat(@Nullable Object value, int component, Object column, int from, int count) {
-        if (value == null && types[component].getType().isPrimitive()) {
+        if (value == null && types[component].type().javaClass().isPrimitive()) {
             failure = OpenFile.failed(
                     part.file(),
                     "row " + (before + done),
-                    RecordReading.nullIn(
-                            types[component].getName(),
-                            types[component].getType(),
-                            types[component].getDeclaringRecord()));
+                    RecordReading.nullIn(types[component].name(), types[component]));
             return 0;
         }
         OpenRecords.repeat(value, column, from, count);
@@ -179,7 +177,7 @@ final class GroupColumns implements Closeable {
         }
         mayBeRefused.set(
                 component,
-                types[component].getType().isPrimitive()
+                types[component].type().javaClass().isPrimitive()
                         && !column.projection().isRepetition(Type.Repetition.REQUIRED)
                         && !footer.withoutNulls().contains(chunk));
         if (!isRead(component, into)) {

@@ -1,5 +1,6 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.internal.record.ValueType;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +54,7 @@ record GroupReading(GroupType projection, List<ColumnReading> columns, Maker mak
     }
 
     /** Reads a group as a map with all its columns. */
-    static GroupReading ofMap(java.lang.reflect.Type values, GroupType group, String place) {
+    static GroupReading ofMap(ValueType values, GroupType group, String place) {
         List<String> names = group.getFields().stream().map(Type::getName).toList();
         List<ColumnReading> columns = group.getFields().stream()
                 .map(column -> ColumnReading.of(values, column, ColumnReading.below(place, column.getName())))

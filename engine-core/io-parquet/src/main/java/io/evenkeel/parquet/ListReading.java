@@ -1,5 +1,6 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.internal.record.ValueType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ListReading(GroupType projection, ColumnReading element, boolean isWrapped) implements ColumnReading {
 
-    static ListReading of(java.lang.reflect.Type wanted, Type stored, String place) {
+    static ListReading of(ValueType wanted, Type stored, String place) {
         if (!isList(stored)) {
             throw new BadValueException(place, "it is '" + ColumnReading.shown(stored) + "', which is no list");
         }

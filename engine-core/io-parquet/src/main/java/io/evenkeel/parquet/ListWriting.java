@@ -1,5 +1,6 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.internal.record.ValueType;
 import java.util.List;
 import org.apache.parquet.io.api.RecordConsumer;
 import org.apache.parquet.schema.GroupType;
@@ -11,7 +12,7 @@ record ListWriting(GroupType column, ColumnWriting element) implements ColumnWri
 
     private static final String ELEMENTS = "list";
 
-    static ListWriting of(java.lang.reflect.Type elements, String name, String place, WriteTypes types) {
+    static ListWriting of(ValueType elements, String name, String place, WriteTypes types) {
         ColumnWriting element = ColumnWriting.of(elements, "element", place + "[]", types);
         GroupType repeated = new GroupType(Type.Repetition.REPEATED, ELEMENTS, element.column());
         return new ListWriting(

@@ -1,5 +1,6 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.internal.record.ValueType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -19,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record MapReading(GroupType projection, List<ColumnReading> entry) implements ColumnReading {
 
-    static MapReading of(
-            java.lang.reflect.Type wantedKey, java.lang.reflect.Type wantedValue, Type stored, String place) {
+    static MapReading of(ValueType wantedKey, ValueType wantedValue, Type stored, String place) {
         if (!isMap(stored)) {
             throw new BadValueException(place, "it is '" + ColumnReading.shown(stored) + "', which is no map");
         }

@@ -1,5 +1,6 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.internal.record.ValueType;
 import java.util.List;
 import java.util.Map;
 import org.apache.parquet.io.api.RecordConsumer;
@@ -12,8 +13,7 @@ record MapWriting(GroupType column, ColumnWriting key, ColumnWriting value, Stri
 
     private static final String ENTRIES = "key_value";
 
-    static MapWriting of(
-            java.lang.reflect.Type keys, java.lang.reflect.Type values, String name, String place, WriteTypes types) {
+    static MapWriting of(ValueType keys, ValueType values, String name, String place, WriteTypes types) {
         ColumnWriting key = ColumnWriting.of(keys, "key", place + ".key", types);
         ColumnWriting value = ColumnWriting.of(values, "value", place + ".value", types);
         GroupType repeated =
@@ -31,7 +31,7 @@ record MapWriting(GroupType column, ColumnWriting key, ColumnWriting value, Stri
         if (!((Map<?, ?>) map).isEmpty()) {
             target.startField(ENTRIES, 0);
             ((Map<?, ?>) map).forEach((each, to) -> {
-                if (key.present(each) == null) {
+                if (each == null) {
                     throw new BadValueException(place, "a key is null, which a map in Parquet can't have");
                 }
                 target.startGroup();

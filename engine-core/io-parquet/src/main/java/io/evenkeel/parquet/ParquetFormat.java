@@ -4,6 +4,8 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.file.RowFormat;
 import io.evenkeel.internal.file.RowWriter;
+import io.evenkeel.internal.record.DataFormat;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -31,15 +33,13 @@ record ParquetFormat<R>(
 
     /** Refuses what is no record, and components that Parquet has no columns for. */
     ParquetFormat {
-        if (!type.isRecord()) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, type.getName() + " is no record class");
-        }
+        DataFormat.PARQUET.requireWritable(type, leftOut);
         columnsOf(type, leftOut, new WriteTypes(sparkCompatible));
     }
 
     private static RecordWriting columnsOf(Class<?> type, List<String> leftOut, WriteTypes types) {
         try {
-            return RecordWriting.of(type, leftOut, "row", "", types);
+            return RecordWriting.of(RowClass.of(type), leftOut, "row", "", types);
         } catch (BadValueException e) {
             throw new EngineException(ErrorCode.INVALID_ARGUMENT, type.getName() + ": " + e.reason(), e);
         }

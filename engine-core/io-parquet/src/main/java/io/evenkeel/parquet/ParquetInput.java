@@ -49,7 +49,7 @@ public final class ParquetInput {
     }
 
     /**
-     * The rows as records of a class: each component from the column of its name. Columns that no component names are not
+     * The rows as instances of a row class: each component from the column of its name. Columns that no component names are not
      * read. The columns of all files are held against the class now.
      *
      * @throws io.evenkeel.error.EngineException if there is nothing to read, a file is damaged, or a component has no column,

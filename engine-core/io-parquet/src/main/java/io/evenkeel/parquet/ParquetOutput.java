@@ -93,7 +93,7 @@ public final class ParquetOutput<R> {
      * Runs the job. The directory is complete when it holds {@code _SUCCESS}; a job that fails leaves nothing, and what
      * it would have replaced stays as it was.
      *
-     * @param type the class of the rows: a column for each component
+     * @param type the class of the rows: a record, a JavaBean or another row class, with a column for each property
      * @throws EngineException if the class has a component that Parquet has no column for, or the job fails
      */
     public void saveRecords(Class<R> type) {

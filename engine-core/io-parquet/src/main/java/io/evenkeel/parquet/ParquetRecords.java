@@ -5,6 +5,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.column.BatchedRows;
 import io.evenkeel.internal.column.OpenRecords;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
 import java.io.Closeable;
@@ -48,6 +49,7 @@ final class ParquetRecords<R> implements Records<R> {
         this.isLarge = parts.stream().mapToLong(RowGroups::rows).sum() >= MANY_ROWS;
         this.context = context;
         this.batches = shape instanceof RowShape.OfRecords<R> records
+                        && RowClass.of(records.type()).isPlainRecord()
                 ? OpenRecords.of(records.type()).map(BatchedRows::new).orElse(null)
                 : null;
     }

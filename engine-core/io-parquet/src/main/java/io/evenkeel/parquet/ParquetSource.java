@@ -7,6 +7,7 @@ import io.evenkeel.internal.file.FilePiece;
 import io.evenkeel.internal.file.FileSource;
 import io.evenkeel.internal.packing.StoredFile;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.text.WantedFiles;
 import io.evenkeel.operator.TaskContext;
 import java.io.Serializable;
@@ -108,7 +109,10 @@ final class ParquetSource<R> implements FileSource<R> {
 
     @Override
     public Optional<Class<?>> recordClass() {
-        return shape instanceof RowShape.OfRecords<R> records ? Optional.of(records.type()) : Optional.empty();
+        return shape instanceof RowShape.OfRecords<R> records
+                        && RowClass.of(records.type()).isPlainRecord()
+                ? Optional.of(records.type())
+                : Optional.empty();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.internal.record.ValueType;
 import org.apache.parquet.io.api.Converter;
 import org.apache.parquet.schema.Type;
 
@@ -11,7 +12,7 @@ import org.apache.parquet.schema.Type;
  */
 record RepeatedReading(Type projection, ColumnReading element) implements ColumnReading {
 
-    static RepeatedReading of(java.lang.reflect.Type wanted, Type stored, String place) {
+    static RepeatedReading of(ValueType wanted, Type stored, String place) {
         ColumnReading element = ColumnReading.of(wanted, Columns.required(stored), place + "[]");
         Type read = stored.isPrimitive()
                 ? stored

@@ -1,10 +1,10 @@
 package io.evenkeel.parquet;
 
-import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.PathColumn;
+import io.evenkeel.internal.record.DataFormat;
 import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.text.ConditionRewrites;
 import java.io.Serializable;
 import java.util.List;
@@ -32,9 +32,7 @@ sealed interface RowShape<R> extends Serializable permits RowShape.OfRecords, Ch
 
         /** Refuses what is no record. */
         public OfRecords {
-            if (!type.isRecord()) {
-                throw new EngineException(ErrorCode.INVALID_ARGUMENT, type.getName() + " is no record class");
-            }
+            DataFormat.PARQUET.requireReadable(type);
         }
 
         @Override
@@ -46,12 +44,7 @@ sealed interface RowShape<R> extends Serializable permits RowShape.OfRecords, Ch
 
         @Override
         public GroupReading reading(MessageType columns, List<PathColumn> path) {
-            try {
-                return RecordReading.of(type, columns, path, "");
-            } catch (StackOverflowError e) {
-                throw new EngineException(
-                        ErrorCode.INVALID_ARGUMENT, type.getName() + " contains itself, which can't be read", e);
-            }
+            return RecordReading.of(RowClass.of(type), columns, path, "");
         }
     }
 }

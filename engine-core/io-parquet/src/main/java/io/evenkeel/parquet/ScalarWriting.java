@@ -1,6 +1,8 @@
 package io.evenkeel.parquet;
 
-import io.evenkeel.internal.record.TimeText;
+import io.evenkeel.internal.record.ScalarText;
+import io.evenkeel.internal.record.ScalarType;
+import io.evenkeel.internal.record.ValueType;
 import io.evenkeel.record.Decimal;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -11,7 +13,6 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -41,18 +42,17 @@ record ScalarWriting(PrimitiveType column, BiConsumer<Object, RecordConsumer> wr
     private static final int NANOS_PER_MICRO = 1_000;
     private static final long MICROS_PER_SECOND = 1_000_000;
 
-    static Optional<ScalarWriting> of(Class<?> type, String name, String place, WriteTypes types) {
-        Optional<Shape> shape = type == BigDecimal.class
-                ? Optional.of(bigDecimals(place, types))
-                : types.isSparkCompatible() ? forSpark(type) : shape(type);
-        Type.Repetition repetition = type.isPrimitive() ? Type.Repetition.REQUIRED : Type.Repetition.OPTIONAL;
-        return shape.map(known -> new ScalarWriting(
-                Types.primitive(known.physical(), repetition)
-                        .length(known.length())
-                        .as(known.meaning())
+    static ScalarWriting of(ValueType.Scalar type, String name, String place, WriteTypes types) {
+        Shape shape = shape(type.kind(), place, types);
+        Type.Repetition repetition =
+                type.javaClass().isPrimitive() ? Type.Repetition.REQUIRED : Type.Repetition.OPTIONAL;
+        return new ScalarWriting(
+                Types.primitive(shape.physical(), repetition)
+                        .length(shape.length())
+                        .as(shape.meaning())
                         .named(name),
-                known.writer(),
-                place));
+                shape.writer(),
+                place);
     }
 
     @Override
@@ -71,84 +71,72 @@ record ScalarWriting(PrimitiveType column, BiConsumer<Object, RecordConsumer> wr
             @Nullable LogicalTypeAnnotation meaning,
             BiConsumer<Object, RecordConsumer> writer) {}
 
-    private static Optional<Shape> shape(Class<?> type) {
-        if (type.isEnum()) {
-            return Optional.of(bytes(LogicalTypeAnnotation.enumType(), value -> ((Enum<?>) value).name()));
-        }
-        if (type == String.class || type == char.class || type == Character.class) {
-            return Optional.of(bytes(LogicalTypeAnnotation.stringType(), Object::toString));
-        }
-        if (type == byte[].class) {
-            return Optional.of(new Shape(
-                    PrimitiveTypeName.BINARY,
-                    0,
-                    null,
-                    (value, target) -> target.addBinary(Binary.fromReusedByteArray((byte[]) value))));
-        }
-        if (type == boolean.class || type == Boolean.class) {
-            return Optional.of(new Shape(
-                    PrimitiveTypeName.BOOLEAN, 0, null, (value, target) -> target.addBoolean((Boolean) value)));
-        }
-        if (type == float.class || type == Float.class) {
-            return Optional.of(
-                    new Shape(PrimitiveTypeName.FLOAT, 0, null, (value, target) -> target.addFloat((Float) value)));
-        }
-        if (type == double.class || type == Double.class) {
-            return Optional.of(
-                    new Shape(PrimitiveTypeName.DOUBLE, 0, null, (value, target) -> target.addDouble((Double) value)));
-        }
-        if (type == byte.class || type == Byte.class) {
-            return Optional.of(ints(LogicalTypeAnnotation.intType(8, true)));
-        }
-        if (type == short.class || type == Short.class) {
-            return Optional.of(ints(LogicalTypeAnnotation.intType(16, true)));
-        }
-        if (type == int.class || type == Integer.class) {
-            return Optional.of(ints(null));
-        }
-        if (type == long.class || type == Long.class) {
-            return Optional.of(longs(null, value -> (Long) value));
-        }
-        return composed(type);
+    /** Spark has no UUID type and rejects TIME columns. Parquet has no types that keep offsets, zones or partial dates. */
+    private static Shape shape(ScalarType type, String place, WriteTypes types) {
+        return switch (type) {
+            case BOOLEAN ->
+                new Shape(PrimitiveTypeName.BOOLEAN, 0, null, (value, target) -> target.addBoolean((Boolean) value));
+            case BYTE -> ints(LogicalTypeAnnotation.intType(8, true));
+            case SHORT -> ints(LogicalTypeAnnotation.intType(16, true));
+            case INT -> ints(null);
+            case LONG -> longs(null, value -> (Long) value);
+            case FLOAT ->
+                new Shape(PrimitiveTypeName.FLOAT, 0, null, (value, target) -> target.addFloat((Float) value));
+            case DOUBLE ->
+                new Shape(PrimitiveTypeName.DOUBLE, 0, null, (value, target) -> target.addDouble((Double) value));
+            case BIG_INTEGER -> decimals(DECIMAL_DIGITS, 0);
+            case BIG_DECIMAL -> bigDecimals(place, types);
+            case ENUM -> bytes(LogicalTypeAnnotation.enumType(), value -> ((Enum<?>) value).name());
+            case BYTES ->
+                new Shape(
+                        PrimitiveTypeName.BINARY,
+                        0,
+                        null,
+                        (value, target) -> target.addBinary(Binary.fromReusedByteArray((byte[]) value)));
+            case UUID ->
+                types.isSparkCompatible()
+                        ? strings()
+                        : new Shape(
+                                PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY,
+                                UUID_BYTES,
+                                LogicalTypeAnnotation.uuidType(),
+                                (value, target) -> target.addBinary(Binary.fromConstantByteArray(bytes((UUID) value))));
+            case LOCAL_DATE ->
+                new Shape(
+                        PrimitiveTypeName.INT32,
+                        0,
+                        LogicalTypeAnnotation.dateType(),
+                        (value, target) -> target.addInteger(Math.toIntExact(((LocalDate) value).toEpochDay())));
+            case LOCAL_TIME ->
+                types.isSparkCompatible()
+                        ? strings()
+                        : longs(
+                                LogicalTypeAnnotation.timeType(false, TimeUnit.MICROS),
+                                value -> wholeMicros(((LocalTime) value).toNanoOfDay()));
+            case LOCAL_DATE_TIME ->
+                longs(
+                        LogicalTypeAnnotation.timestampType(false, TimeUnit.MICROS),
+                        value -> micros(((LocalDateTime) value).toInstant(ZoneOffset.UTC)));
+            case INSTANT ->
+                longs(LogicalTypeAnnotation.timestampType(true, TimeUnit.MICROS), value -> micros((Instant) value));
+            case CHARACTER,
+                    STRING,
+                    OFFSET_DATE_TIME,
+                    ZONED_DATE_TIME,
+                    OFFSET_TIME,
+                    YEAR,
+                    YEAR_MONTH,
+                    MONTH_DAY,
+                    DURATION -> strings();
+        };
     }
 
-    private static Optional<Shape> composed(Class<?> type) {
-
-        if (type == BigInteger.class) {
-            return Optional.of(decimals(DECIMAL_DIGITS, 0));
-        }
-        if (type == LocalDate.class) {
-            return Optional.of(new Shape(
-                    PrimitiveTypeName.INT32,
-                    0,
-                    LogicalTypeAnnotation.dateType(),
-                    (value, target) -> target.addInteger(Math.toIntExact(((LocalDate) value).toEpochDay()))));
-        }
-        if (type == LocalTime.class) {
-            return Optional.of(longs(
-                    LogicalTypeAnnotation.timeType(false, TimeUnit.MICROS),
-                    value -> wholeMicros(((LocalTime) value).toNanoOfDay())));
-        }
-        if (type == LocalDateTime.class) {
-            return Optional.of(longs(LogicalTypeAnnotation.timestampType(false, TimeUnit.MICROS), value -> {
-                Instant time = ((LocalDateTime) value).toInstant(ZoneOffset.UTC);
-                return micros(time.getEpochSecond(), time.getNano());
-            }));
-        }
-        if (type == Instant.class) {
-            return Optional.of(longs(LogicalTypeAnnotation.timestampType(true, TimeUnit.MICROS), value -> {
-                Instant time = (Instant) value;
-                return micros(time.getEpochSecond(), time.getNano());
-            }));
-        }
-        if (type == UUID.class) {
-            return Optional.of(new Shape(
-                    PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY,
-                    UUID_BYTES,
-                    LogicalTypeAnnotation.uuidType(),
-                    (value, target) -> target.addBinary(Binary.fromConstantByteArray(bytes((UUID) value)))));
-        }
-        return Optional.empty();
+    private static Shape strings() {
+        return bytes(
+                LogicalTypeAnnotation.stringType(),
+                value -> value instanceof String text
+                        ? text
+                        : ScalarText.of(value).orElseThrow());
     }
 
     private static Shape ints(@Nullable LogicalTypeAnnotation meaning) {
@@ -167,16 +155,6 @@ record ScalarWriting(PrimitiveType column, BiConsumer<Object, RecordConsumer> wr
                 0,
                 meaning,
                 (value, target) -> target.addBinary(Binary.fromConstantByteArray(Utf8.encode(text.apply(value)))));
-    }
-
-    /** Spark has no UUID type and rejects TIME columns. */
-    private static Optional<Shape> forSpark(Class<?> type) {
-        if (type == UUID.class) {
-            return Optional.of(bytes(LogicalTypeAnnotation.stringType(), Object::toString));
-        }
-        return type == LocalTime.class
-                ? Optional.of(bytes(LogicalTypeAnnotation.stringType(), value -> TimeText.of((LocalTime) value)))
-                : shape(type);
     }
 
     private static Shape bigDecimals(String place, WriteTypes types) {
@@ -248,8 +226,8 @@ record ScalarWriting(PrimitiveType column, BiConsumer<Object, RecordConsumer> wr
                 .array();
     }
 
-    private static long micros(long seconds, int nanos) {
-        return Math.addExact(Math.multiplyExact(seconds, MICROS_PER_SECOND), wholeMicros(nanos));
+    private static long micros(Instant time) {
+        return Math.addExact(Math.multiplyExact(time.getEpochSecond(), MICROS_PER_SECOND), wholeMicros(time.getNano()));
     }
 
     private static long wholeMicros(long nanos) {

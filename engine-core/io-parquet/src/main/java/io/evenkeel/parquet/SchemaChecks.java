@@ -90,8 +90,7 @@ final class SchemaChecks {
         private static List<ColumnReading> children(ColumnReading reading) {
             if (reading instanceof GroupReading group) {
                 return group.parts();
-            } else if (reading instanceof OptionalReading optional) {
-                return List.of(optional.value());
+
             } else if (reading instanceof ListReading list) {
                 return List.of(list.element());
             } else if (reading instanceof RepeatedReading list) {

@@ -237,7 +237,7 @@ class ParquetJobsTest {
                     .hasMessageContaining("surrogate");
             assertThatThrownBy(() -> ParquetFiles.write(session.of(List.<Unknown>of()), path("unknown"))
                             .saveRecords(Unknown.class))
-                    .hasMessageContaining("column 'thread': java.lang.Thread is no type");
+                    .hasMessageContainingAll("component 'thread'", "java.lang.Thread, which can't be written");
             assertThatThrownBy(() -> ParquetFiles.write(session.of(List.<Endless>of()), path("endless"))
                             .saveRecords(Endless.class))
                     .hasMessageContaining("contains itself");

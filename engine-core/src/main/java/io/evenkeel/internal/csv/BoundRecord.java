@@ -3,11 +3,12 @@ package io.evenkeel.internal.csv;
 import io.evenkeel.internal.column.PlainNumbers;
 import io.evenkeel.internal.column.RecordFactory;
 import io.evenkeel.internal.error.Thrown;
+import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.internal.record.RowCreationException;
 import io.evenkeel.internal.text.FieldType;
 import io.evenkeel.internal.text.UnclearValueException;
-import io.evenkeel.internal.text.ValueAdvice;
 import io.evenkeel.internal.text.ValueSpelling;
-import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -27,11 +28,17 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
     private enum Reading {
         WHOLE_NUMBER,
         DECIMAL_NUMBER,
-        SEEN_BEFORE
+        SEEN_BEFORE,
+        /** Mutable, so rows must not share it. */
+        ALWAYS_PARSED
     }
 
     private final Class<R> type;
-    private final RecordFactory factory;
+    private final RowClass rowClass;
+
+    /** Null unless the class is a record that holds the values as they are parsed. */
+    private final @Nullable RecordFactory factory;
+
     private final List<String> names;
     private final int[] places;
     private final Class<?>[] classes;
@@ -52,11 +59,12 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
         this.spellings = spellings;
         this.componentSpellings = Arrays.stream(places).mapToObj(spellings).toArray(ValueSpelling[]::new);
         this.type = type;
-        this.factory = RecordFactory.of(type);
+        this.rowClass = RowClass.of(type);
+        this.factory = rowClass.isPlainRecord() ? RecordFactory.of(type) : null;
         this.names = names;
         this.places = places;
-        this.classes = Arrays.stream(type.getRecordComponents())
-                .map(RecordComponent::getType)
+        this.classes = rowClass.properties().stream()
+                .map(property -> property.type().javaClass())
                 .toArray(Class<?>[]::new);
         int count = classes.length;
         this.types = new FieldType[count];
@@ -79,6 +87,9 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
 
     @Override
     Optional<BoundColumns> columns(CsvParser parser, CsvHeader header) {
+        if (factory == null || List.of(readings).contains(Reading.ALWAYS_PARSED)) {
+            return Optional.empty();
+        }
         return parser.plainRows(header.own()).map(rows -> new BoundColumns(this, parser, rows, header));
     }
 
@@ -109,7 +120,9 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
         if (component == int.class || component == long.class || component == short.class || component == byte.class) {
             return Reading.WHOLE_NUMBER;
         }
-        return component == double.class ? Reading.DECIMAL_NUMBER : Reading.SEEN_BEFORE;
+        return component == double.class
+                ? Reading.DECIMAL_NUMBER
+                : component == byte[].class ? Reading.ALWAYS_PARSED : Reading.SEEN_BEFORE;
     }
 
     @Override
@@ -121,6 +134,9 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
                 put(i, readAndKeep(i, parser));
             }
         }
+        if (factory == null) {
+            return create(parser);
+        }
         try {
             return type.cast(factory.make(wholes, decimals, objects));
         } catch (VirtualMachineError e) {
@@ -131,12 +147,45 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
         }
     }
 
+    private R create(CsvParser parser) throws BadFieldException {
+        for (int i = 0; i < classes.length; i++) {
+            if (classes[i].isPrimitive()) {
+                objects[i] = boxed(classes[i], wholes[i], decimals[i]);
+            }
+        }
+        try {
+            return type.cast(rowClass.create(objects));
+        } catch (RowCreationException e) {
+            throw new BadFieldException("", parser.excerpt(), e.reason());
+        }
+    }
+
+    private static Object boxed(Class<?> type, long whole, double decimal) {
+        if (type == int.class) {
+            return (int) whole;
+        } else if (type == long.class) {
+            return whole;
+        } else if (type == double.class) {
+            return decimal;
+        } else if (type == boolean.class) {
+            return whole != 0;
+        } else if (type == float.class) {
+            return (float) decimal;
+        } else if (type == char.class) {
+            return (char) whole;
+        } else if (type == short.class) {
+            return (short) whole;
+        }
+        return (byte) whole;
+    }
+
     /** Whether the value of a plain field was found without its text; then it is put where it belongs. */
     private boolean isRead(int component, CsvParser parser) {
         return switch (readings[component]) {
             case WHOLE_NUMBER -> isWhole(component, parser);
             case DECIMAL_NUMBER -> isDecimal(component, parser);
             case SEEN_BEFORE -> isSeen(component, parser);
+            case ALWAYS_PARSED -> false;
         };
     }
 
@@ -216,7 +265,7 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
             return nothing(component);
         }
         throw new BadFieldException(
-                names.get(component), text, "it is no " + type.title() + ValueAdvice.of(classes[component], text));
+                names.get(component), text, componentSpellings[component].problem(classes[component], type, text));
     }
 
     private Optional<Object> spelled(int component, String text, CsvParser parser) {
@@ -233,8 +282,8 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
             throw new BadFieldException(
                     names.get(component),
                     "",
-                    "it is empty, which a " + type.title()
-                            + " can't be; to read it as null, declare the component with the boxed type (such as Double for double)");
+                    "it is empty, which a " + type.title() + " can't be; "
+                            + RecordColumns.boxedTypeAdvice(classes[component]));
         }
         return null;
     }

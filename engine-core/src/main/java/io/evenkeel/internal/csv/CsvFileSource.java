@@ -7,6 +7,7 @@ import io.evenkeel.internal.file.FileSplit;
 import io.evenkeel.internal.operator.RowSource;
 import io.evenkeel.internal.packing.StoredFile;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -71,7 +72,10 @@ public final class CsvFileSource<R> implements FileSource<R> {
 
     @Override
     public Optional<Class<?>> recordClass() {
-        return maker instanceof RecordMaker<R> records ? Optional.of(records.type()) : Optional.empty();
+        return maker instanceof RecordMaker<R> records
+                        && RowClass.of(records.type()).isPlainRecord()
+                ? Optional.of(records.type())
+                : Optional.empty();
     }
 
     @Override

@@ -4,6 +4,9 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.file.RowFormat;
 import io.evenkeel.internal.file.RowWriter;
+import io.evenkeel.internal.record.DataFormat;
+import io.evenkeel.internal.record.ScalarText;
+import io.evenkeel.internal.record.TypeMapping;
 import io.evenkeel.internal.text.LineWriter;
 import io.evenkeel.internal.text.TextCharsets;
 import io.evenkeel.operator.TaskContext;
@@ -39,6 +42,7 @@ public final class CsvFormat<T> implements RowFormat<T> {
 
     /** Records of a class, a column for each component but those that are left out. */
     public static <T> CsvFormat<T> ofRecords(Class<T> type, List<String> leftOut, CsvLook look) {
+        DataFormat.CSV.requireWritable(type, leftOut);
         return of(FieldReader.without(new FieldReader.OfRecords<>(type), leftOut), look);
     }
 
@@ -49,7 +53,7 @@ public final class CsvFormat<T> implements RowFormat<T> {
 
     private static <T> CsvFormat<T> of(FieldReader<T> fields, CsvLook look) {
         return new CsvFormat<>(
-                fields,
+                look.times().isDefault() ? fields : new FieldReader.Formatted<>(fields, look.times()),
                 new CsvQuoting(look.separator(), look.isSparkCompatible(), look.isSpreadsheetSafe()),
                 look.header(),
                 look.charset().name(),
@@ -105,7 +109,9 @@ public final class CsvFormat<T> implements RowFormat<T> {
                 if (i > 0) {
                     line.append(quoting.separator());
                 }
-                Object value = values[i];
+                Object value = values[i] instanceof String || values[i] instanceof Number
+                        ? values[i]
+                        : TypeMapping.storedForm(values[i]);
                 if (value != null) {
                     quoting.append(line, text(value, i));
                 }
@@ -114,7 +120,7 @@ public final class CsvFormat<T> implements RowFormat<T> {
         }
 
         private String text(Object value, int column) {
-            Optional<String> text = CsvText.of(value);
+            Optional<String> text = ScalarText.of(value);
             if (text.isEmpty()) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,

@@ -2,6 +2,7 @@ package io.evenkeel.internal.csv;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.text.TimeFormats;
 import io.evenkeel.text.Malformed;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
  * @param malformed what happens to characters that the charset has no bytes for
  * @param isSparkCompatible whether quotes are escaped with backslashes, and line breaks in fields are rejected
  * @param isSpreadsheetSafe whether fields that a spreadsheet would evaluate get a leading apostrophe
+ * @param times how dates and timestamps are written
  */
 public record CsvLook(
         char separator,
@@ -22,7 +24,8 @@ public record CsvLook(
         Charset charset,
         Malformed malformed,
         boolean isSparkCompatible,
-        boolean isSpreadsheetSafe) {
+        boolean isSpreadsheetSafe,
+        TimeFormats times) {
 
     /** Refuses separators that could not be told from what they separate. */
     public CsvLook {
@@ -36,30 +39,34 @@ public record CsvLook(
 
     /** Commas, a header, UTF-8. */
     public static CsvLook of(Malformed malformed) {
-        return new CsvLook(',', true, StandardCharsets.UTF_8, malformed, false, false);
+        return new CsvLook(',', true, StandardCharsets.UTF_8, malformed, false, false, TimeFormats.NONE);
     }
 
     public CsvLook withSeparator(char changed) {
-        return new CsvLook(changed, header, charset, malformed, isSparkCompatible, isSpreadsheetSafe);
+        return new CsvLook(changed, header, charset, malformed, isSparkCompatible, isSpreadsheetSafe, times);
     }
 
     public CsvLook withHeader(boolean changed) {
-        return new CsvLook(separator, changed, charset, malformed, isSparkCompatible, isSpreadsheetSafe);
+        return new CsvLook(separator, changed, charset, malformed, isSparkCompatible, isSpreadsheetSafe, times);
     }
 
     public CsvLook withCharset(Charset changed) {
-        return new CsvLook(separator, header, changed, malformed, isSparkCompatible, isSpreadsheetSafe);
+        return new CsvLook(separator, header, changed, malformed, isSparkCompatible, isSpreadsheetSafe, times);
     }
 
     public CsvLook withMalformed(Malformed changed) {
-        return new CsvLook(separator, header, charset, changed, isSparkCompatible, isSpreadsheetSafe);
+        return new CsvLook(separator, header, charset, changed, isSparkCompatible, isSpreadsheetSafe, times);
     }
 
     public CsvLook sparkCompatible() {
-        return new CsvLook(separator, header, charset, malformed, true, isSpreadsheetSafe);
+        return new CsvLook(separator, header, charset, malformed, true, isSpreadsheetSafe, times);
     }
 
     public CsvLook spreadsheetSafe() {
-        return new CsvLook(separator, header, charset, malformed, isSparkCompatible, true);
+        return new CsvLook(separator, header, charset, malformed, isSparkCompatible, true, times);
+    }
+
+    public CsvLook withTimes(TimeFormats changed) {
+        return new CsvLook(separator, header, charset, malformed, isSparkCompatible, isSpreadsheetSafe, changed);
     }
 }

@@ -6,6 +6,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.file.HeapLimit;
 import io.evenkeel.internal.text.TextOptions;
 import io.evenkeel.internal.text.TextSettings;
+import io.evenkeel.internal.text.TimeFormats;
 import java.io.Serializable;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +44,7 @@ public final class CsvOptions implements Serializable {
         private Set<String> nullWords = Set.of();
         private @Nullable Character decimalMark;
         private @Nullable Boolean hasDayFirst;
+        private TimeFormats times = TimeFormats.NONE;
         private int maxRowBytes =
                 (int) CsvSettings.MAX_ROW_LENGTH.defaultValue().bytes();
 
@@ -64,6 +66,7 @@ public final class CsvOptions implements Serializable {
             this.nullWords = other.nullWords;
             this.decimalMark = other.decimalMark;
             this.hasDayFirst = other.hasDayFirst;
+            this.times = other.times;
             this.maxRowBytes = other.maxRowBytes;
         }
     }
@@ -183,6 +186,15 @@ public final class CsvOptions implements Serializable {
     /** Whether the day stands before the month in dates such as 1/2/2026. */
     public CsvOptions withDayFirst(boolean changed) {
         return with(options -> options.hasDayFirst = changed);
+    }
+
+    /** How dates and timestamps are written. */
+    public CsvOptions withTimes(TimeFormats changed) {
+        return with(options -> options.times = changed.requireReadable());
+    }
+
+    public TimeFormats times() {
+        return said.times;
     }
 
     /** Longer rows fail the job; 1 GB is the most. */

@@ -2,12 +2,12 @@ package io.evenkeel.internal.csv;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
-import io.evenkeel.internal.error.Thrown;
+import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.internal.record.TypeMapping;
+import io.evenkeel.internal.text.TimeFormats;
 import java.io.Serializable;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -75,24 +75,8 @@ sealed interface FieldReader<T> extends Serializable {
         }
     }
 
-    /** Records: a column for each component. */
+    /** Instances of a row class: a column for each property. */
     record OfRecords<T>(Class<T> type) implements FieldReader<T> {
-
-        /** Refuses components that have no text. */
-        public OfRecords {
-            if (!type.isRecord()) {
-                throw new EngineException(ErrorCode.INVALID_ARGUMENT, type.getName() + " is no record class");
-            }
-            for (RecordComponent component : type.getRecordComponents()) {
-                if (!CsvText.isWritable(component.getType())) {
-                    throw new EngineException(
-                            ErrorCode.INVALID_ARGUMENT,
-                            "component '" + component.getName() + "' of " + type.getName() + " has the type "
-                                    + component.getType().getTypeName() + ", which has no text in CSV");
-                }
-            }
-            RecordColumns.of(type); // refuses names that stand twice
-        }
 
         @Override
         public List<String> columns() {
@@ -101,28 +85,32 @@ sealed interface FieldReader<T> extends Serializable {
 
         @Override
         public Opened<T> open() {
-            List<Method> accessors = new ArrayList<>();
-            for (RecordComponent component : type.getRecordComponents()) {
-                Method accessor = component.getAccessor();
-                accessor.setAccessible(true);
-                accessors.add(accessor);
-            }
-            return row -> read(accessors, row);
+            List<Property> properties = RowClass.of(type).properties();
+            return row -> {
+                @Nullable Object[] values = new Object[properties.size()];
+                for (int i = 0; i < values.length; i++) {
+                    values[i] = properties.get(i).get(row);
+                }
+                return values;
+            };
+        }
+    }
+
+    /** The fields of another one, with dates and timestamps in other formats than ISO 8601. */
+    record Formatted<T>(FieldReader<T> fields, TimeFormats times) implements FieldReader<T> {
+
+        @Override
+        public List<String> columns() {
+            return fields.columns();
         }
 
-        private static @Nullable Object[] read(List<Method> accessors, Object row) {
-            @Nullable Object[] values = new Object[accessors.size()];
-            for (int i = 0; i < values.length; i++) {
-                try {
-                    values[i] = accessors.get(i).invoke(row);
-                } catch (ReflectiveOperationException e) {
-                    throw new IllegalArgumentException(
-                            "the accessor " + accessors.get(i).getName() + " of the record failed: "
-                                    + Thrown.textOf(e.getCause()),
-                            e);
-                }
-            }
-            return values;
+        @Override
+        public Opened<T> open() {
+            Opened<T> opened = fields.open();
+            return row -> Arrays.stream(opened.read(row))
+                    .map(TypeMapping::storedForm)
+                    .map(value -> value == null ? null : times.format(value))
+                    .toArray();
         }
     }
 

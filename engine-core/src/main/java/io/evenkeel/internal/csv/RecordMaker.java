@@ -3,10 +3,11 @@ package io.evenkeel.internal.csv;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.Condition;
+import io.evenkeel.internal.record.DataFormat;
+import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.text.ConditionRewrites;
-import io.evenkeel.internal.text.FieldType;
-import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -22,19 +23,9 @@ import java.util.stream.IntStream;
  */
 public record RecordMaker<R>(Class<R> type, boolean byName) implements RowMaker<R> {
 
-    /** Refuses what is no record, and components of types that CSV has no text for. */
+    /** Refuses what is no row class, and components of types that CSV has no text for. */
     public RecordMaker {
-        if (!type.isRecord()) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, type.getName() + " is no record class");
-        }
-        for (RecordComponent component : type.getRecordComponents()) {
-            if (FieldType.of(component.getType()).isEmpty()) {
-                throw new EngineException(
-                        ErrorCode.INVALID_ARGUMENT,
-                        "component '" + component.getName() + "' of " + type.getName() + " has the type "
-                                + component.getType().getTypeName() + ", which can't be read from CSV");
-            }
-        }
+        DataFormat.CSV.requireReadable(type);
     }
 
     @Override
@@ -51,10 +42,10 @@ public record RecordMaker<R>(Class<R> type, boolean byName) implements RowMaker<
 
     /** The types of the components, by the index of their columns. */
     private Map<Integer, Class<?>> types(int[] places) {
-        RecordComponent[] components = type.getRecordComponents();
+        List<Property> properties = RowClass.of(type).properties();
         Map<Integer, Class<?>> types = new HashMap<>();
         for (int i = 0; i < places.length; i++) {
-            types.put(places[i], components[i].getType());
+            types.put(places[i], properties.get(i).type().javaClass());
         }
         return types;
     }
@@ -66,7 +57,8 @@ public record RecordMaker<R>(Class<R> type, boolean byName) implements RowMaker<
                 : ConditionRewrites.forRecords(
                         condition,
                         type,
-                        column -> IntStream.range(0, type.getRecordComponents().length)
+                        column -> IntStream.range(
+                                        0, RowClass.of(type).properties().size())
                                 .filter(i -> column.equals("column" + (i + 1)))
                                 .findFirst());
     }
@@ -95,7 +87,7 @@ public record RecordMaker<R>(Class<R> type, boolean byName) implements RowMaker<
 
     private void requireNullable(int[] places, List<String> names, String file) {
         for (int i = 0; i < places.length; i++) {
-            Class<?> component = type.getRecordComponents()[i].getType();
+            Class<?> component = RowClass.of(type).properties().get(i).type().javaClass();
             if (places[i] < 0 && component.isPrimitive()) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
@@ -107,7 +99,7 @@ public record RecordMaker<R>(Class<R> type, boolean byName) implements RowMaker<
     }
 
     private int[] inOrder(List<String> columns, String file) {
-        int count = type.getRecordComponents().length;
+        int count = RowClass.of(type).properties().size();
         if (columns.size() != count) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,

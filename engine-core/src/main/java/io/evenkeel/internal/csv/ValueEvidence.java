@@ -2,6 +2,7 @@ package io.evenkeel.internal.csv;
 
 import io.evenkeel.internal.text.ColumnEvidence;
 import io.evenkeel.internal.text.DecimalMark;
+import io.evenkeel.internal.text.TimeFormats;
 import io.evenkeel.internal.text.ValueSpelling;
 import java.io.Serializable;
 import java.math.BigInteger;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param separator the field separator
  * @param mayHaveComma whether decimal commas are likely even if no number that is read has one
  * @param commaElsewhere the columns that have decimal commas in other files of the input
+ * @param times the time formats of the options
  */
 record ValueEvidence(
         Map<Integer, ColumnEvidence> columns,
@@ -37,10 +39,12 @@ record ValueEvidence(
         @Nullable Boolean givenDayFirst,
         char separator,
         boolean mayHaveComma,
-        Set<Integer> commaElsewhere)
+        Set<Integer> commaElsewhere,
+        TimeFormats times)
         implements Serializable {
 
-    static final ValueEvidence NONE = new ValueEvidence(Map.of(), null, null, SeparatorFinder.USUAL, false, Set.of());
+    static final ValueEvidence NONE =
+            new ValueEvidence(Map.of(), null, null, SeparatorFinder.USUAL, false, Set.of(), TimeFormats.NONE);
 
     private static final Set<Class<?>> WHOLE_NUMBERS = Set.of(
             byte.class,
@@ -79,11 +83,13 @@ record ValueEvidence(
                 options.hasDayFirst().orElse(null),
                 separator,
                 isOfSpreadsheet || (hasComma && separator != SeparatorFinder.USUAL),
-                Set.of());
+                Set.of(),
+                options.times());
     }
 
     ValueEvidence withCommaElsewhere(Set<Integer> changed) {
-        return new ValueEvidence(columns, givenMark, givenDayFirst, separator, mayHaveComma, Set.copyOf(changed));
+        return new ValueEvidence(
+                columns, givenMark, givenDayFirst, separator, mayHaveComma, Set.copyOf(changed), times);
     }
 
     /** Whether a column shows a decimal comma. */
@@ -123,7 +129,8 @@ record ValueEvidence(
             return new ValueSpelling(
                     mark(index, types.getOrDefault(index, Object.class), marks, unreadMark),
                     givenDayFirst != null ? givenDayFirst : order,
-                    only(currencies).orElse(""));
+                    only(currencies).orElse(""),
+                    times);
         };
     }
 

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.file;
 
 import io.evenkeel.file.Condition;
+import io.evenkeel.internal.record.TypeMapping;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -34,6 +35,7 @@ public sealed interface ConditionNode extends Condition {
         /** Refuses null, to which nothing can be compared. */
         public Compared {
             Objects.requireNonNull(value, "a column is compared with a value; say isNull() for null");
+            value = Objects.requireNonNull(TypeMapping.storedForm(value), "an empty optional is null; use isNull()");
         }
 
         @Override

@@ -3,9 +3,11 @@ package io.evenkeel.internal.file;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.error.Thrown;
+import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RecordColumns;
-import java.lang.reflect.Method;
+import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.internal.record.TypeMapping;
+import java.time.Duration;
 import java.time.temporal.TemporalAccessor;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +26,7 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
 
     private final List<String> columns;
     private final List<String> fields;
-    private transient @Nullable Map<Class<?>, List<Method>> accessors;
+    private transient @Nullable Map<Class<?>, List<Property>> accessors;
 
     /**
      * The paths of rows that are records, maps, lists or arrays.
@@ -45,7 +47,7 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
             path.append(i == 0 ? "" : "/").append(column.startsWith(".") ? "%2E" : "");
             escape(column.startsWith(".") ? column.substring(1) : column, path);
             path.append('=');
-            Optional<String> text = text(value(row, i), column);
+            Optional<String> text = text(TypeMapping.storedForm(value(row, i)), column);
             if (text.isEmpty()) {
                 path.append(PathColumn.NOTHING);
             } else if (text.get().equals(PathColumn.NOTHING)) {
@@ -60,12 +62,7 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
     private @Nullable Object value(T row, int place) {
         String column = columns.get(place);
         if (row instanceof Record) {
-            try {
-                return accessors(row.getClass()).get(place).invoke(row);
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalArgumentException(
-                        "the accessor of '" + column + "' failed: " + Thrown.textOf(e.getCause()), e);
-            }
+            return accessors(row.getClass()).get(place).get(row);
         }
         if (row instanceof Map<?, ?> map) {
             return map.get(column);
@@ -77,11 +74,16 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
         if (row instanceof Object[] array && field >= 0 && field < array.length) {
             return array[field];
         }
+        if (row != null
+                && ((accessors != null && accessors.containsKey(row.getClass()))
+                        || RowClass.isRowClass(row.getClass()))) {
+            return accessors(row.getClass()).get(place).get(row);
+        }
         throw new EngineException(ErrorCode.INVALID_ARGUMENT, "a row has no column '" + column + "': " + row);
     }
 
-    private List<Method> accessors(Class<?> type) {
-        Map<Class<?>, List<Method>> known = accessors;
+    private List<Property> accessors(Class<?> type) {
+        Map<Class<?>, List<Property>> known = accessors;
         if (known == null) {
             known = new HashMap<>();
             accessors = known;
@@ -89,7 +91,7 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
         return known.computeIfAbsent(type, this::find);
     }
 
-    private List<Method> find(Class<?> type) {
+    private List<Property> find(Class<?> type) {
         List<String> names = RecordColumns.of(type).names();
         return columns.stream()
                 .map(column -> {
@@ -99,9 +101,7 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
                                 type.getName() + " has no column '" + column + "'; its columns are "
                                         + RecordColumns.shown(names));
                     }
-                    Method accessor = type.getRecordComponents()[names.indexOf(column)].getAccessor();
-                    accessor.setAccessible(true);
-                    return accessor;
+                    return RowClass.of(type).properties().get(names.indexOf(column));
                 })
                 .toList();
     }
@@ -109,8 +109,7 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
     private static Optional<String> text(@Nullable Object value, String column) {
         if (value == null) {
             return Optional.empty();
-        } else if (value instanceof Optional<?> optional) {
-            return text(optional.orElse(null), column);
+
         } else if (value instanceof Enum<?> constant) {
             return Optional.of(constant.name());
         }
@@ -119,6 +118,7 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
                 || value instanceof Boolean
                 || value instanceof Character
                 || value instanceof TemporalAccessor
+                || value instanceof Duration
                 || value instanceof UUID;
         if (!isText) {
             throw new EngineException(

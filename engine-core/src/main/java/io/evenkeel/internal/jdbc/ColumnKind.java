@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
-import java.time.temporal.Temporal;
 import java.util.Collection;
 import java.util.Date;
 import java.util.Locale;
@@ -84,7 +84,7 @@ enum ColumnKind {
             return true;
         }
         boolean isNumber = FieldType.of(type).isPresent() && Number.class.isAssignableFrom(type);
-        boolean isTime = Temporal.class.isAssignableFrom(type) && ColumnValue.isReadable(type);
+        boolean isTime = TIMESTAMPS.contains(type) || type == OffsetDateTime.class || type == ZonedDateTime.class;
         return switch (this) {
             case ANY -> ColumnValue.isReadable(type);
             case TEXT -> ColumnValue.isReadable(type) && type != byte[].class;
@@ -94,7 +94,7 @@ enum ColumnKind {
             case DATE -> type == LocalDate.class || type == String.class;
             case TIME -> type == LocalTime.class || type == String.class;
             case TIMESTAMP -> TIMESTAMPS.contains(type) || type == String.class;
-            case MOMENT -> (isTime && type != LocalTime.class) || type == String.class;
+            case MOMENT -> isTime || type == String.class;
             case OTHER ->
                 type != Instant.class
                         && type != ZonedDateTime.class

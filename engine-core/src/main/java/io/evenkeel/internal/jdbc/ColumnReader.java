@@ -2,16 +2,19 @@ package io.evenkeel.internal.jdbc;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.record.TypeMapping;
 import java.sql.Array;
 import java.sql.Date;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +36,32 @@ record ColumnReader(SqlColumn column, int place, DriverTimes times) {
             case MOMENT -> times.moment(result, place);
             case ANY, TRUTH, NUMBER, UUID, OTHER -> result.getObject(place);
         };
+    }
+
+    /** Reads a value of the current row. */
+    @FunctionalInterface
+    interface Getter {
+        @Nullable
+        Object get(ResultSet result) throws SQLException;
+    }
+
+    /** How the value is read for a property. */
+    Getter readerFor(RecordField field) {
+        Class<?> type = field.type();
+        if (field.elements().isPresent()) {
+            return result -> {
+                Object given = readAsGiven(result);
+                return given != null && given.getClass().isArray() && !(given instanceof byte[])
+                        ? TypeMapping.of(given.getClass()).toStored(given)
+                        : given;
+            };
+        } else if (field.isForDriver()) {
+            return result -> TypeMapping.storedForm(
+                    type == Date.class
+                            ? result.getDate(place)
+                            : type == Time.class ? result.getTime(place) : result.getTimestamp(place));
+        }
+        return Number.class.isAssignableFrom(type) ? this::readNumber : this::read;
     }
 
     /** The same for a component that is a number: some drivers take columns of small numbers for true and false. */

@@ -2,17 +2,25 @@ package io.evenkeel.internal.jdbc;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.record.ScalarType;
+import io.evenkeel.internal.record.TypeMapping;
 import io.evenkeel.internal.text.FieldType;
+import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.sql.Timestamp;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -22,13 +30,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param zones for times where only one side has a time zone
  */
-record ColumnValue(RecordField field, SqlColumn column, Zones zones) {
+record ColumnValue(RecordField field, Class<?> type, SqlColumn column, Zones zones) {
+
+    ColumnValue(RecordField field, SqlColumn column, Zones zones) {
+        this(field, MethodType.methodType(field.stored().javaClass()).wrap().returnType(), column, zones);
+    }
 
     /** Whether components of a class can be read at all. */
     static boolean isReadable(Class<?> type) {
-        return type == byte[].class
-                || type == ZonedDateTime.class
-                || FieldType.of(type).isPresent();
+        return ScalarType.of(type).isPresent();
     }
 
     /**
@@ -40,23 +50,34 @@ record ColumnValue(RecordField field, SqlColumn column, Zones zones) {
     Object of(@Nullable Object value) {
         if (value == null) {
             if (field.isPrimitive()) {
-                throw bad("null", "");
+                throw bad(
+                        "null",
+                        "; " + RecordColumns.boxedTypeAdvice(field.stored().javaClass()));
             }
-            return field.isOptional() ? Optional.empty() : null;
+            return null;
         }
         Optional<?> converted;
         try {
-            converted = convert(value, field.type());
+            converted = convert(value, type);
         } catch (ArithmeticException | DateTimeException e) {
             throw bad(shown(value), ": " + e.getMessage());
         }
-        Object found = converted.orElseThrow(() -> bad(shown(value), ""));
-        return field.isOptional() ? Optional.of(found) : found;
+        return converted.orElseThrow(() -> bad(shown(value), ""));
     }
 
     private Optional<?> convert(Object value, Class<?> type) {
-        if (type.isInstance(value)) {
+        if (type != List.class && type.isInstance(value)) {
             return Optional.of(value);
+        }
+        if (type == List.class) {
+            ColumnValue element = new ColumnValue(field.elements().orElseThrow(), column, zones);
+            return value instanceof List<?> list
+                    ? Optional.of(
+                            list.stream().map(each -> element.of(element(each))).toList())
+                    : Optional.empty();
+        }
+        if (value instanceof Instant instant) {
+            return ofMoment(instant.atOffset(ZoneOffset.UTC), type);
         }
         if (value instanceof Boolean truth && Number.class.isAssignableFrom(type)) {
             return number(truth ? BigDecimal.ONE : BigDecimal.ZERO, type);
@@ -77,6 +98,15 @@ record ColumnValue(RecordField field, SqlColumn column, Zones zones) {
             return type == UUID.class && bytes.length == 16 ? Optional.of(uuid(bytes)) : Optional.empty();
         }
         return ofText(value.toString(), type);
+    }
+
+    /** Drivers give the timestamps of an array in the local time zone. */
+    private @Nullable Object element(@Nullable Object given) {
+        boolean isLocal = given instanceof Timestamp
+                && column.title().toUpperCase(Locale.ROOT).matches("_?TIMESTAMP(\\(\\d\\))?( ARRAY|\\[\\])?");
+        return isLocal && given instanceof Timestamp timestamp
+                ? timestamp.toLocalDateTime()
+                : TypeMapping.storedForm(given);
     }
 
     private static Optional<?> number(Number value, Class<?> type) {
@@ -159,7 +189,7 @@ record ColumnValue(RecordField field, SqlColumn column, Zones zones) {
     }
 
     private static Optional<Object> ofType(String text, Class<?> type) {
-        return FieldType.of(type).flatMap(known -> known.parse(text));
+        return FieldType.of(type).filter(known -> type != byte[].class).flatMap(known -> known.parse(text));
     }
 
     private static UUID uuid(byte[] bytes) {

@@ -28,7 +28,12 @@ public record JdbcSource<R>(ConnectionFactory connections, String query, QueryCu
      */
     public static <R> JdbcSource<R> ofRecords(
             ConnectionFactory connections, String query, QueryCut cut, Class<R> type, Zones zones) {
-        return new JdbcSource<>(connections, query, cut, new ResultMaker.OfRecords<>(type, zones));
+        ResultMaker<R> maker = new ResultMaker.OfRecords<>(type, zones);
+        if (RecordField.of(type).stream().anyMatch(field -> field.elements().isPresent())) {
+            // Only the database knows whether their columns are arrays.
+            QueryColumns.of(connections, query).ifPresent(maker::bind);
+        }
+        return new JdbcSource<>(connections, query, cut, maker);
     }
 
     /**

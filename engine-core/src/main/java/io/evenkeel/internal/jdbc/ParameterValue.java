@@ -11,6 +11,8 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.MonthDay;
 import java.time.temporal.Temporal;
 import java.util.Optional;
 import java.util.UUID;
@@ -76,7 +78,9 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
         if (value instanceof Enum<?> constant) {
             return constant.name();
         }
-        if (value instanceof Character) {
+        if (value instanceof Character
+                || value instanceof MonthDay
+                || (value instanceof Duration && kind != ColumnKind.OTHER)) {
             return value.toString();
         }
         if (value instanceof Temporal time) {

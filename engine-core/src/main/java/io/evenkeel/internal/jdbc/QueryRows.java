@@ -52,9 +52,7 @@ final class QueryRows<R> implements Records<R> {
         this.maker = maker;
         this.context = context;
         this.batches = maker instanceof ResultMaker.BoundRecords<R> records
-                ? OpenRecords.of(records.constructor().getDeclaringClass())
-                        .map(BatchedRows::new)
-                        .orElse(null)
+                ? OpenRecords.of(records.type()).map(BatchedRows::new).orElse(null)
                 : null;
     }
 

@@ -1,12 +1,8 @@
 package io.evenkeel.internal.jdbc;
 
-import io.evenkeel.internal.error.Thrown;
 import io.evenkeel.jdbc.SqlBinder;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,18 +16,7 @@ final class RecordBinder<T> implements SqlBinder<T> {
     private final List<ParameterValue> parameters;
     private transient @Nullable Access access;
 
-    private record Access(List<Method> accessors, DriverTimes times) {
-
-        static Access to(Class<?> type) {
-            List<Method> accessors = Arrays.stream(type.getRecordComponents())
-                    .map(RecordComponent::getAccessor)
-                    .toList();
-            for (Method accessor : accessors) {
-                accessor.setAccessible(true);
-            }
-            return new Access(accessors, new DriverTimes());
-        }
-    }
+    private record Access(List<RecordField> fields, DriverTimes times) {}
 
     /**
      * A binder of the records of a class.
@@ -47,20 +32,17 @@ final class RecordBinder<T> implements SqlBinder<T> {
     public void bind(T row, PreparedStatement statement) throws SQLException {
         Access found = access;
         if (found == null) {
-            found = Access.to(type);
+            found = new Access(RecordField.of(type), new DriverTimes());
             access = found;
         }
-        for (int i = 0; i < found.accessors().size(); i++) {
-            parameters.get(i).set(statement, i + 1, value(row, found.accessors().get(i)), found.times());
-        }
-    }
-
-    private static @Nullable Object value(Object row, Method accessor) {
-        try {
-            return accessor.invoke(row);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException(
-                    "the accessor " + accessor.getName() + " of the record failed: " + Thrown.textOf(e.getCause()), e);
+        for (int i = 0; i < found.fields().size(); i++) {
+            parameters
+                    .get(i)
+                    .set(
+                            statement,
+                            i + 1,
+                            found.fields().get(i).value(row, parameters.get(i).column()),
+                            found.times());
         }
     }
 }

@@ -1,56 +1,103 @@
 package io.evenkeel.internal.jdbc;
 
-import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.record.Property;
+import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.internal.record.ScalarText;
+import io.evenkeel.internal.record.ValueType;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
+import java.lang.reflect.Array;
+import java.sql.Timestamp;
+import java.sql.Types;
 import java.util.Arrays;
+import java.util.Date;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A component of a record class that stands for a column. Immutable.
+ * A property of a row class, or the elements of one, as JDBC binds it. Immutable.
  *
- * @param name its own
- * @param title its type as it is declared, for messages
- * @param type its class, that in it if it is an {@link Optional}, and never a primitive one
- * @param isOptional whether it is an {@link Optional}
- * @param isPrimitive whether it can't be null
+ * @param stored the type of the property, or of its elements
  */
-record RecordField(String name, String title, Class<?> type, boolean isOptional, boolean isPrimitive) {
+record RecordField(Property property, ValueType stored) {
 
     /**
      * Those of a class.
      *
-     * @throws EngineException if it is no record class
+     * @throws io.evenkeel.error.EngineException if it is no row class
      */
     static List<RecordField> of(Class<?> type) {
-        if (!type.isRecord()) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, type.getName() + " is no record class");
-        }
-        return Arrays.stream(type.getRecordComponents()).map(RecordField::of).toList();
+        return RowClass.of(type).properties().stream()
+                .map(property -> new RecordField(property, property.type()))
+                .toList();
     }
 
-    private static RecordField of(RecordComponent component) {
-        Type declared = component.getGenericType();
-        boolean isOptional = component.getType() == Optional.class;
-        Class<?> type = component.getType();
-        if (isOptional && declared instanceof ParameterizedType parameterized) {
-            Type within = parameterized.getActualTypeArguments()[0];
-            type = within instanceof Class<?> known ? known : Object.class;
-        }
-        return new RecordField(
-                component.getName(),
-                declared.getTypeName(),
-                MethodType.methodType(type).wrap().returnType(),
-                isOptional,
-                type.isPrimitive());
+    String name() {
+        return property.name();
     }
 
-    /** For messages. */
-    String describe(Class<?> owner) {
-        return "component '" + name + "' of " + owner.getName() + " has the type " + title;
+    /** Its type as it is declared, for messages. */
+    String title() {
+        return property.typeName();
+    }
+
+    boolean isPrimitive() {
+        return stored.javaClass().isPrimitive();
+    }
+
+    /** Whether the driver converts its values: it has classes of its own, and reads those of {@code java.sql} in the local zone. */
+    boolean isForDriver() {
+        Class<?> declared = property.mapping().valueClass();
+        return Date.class.isAssignableFrom(declared) || (stored instanceof ValueType.ListOf && declared.isArray());
+    }
+
+    /** The class of the values that are bound, never a primitive one. */
+    Class<?> type() {
+        return isForDriver()
+                ? property.mapping().valueClass()
+                : MethodType.methodType(stored.javaClass()).wrap().returnType();
+    }
+
+    /** The elements, if it is a collection or an array. */
+    Optional<RecordField> elements() {
+        return stored instanceof ValueType.ListOf list
+                ? Optional.of(new RecordField(property, list.element()))
+                : Optional.empty();
+    }
+
+    /** The value that is bound for a row. Collections become arrays, which drivers bind to {@code ARRAY} columns. */
+    @Nullable
+    Object value(Object row, SqlColumn column) {
+        if (isForDriver() && !isArrayOfScalars(column)) {
+            Object declared = property.getDeclared(row);
+            Object value = declared instanceof Optional<?> optional ? optional.orElse(null) : declared;
+            return value != null && value.getClass() == Date.class ? Timestamp.from(((Date) value).toInstant()) : value;
+        }
+        Object value = property.get(row);
+        if (value instanceof List<?> list && stored instanceof ValueType.ListOf type) {
+            Class<?> element =
+                    MethodType.methodType(type.element().javaClass()).wrap().returnType();
+            boolean isName = element.isEnum() || element == Character.class;
+            Object[] array = (Object[]) Array.newInstance(isName ? String.class : element, list.size());
+            Arrays.setAll(
+                    array,
+                    i -> isName && list.get(i) != null
+                            ? ScalarText.of(list.get(i)).orElseThrow()
+                            : list.get(i));
+            return array;
+        }
+        return value;
+    }
+
+    /** Whether a column can hold its values. */
+    boolean fits(SqlColumn column) {
+        return isArrayOfScalars(column)
+                || ((isForDriver() || elements().isEmpty()) && column.kind().holds(type()));
+    }
+
+    private boolean isArrayOfScalars(SqlColumn column) {
+        return column.type() == Types.ARRAY
+                && stored instanceof ValueType.ListOf list
+                && list.element() instanceof ValueType.Scalar;
     }
 }

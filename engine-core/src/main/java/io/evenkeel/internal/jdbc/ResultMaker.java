@@ -2,13 +2,14 @@ package io.evenkeel.internal.jdbc;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
-import io.evenkeel.internal.error.Thrown;
+import io.evenkeel.internal.record.DataFormat;
+import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.internal.record.RowCreationException;
 import java.io.Serializable;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.RecordComponent;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Types;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -35,10 +36,14 @@ sealed interface ResultMaker<R> extends Serializable {
      *
      * @param components gives those of a row, each of its type
      */
-    record BoundRecords<R>(Constructor<R> constructor, Bound<@Nullable Object[]> components) implements Bound<R> {
+    record BoundRecords<R>(Class<R> type, Bound<@Nullable Object[]> components) implements Bound<R> {
         @Override
         public R make(ResultSet result) throws SQLException {
-            return OfRecords.make(constructor, components.make(result));
+            try {
+                return type.cast(RowClass.of(type).construct(components.make(result)));
+            } catch (RowCreationException e) {
+                throw new EngineException(ErrorCode.MALFORMED_INPUT, e.reason(), e);
+            }
         }
     }
 
@@ -75,62 +80,43 @@ sealed interface ResultMaker<R> extends Serializable {
 
         /** Refuses what is no record, and components that columns can't be read as. */
         public OfRecords {
-            for (RecordField field : RecordField.of(type)) {
-                if (!ColumnValue.isReadable(field.type())) {
-                    throw new EngineException(
-                            ErrorCode.INVALID_ARGUMENT, field.describe(type) + ", which can't be read from a database");
-                }
-            }
+            DataFormat.JDBC.requireReadable(type);
         }
 
         @Override
         public Bound<R> bind(List<SqlColumn> columns) {
             List<RecordField> fields = RecordField.of(type);
             DriverTimes times = new DriverTimes();
-            ColumnReader[] readers = new ColumnReader[fields.size()];
+            RowClass rowClass = RowClass.of(type);
+            List<ColumnReader.Getter> readers = new ArrayList<>();
             ColumnValue[] values = new ColumnValue[fields.size()];
             int[] places = SqlColumn.find(type, columns, "the query gives");
-            for (int i = 0; i < readers.length; i++) {
+            for (int i = 0; i < values.length; i++) {
                 SqlColumn column = columns.get(places[i]);
                 column.requireUniqueIn(columns);
-                readers[i] = new ColumnReader(column, places[i] + 1, times);
+                if (fields.get(i).elements().isPresent()
+                        && column.type() != Types.ARRAY
+                        && column.kind() != ColumnKind.OTHER) {
+                    throw new EngineException(
+                            ErrorCode.INVALID_ARGUMENT,
+                            fields.get(i).property() + " has the type "
+                                    + fields.get(i).title() + ", but " + column.describe() + " is no array");
+                }
+                readers.add(new ColumnReader(column, places[i] + 1, times).readerFor(fields.get(i)));
                 values[i] = new ColumnValue(fields.get(i), column, zones);
             }
-            return new BoundRecords<>(constructor(type.getRecordComponents()), result -> {
-                @Nullable Object[] row = new Object[readers.length];
+            return new BoundRecords<>(type, result -> {
+                @Nullable Object[] row = new Object[values.length];
                 for (int i = 0; i < row.length; i++) {
-                    boolean isNumber =
-                            Number.class.isAssignableFrom(values[i].field().type());
-                    row[i] = values[i].of(isNumber ? readers[i].readNumber(result) : readers[i].read(result));
+                    row[i] = values[i].of(readers.get(i).get(result));
+                }
+                try {
+                    rowClass.convert(row);
+                } catch (RowCreationException e) {
+                    throw new EngineException(ErrorCode.MALFORMED_INPUT, e.reason(), e);
                 }
                 return row;
             });
-        }
-
-        private Constructor<R> constructor(RecordComponent[] components) {
-            try {
-                Constructor<R> constructor = type.getDeclaredConstructor(
-                        Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
-                constructor.setAccessible(true);
-                return constructor;
-            } catch (ReflectiveOperationException e) {
-                throw new EngineException(
-                        ErrorCode.INVALID_ARGUMENT, "records of " + type.getName() + " can't be made: " + e, e);
-            }
-        }
-
-        private static <R> R make(Constructor<R> constructor, @Nullable Object[] values) {
-            try {
-                return constructor.newInstance(values);
-            } catch (InvocationTargetException e) {
-                throw new EngineException(
-                        ErrorCode.MALFORMED_INPUT,
-                        "the constructor of " + constructor.getDeclaringClass().getName() + " refused the row "
-                                + Arrays.toString(values) + ": " + Thrown.textOf(e.getCause()),
-                        e);
-            } catch (ReflectiveOperationException e) {
-                throw new EngineException(ErrorCode.INTERNAL, "a record can't be made: " + e, e);
-            }
         }
     }
 }

@@ -42,11 +42,11 @@ public record RowStatement<T>(String sql, SqlBinder<T> binder) {
                 SqlColumn column = known.isEmpty()
                         ? SqlColumn.unknown(RecordColumns.of(type).names().get(parameters.size()))
                         : known.get(places[parameters.size()]);
-                if (!column.kind().holds(field.type())) {
+                if (!field.fits(column)) {
                     throw new EngineException(
                             ErrorCode.INVALID_ARGUMENT,
-                            field.describe(type) + ", whose values " + column.describe() + " of the table " + table
-                                    + " can't hold");
+                            field.property() + " has the type " + field.title() + ", whose values " + column.describe()
+                                    + " of the table " + table + " can't hold");
                 }
                 parameters.add(new ParameterValue(field.name(), column, database, zones));
             }

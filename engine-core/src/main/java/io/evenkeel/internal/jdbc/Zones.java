@@ -1,5 +1,7 @@
 package io.evenkeel.internal.jdbc;
 
+import io.evenkeel.config.Configuration;
+import io.evenkeel.internal.text.TimeSettings;
 import java.io.Serializable;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -20,6 +22,11 @@ public record Zones(ZoneId columns, ZoneId components) implements Serializable {
     /** Where nothing is said: UTC, in which every moment has a local time of its own, and the zone of the program. */
     public static Zones unlessSaid() {
         return new Zones(ZoneOffset.UTC, ZoneId.systemDefault());
+    }
+
+    /** The defaults of a session: its time zone for both, if it has one. */
+    public static Zones from(Configuration configuration) {
+        return TimeSettings.zone(configuration).map(Zones::of).orElseGet(Zones::unlessSaid);
     }
 
     /** One zone for both. */

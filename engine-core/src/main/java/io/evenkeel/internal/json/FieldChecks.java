@@ -9,6 +9,7 @@ import io.evenkeel.internal.text.TextOptions;
 import io.evenkeel.internal.text.WantedFiles;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -42,7 +43,7 @@ final class FieldChecks {
     static void requireConditionColumns(String source, WantedFiles files, TextOptions options, Class<?> rowType) {
         Set<String> unknown =
                 new LinkedHashSet<>(files.where().map(Outcomes::comparedColumns).orElse(Set.of()));
-        if (rowType.isRecord()) {
+        if (rowType != Map.class) {
             RecordColumns components = RecordColumns.of(rowType);
             unknown.removeIf(name -> components.componentOf(name).isPresent());
         }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.json;
 
+import io.evenkeel.internal.text.TimeFormats;
 import java.io.ByteArrayOutputStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -10,7 +11,7 @@ import tools.jackson.core.json.JsonFactory;
 public final class JsonBytes {
 
     private final JsonFactory factory = JsonFactory.builder().build();
-    private final ValueWriter values = new ValueWriter();
+    private final ValueWriter values = new ValueWriter(TimeFormats.NONE);
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
 
     public byte[] of(@Nullable Object value) {

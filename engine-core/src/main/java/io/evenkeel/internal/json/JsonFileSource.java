@@ -1,17 +1,18 @@
 package io.evenkeel.internal.json;
 
 import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.BadRows;
 import io.evenkeel.internal.file.DriverSplits;
 import io.evenkeel.internal.file.FileSource;
 import io.evenkeel.internal.packing.StoredFile;
+import io.evenkeel.internal.record.DataFormat;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.text.ConditionRewrites;
 import io.evenkeel.internal.text.TextInput;
 import io.evenkeel.internal.text.TextOptions;
 import io.evenkeel.internal.text.TextSplit;
+import io.evenkeel.internal.text.TimeFormats;
 import io.evenkeel.internal.text.WantedFiles;
 import io.evenkeel.operator.TaskContext;
 import java.io.Serializable;
@@ -31,6 +32,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
 
     private final String input;
     private final TextOptions options;
+    private final TimeFormats times;
     private final Class<?> type;
     private final @Nullable Condition where;
     private final BadRows badRows;
@@ -42,19 +44,21 @@ public final class JsonFileSource<R> implements FileSource<R> {
     private JsonFileSource(
             String input,
             TextOptions options,
+            TimeFormats times,
             Class<?> type,
             Optional<Condition> where,
             BadRows badRows,
             int bufferBytes) {
         this.input = input;
         this.options = options;
+        this.times = times;
         this.type = type;
         this.where = where.orElse(null);
         this.badRows = badRows;
         this.bufferBytes = bufferBytes;
         WantedFiles wanted = WantedFiles.of(input, where);
         TextInput files = TextInput.ofObjects(describe(), wanted, options);
-        if (type.isRecord()) {
+        if (type != Map.class) {
             WrappedRows.reject(describe(), wanted, options, type);
         }
         FieldChecks.requireConditionColumns(describe(), wanted, options, type);
@@ -71,13 +75,22 @@ public final class JsonFileSource<R> implements FileSource<R> {
      */
     public static <R> JsonFileSource<R> ofRecords(
             String input, TextOptions options, Class<R> type, Optional<Condition> where, BadRows badRows) {
-        if (!type.isRecord()) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, type.getName() + " is no record class");
-        }
-        RecordReader.of(type);
+        return ofRecords(input, options, TimeFormats.NONE, type, where, badRows);
+    }
+
+    /** The same with time formats. */
+    public static <R> JsonFileSource<R> ofRecords(
+            String input,
+            TextOptions options,
+            TimeFormats times,
+            Class<R> type,
+            Optional<Condition> where,
+            BadRows badRows) {
+        DataFormat.JSON.requireReadable(type);
         return new JsonFileSource<>(
                 input,
                 options,
+                times,
                 type,
                 where.map(condition -> ConditionRewrites.forRecords(condition, type)),
                 badRows,
@@ -87,13 +100,13 @@ public final class JsonFileSource<R> implements FileSource<R> {
     /** Objects as maps. */
     public static JsonFileSource<Map<String, Object>> ofMaps(
             String input, TextOptions options, Optional<Condition> where, BadRows badRows) {
-        return new JsonFileSource<>(input, options, Map.class, where, badRows, BUFFER_BYTES);
+        return new JsonFileSource<>(input, options, TimeFormats.NONE, Map.class, where, badRows, BUFFER_BYTES);
     }
 
     /** The same with a read buffer of another size. */
     static <R> JsonFileSource<R> of(
             String input, TextOptions options, Class<?> type, BadRows badRows, int bufferBytes) {
-        return new JsonFileSource<>(input, options, type, Optional.empty(), badRows, bufferBytes);
+        return new JsonFileSource<>(input, options, TimeFormats.NONE, type, Optional.empty(), badRows, bufferBytes);
     }
 
     @Override
@@ -108,7 +121,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
 
     @Override
     public Optional<Class<?>> recordClass() {
-        return where == null && type.isRecord() && RecordReader.of(type).isFlat()
+        return where == null && type.isRecord() && RecordReader.of(type, times).isFlat()
                 ? Optional.of(type)
                 : Optional.empty();
     }
@@ -149,7 +162,8 @@ public final class JsonFileSource<R> implements FileSource<R> {
                 (TextSplit) split,
                 options,
                 type,
-                new JsonObjects<>(RowReader.of(type), where == null ? null : new WantedLines(where, type)),
+                new JsonObjects<>(
+                        RowReader.of(type, times), where == null ? null : new WantedLines(where, type, times)),
                 badRows,
                 bufferBytes,
                 context);

@@ -4,7 +4,9 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.file.RowFormat;
 import io.evenkeel.internal.file.RowWriter;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.text.LineWriter;
+import io.evenkeel.internal.text.TimeFormats;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.text.Malformed;
 import java.io.IOException;
@@ -12,6 +14,7 @@ import java.io.OutputStream;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
@@ -21,12 +24,15 @@ import tools.jackson.core.json.JsonFactory;
  *
  * @param malformed what happens to surrogates that are not part of a pair
  * @param leftOut fields of the rows that are not written
+ * @param type the class whose properties are written; null for that of each row
+ * @param times how dates and timestamps are written
  */
-public record JsonFormat<T>(Malformed malformed, Set<String> leftOut) implements RowFormat<T> {
+public record JsonFormat<T>(
+        Malformed malformed, Set<String> leftOut, @Nullable Class<T> type, TimeFormats times) implements RowFormat<T> {
 
     /** Writes all fields. */
     public JsonFormat(Malformed malformed) {
-        this(malformed, Set.of());
+        this(malformed, Set.of(), null, TimeFormats.NONE);
     }
 
     @Override
@@ -36,19 +42,22 @@ public record JsonFormat<T>(Malformed malformed, Set<String> leftOut) implements
 
     @Override
     public RowWriter<T> open(OutputStream target, TaskContext context) {
-        return new Lines<>(new LineWriter(target, StandardCharsets.UTF_8, malformed), leftOut);
+        return new Lines<>(new LineWriter(target, StandardCharsets.UTF_8, malformed), this);
     }
 
     /** Writes rows. */
     private static final class Lines<T> implements RowWriter<T> {
 
         private final JsonFactory factory = JsonFactory.builder().build();
-        private final ValueWriter values = new ValueWriter();
+        private final ValueWriter values;
+        private final @Nullable RowClass declared;
         private final Set<String> leftOut;
         private final LineWriter lines;
 
-        Lines(LineWriter lines, Set<String> leftOut) {
-            this.leftOut = leftOut;
+        Lines(LineWriter lines, JsonFormat<T> format) {
+            this.values = new ValueWriter(format.times());
+            this.declared = format.type() == null ? null : RowClass.of(format.type());
+            this.leftOut = format.leftOut();
             this.lines = lines;
         }
 
@@ -61,7 +70,7 @@ public record JsonFormat<T>(Malformed malformed, Set<String> leftOut) implements
             }
             StringWriter line = new StringWriter();
             try (JsonGenerator json = factory.createGenerator(ObjectWriteContext.empty(), line)) {
-                values.writeRow(row, leftOut, json);
+                values.writeRow(row, declared, leftOut, json);
             }
             lines.write(line.toString());
         }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.json;
 
 import io.evenkeel.internal.file.PathColumn;
+import io.evenkeel.internal.text.TimeFormats;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +57,7 @@ public final class JsonObjects<R> {
      * @throws io.evenkeel.error.EngineException if it has a component that can't be read
      */
     public static <R> JsonObjects<R> of(Class<?> type) {
-        return new JsonObjects<>(RowReader.of(type), null);
+        return new JsonObjects<>(RowReader.of(type, TimeFormats.NONE), null);
     }
 
     /** What reads the rows, if all are wanted and they are records of single values. */

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.json;
 
+import io.evenkeel.internal.text.TimeFormats;
 import java.io.StringWriter;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -17,7 +18,7 @@ public final class JsonText {
         }
         StringWriter written = new StringWriter();
         try (JsonGenerator json = JsonFactory.builder().build().createGenerator(ObjectWriteContext.empty(), written)) {
-            new ValueWriter().write(value, json);
+            new ValueWriter(TimeFormats.NONE).write(value, json);
         }
         return written.toString();
     }

@@ -1,13 +1,12 @@
 package io.evenkeel.internal.json;
 
-import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
-import io.evenkeel.internal.error.Thrown;
 import io.evenkeel.internal.file.PathColumn;
+import io.evenkeel.internal.record.DataFormat;
 import io.evenkeel.internal.record.RecordColumns;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.RecordComponent;
+import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.internal.record.RowCreationException;
+import io.evenkeel.internal.text.TimeFormats;
+import io.evenkeel.internal.text.ValueSpelling;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -27,49 +26,32 @@ final class RecordReader implements ValueReader, RowReader {
 
     private static final int NONE = -1;
 
-    private final String title;
+    private final RowClass rowClass;
     private final RecordColumns columns;
     private final String[] names;
     private final ValueReader[] readers;
     private final Map<String, Integer> loose = new HashMap<>();
-    private final Constructor<?> constructor;
 
     /** What all rows of the file have, at the places of components; null for those that are read from fields. */
     private final @Nullable PathColumn[] path;
 
-    private RecordReader(Class<?> type, Constructor<?> constructor) {
-        this.title = type.getSimpleName();
-        this.constructor = constructor;
-        this.columns = RecordColumns.of(type);
+    RecordReader(RowClass rowClass, ValueSpelling spelling) {
+        this.rowClass = rowClass;
+        this.columns = RecordColumns.of(rowClass);
         this.names = columns.names().toArray(String[]::new);
-        RecordComponent[] components = type.getRecordComponents();
-        this.readers = new ValueReader[components.length];
-        this.path = new PathColumn[components.length];
-        for (int i = 0; i < components.length; i++) {
-            readers[i] = ValueReader.of(
-                    components[i].getGenericType(), "component '" + components[i].getName() + "' of " + type.getName());
-        }
+        this.readers = rowClass.properties().stream()
+                .map(property -> ValueReader.of(property.type(), spelling))
+                .toArray(ValueReader[]::new);
+        this.path = new PathColumn[names.length];
     }
 
     /**
-     * The reader of a record class.
+     * The reader of a row class.
      *
-     * @throws EngineException if it has a component that can't be read, or contains itself
+     * @throws io.evenkeel.error.EngineException if it has a property that can't be read
      */
-    static RecordReader of(Class<?> type) {
-        try {
-            Constructor<?> constructor = type.getDeclaredConstructor(Arrays.stream(type.getRecordComponents())
-                    .map(RecordComponent::getType)
-                    .toArray(Class<?>[]::new));
-            constructor.setAccessible(true);
-            return new RecordReader(type, constructor);
-        } catch (ReflectiveOperationException e) {
-            throw new EngineException(
-                    ErrorCode.INVALID_ARGUMENT, "records of " + type.getName() + " can't be made: " + e, e);
-        } catch (StackOverflowError e) {
-            throw new EngineException(
-                    ErrorCode.INVALID_ARGUMENT, type.getName() + " contains itself, which can't be read from JSON", e);
-        }
+    static RecordReader of(Class<?> type, TimeFormats times) {
+        return new RecordReader(DataFormat.JSON.requireReadable(type), ValueSpelling.USUAL.withTimes(times));
     }
 
     @Override
@@ -119,7 +101,7 @@ final class RecordReader implements ValueReader, RowReader {
         for (int i = 0; i < values.length; i++) {
             PathColumn column = path[i];
             if (column != null) {
-                values[i] = readers[i].ofText(column.value(), column.name());
+                values[i] = readers[i].ofPath(column.value(), column.name());
             } else if (!found[i]) {
                 values[i] = near != null && near.has(i)
                         ? near.value(i, columns, field)
@@ -131,7 +113,7 @@ final class RecordReader implements ValueReader, RowReader {
 
     /** Whether all components are single values; only then the methods for columns below may be asked. */
     boolean isFlat() {
-        return Arrays.stream(readers).allMatch(reader -> reader instanceof OfScalar);
+        return rowClass.isPlainRecord() && Arrays.stream(readers).allMatch(reader -> reader instanceof OfScalar);
     }
 
     int components() {
@@ -152,7 +134,9 @@ final class RecordReader implements ValueReader, RowReader {
     @Nullable
     Object value(int component, @Nullable String text) throws BadValueException {
         PathColumn column = path[component];
-        return readers[component].ofText(column == null ? text : column.value(), names[component]);
+        return column == null
+                ? readers[component].ofText(text, names[component])
+                : readers[component].ofPath(column.value(), names[component]);
     }
 
     private int loosely(String name) {
@@ -168,14 +152,9 @@ final class RecordReader implements ValueReader, RowReader {
 
     private Object make(@Nullable Object[] values, String field) throws BadValueException {
         try {
-            return constructor.newInstance(values);
-        } catch (InvocationTargetException e) {
-            throw new BadValueException(
-                    field,
-                    Arrays.toString(values),
-                    "the constructor of " + title + " refused it: " + Thrown.textOf(e.getCause()));
-        } catch (ReflectiveOperationException e) {
-            throw new EngineException(ErrorCode.INTERNAL, "a record can't be made: " + e, e);
+            return rowClass.create(values);
+        } catch (RowCreationException e) {
+            throw new BadValueException(field, Arrays.toString(values), e.reason());
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.json;
 
 import io.evenkeel.internal.file.PathColumn;
+import io.evenkeel.internal.text.TimeFormats;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,9 +13,9 @@ import tools.jackson.core.JsonToken;
 /** Reads the objects of lines as rows, with the columns that the paths of files have. Confined to one thread. */
 interface RowReader {
 
-    /** The reader of rows of a class: a record class, or {@code Map}. */
-    static RowReader of(Class<?> type) {
-        return type.isRecord() ? RecordReader.of(type) : new OfMaps();
+    /** The reader of rows of a class: a row class, or {@code Map}. */
+    static RowReader of(Class<?> type, TimeFormats times) {
+        return type == Map.class ? new OfMaps() : RecordReader.of(type, times);
     }
 
     /** Called before the first row of each file. The values of its path count more than those of its fields. */

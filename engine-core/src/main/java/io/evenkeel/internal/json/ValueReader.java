@@ -1,23 +1,25 @@
 package io.evenkeel.internal.json;
 
-import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.record.ScalarType;
+import io.evenkeel.internal.record.TypeMapping;
+import io.evenkeel.internal.record.ValueType;
 import io.evenkeel.internal.text.FieldType;
 import io.evenkeel.internal.text.UnclearValueException;
 import io.evenkeel.internal.text.ValueSpelling;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
+import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/** Reads values of one type. Immutable. */
+/** Reads values of one type. Confined to one thread. */
 interface ValueReader {
 
     /**
@@ -34,7 +36,12 @@ interface ValueReader {
         return null;
     }
 
-    /** The value of a text that stands in the path of a file. */
+    /** The value of a partition column, to which time formats do not apply. */
+    default @Nullable Object ofPath(@Nullable String text, String field) throws BadValueException {
+        return ofText(text, field);
+    }
+
+    /** The value of a string, a name or the digits of a number. */
     default @Nullable Object ofText(@Nullable String text, String field) throws BadValueException {
         if (text == null) {
             return missing(field);
@@ -42,47 +49,62 @@ interface ValueReader {
         throw new BadValueException(field, text, "the path of a file has texts only");
     }
 
-    /**
-     * The reader of a type.
-     *
-     * @throws EngineException if JSON has no values of it
-     */
-    static ValueReader of(Type type, String place) {
-        if (type instanceof Class<?> plain) {
-            return ofClass(plain, place);
+    /** The reader of a type that JSON {@linkplain DataFormat#holds holds}. */
+    static ValueReader of(ValueType type, ValueSpelling spelling) {
+        if (type instanceof ValueType.Scalar scalar) {
+            OfScalar reader = new OfScalar(
+                    scalar.javaClass(), FieldType.of(scalar.javaClass()).orElseThrow(), spelling);
+            return scalar.kind() == ScalarType.BYTES
+                    ? new OfBytes(reader, of(TypeMapping.of(byte.class).stored(), spelling))
+                    : reader;
+        } else if (type instanceof ValueType.ListOf list) {
+            return new OfList(of(list.element(), spelling));
+        } else if (type instanceof ValueType.MapOf map) {
+            return new OfMap(of(map.key(), spelling), of(map.value(), spelling));
         }
-        if (type instanceof ParameterizedType generic) {
-            Type[] arguments = generic.getActualTypeArguments();
-            if (generic.getRawType() == List.class) {
-                return new OfList(of(arguments[0], place));
-            }
-            if (generic.getRawType() == Map.class && arguments[0] == String.class) {
-                return new OfMap(of(arguments[1], place));
-            }
-        }
-        throw new EngineException(
-                ErrorCode.INVALID_ARGUMENT,
-                place + " has the type " + type.getTypeName() + ", which can't be read from JSON");
+        return type instanceof ValueType.Row row ? new OfRow(row, spelling) : AnyValue.READER;
     }
 
-    private static ValueReader ofClass(Class<?> type, String place) {
-        if (type == Object.class) {
-            return AnyValue.READER;
+    /** Nested rows. Their reader is created for the first one, because a class may contain itself. Confined to one thread. */
+    final class OfRow implements ValueReader {
+
+        private final ValueType.Row type;
+        private final ValueSpelling spelling;
+        private @Nullable RecordReader reader;
+
+        OfRow(ValueType.Row type, ValueSpelling spelling) {
+            this.type = type;
+            this.spelling = spelling;
         }
-        if (type.isRecord()) {
-            return RecordReader.of(type);
+
+        @Override
+        public @Nullable Object read(JsonParser json, JsonToken token, String field) throws BadValueException {
+            if (reader == null) {
+                reader = new RecordReader(type.rowClass(), spelling);
+            }
+            return reader.read(json, token, field);
         }
-        Optional<FieldType> scalar = FieldType.of(type);
-        if (scalar.isPresent()) {
-            return new OfScalar(type, scalar.get());
+    }
+
+    /** Byte arrays: lists of numbers, or strings in Base64. */
+    record OfBytes(OfScalar base64, ValueReader numbers) implements ValueReader {
+
+        @Override
+        public @Nullable Object read(JsonParser json, JsonToken token, String field) throws BadValueException {
+            if (token == JsonToken.VALUE_STRING || token == JsonToken.VALUE_NULL) {
+                return base64.read(json, token, field);
+            }
+            List<?> list = (List<?>) Objects.requireNonNull(new OfList(numbers).read(json, token, field));
+            byte[] bytes = new byte[list.size()];
+            for (int i = 0; i < bytes.length; i++) {
+                bytes[i] = (Byte) list.get(i);
+            }
+            return bytes;
         }
-        throw new EngineException(
-                ErrorCode.INVALID_ARGUMENT,
-                place + " has the type " + type.getTypeName() + ", which can't be read from JSON");
     }
 
     /** Texts, numbers, booleans, enums, dates: from strings, and all but texts also from what has no quotes. */
-    record OfScalar(Class<?> plain, FieldType type) implements ValueReader {
+    record OfScalar(Class<?> plain, FieldType type, ValueSpelling spelling) implements ValueReader {
 
         @Override
         public @Nullable Object read(JsonParser json, JsonToken token, String field) throws BadValueException {
@@ -100,17 +122,30 @@ interface ValueReader {
             if (text == null) {
                 return missing(field);
             }
-            Optional<Object> value = type.parse(text);
+            return parse(text, field, spelling);
+        }
+
+        @Override
+        public @Nullable Object ofPath(@Nullable String text, String field) throws BadValueException {
+            return text == null ? missing(field) : parse(text, field, ValueSpelling.USUAL);
+        }
+
+        private Object parse(String text, String field, ValueSpelling how) throws BadValueException {
+            Optional<Object> value = how.isUsual(plain) ? type.parse(text) : Optional.empty();
             if (value.isEmpty()) {
-                value = spelled(text, field);
+                value = spelled(text, field, how);
             }
-            return value.orElseThrow(() -> new BadValueException(field, text, "it is no " + type.title()));
+            // The other advice is about options of the CSV reader.
+            boolean isTime = TemporalAccessor.class.isAssignableFrom(plain)
+                    && text.chars().anyMatch(Character::isDigit);
+            return value.orElseThrow(() -> new BadValueException(
+                    field, text, isTime ? how.problem(plain, type, text) : "it is no " + type.title()));
         }
 
         /** Strings may have dates and numbers as people write them. */
-        private Optional<Object> spelled(String text, String field) throws BadValueException {
+        private Optional<Object> spelled(String text, String field, ValueSpelling how) throws BadValueException {
             try {
-                return ValueSpelling.USUAL.parse(plain, type, text);
+                return how.parse(plain, type, text);
             } catch (UnclearValueException e) {
                 throw new BadValueException(field, text, e.readings() + "; read it as a text, and decide");
             }
@@ -123,6 +158,7 @@ interface ValueReader {
                         field,
                         "null",
                         "there is none, and it must be a " + type.title()
+                                + "; " + RecordColumns.boxedTypeAdvice(plain)
                                 + "; where the field has another name, say it with @ColumnName(\"…\") at the"
                                 + " component");
             }
@@ -150,7 +186,11 @@ interface ValueReader {
     }
 
     /** Objects of any names, in their order. */
-    record OfMap(ValueReader values) implements ValueReader {
+    record OfMap(ValueReader keys, ValueReader values) implements ValueReader {
+
+        OfMap(ValueReader values) {
+            this(AnyValue.READER, values);
+        }
 
         @Override
         public @Nullable Object read(JsonParser json, JsonToken token, String field) throws BadValueException {
@@ -160,10 +200,12 @@ interface ValueReader {
             if (token != JsonToken.START_OBJECT) {
                 throw new BadValueException(field, AnyValue.shown(json, token), "it is no object");
             }
-            Map<String, @Nullable Object> map = new LinkedHashMap<>();
+            Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = json.currentName();
-                map.put(name, values.read(json, AnyValue.whole(json.nextToken()), AnyValue.below(field, name)));
+                map.put(
+                        keys.ofText(name, field),
+                        values.read(json, AnyValue.whole(json.nextToken()), AnyValue.below(field, name)));
             }
             return Collections.unmodifiableMap(map);
         }

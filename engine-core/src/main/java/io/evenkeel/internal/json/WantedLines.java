@@ -5,8 +5,11 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.PathColumn;
 import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.text.Outcomes;
+import io.evenkeel.internal.text.TimeFormats;
 import io.evenkeel.internal.text.ValueOrder;
+import io.evenkeel.internal.text.ValueSpelling;
 import io.evenkeel.internal.text.Values;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +30,7 @@ final class WantedLines {
     private static final int NONE = -1;
 
     private final Condition condition;
+    private final ValueOrder.TextReading reading;
     private final Set<String> named;
 
     /** How fields map to record components; null for maps. */
@@ -41,15 +45,17 @@ final class WantedLines {
     private final Map<String, Values> path = new HashMap<>();
     private boolean isDecidedByPath;
 
-    WantedLines(Condition condition, Class<?> rowType) {
+    WantedLines(Condition condition, Class<?> rowType, TimeFormats times) {
+        this.reading = ValueOrder.TextReading.of(ValueSpelling.USUAL.withTimes(times));
         this.condition = condition;
         this.named = Outcomes.columns(condition);
-        this.components = rowType.isRecord() ? RecordColumns.of(rowType) : null;
+        this.components = rowType != Map.class ? RecordColumns.of(rowType) : null;
         for (String name : named) {
             int component = componentOf(name);
             if (component != NONE) {
                 namedComponents.add(component);
-                Class<?> type = rowType.getRecordComponents()[component].getType();
+                Class<?> type =
+                        RowClass.of(rowType).properties().get(component).type().javaClass();
                 if (type != String.class && type != Object.class) {
                     parsedComponents.add(component);
                 }
@@ -105,7 +111,7 @@ final class WantedLines {
                 json.skipChildren();
                 continue;
             }
-            Values value = new Values.Stored(name, value(json, next, name, component), ValueOrder.TextReading.USUAL);
+            Values value = new Values.Stored(name, value(json, next, name, component), reading);
             byName.put(name, value);
             if (component != NONE && (!byComponent.containsKey(component) || isComponentName(name))) {
                 byComponent.put(component, value);

@@ -3,7 +3,7 @@ package io.evenkeel.internal.record;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.record.ColumnName;
-import java.lang.reflect.RecordComponent;
+import java.lang.invoke.MethodType;
 import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Which columns the components of a record class stand for, in every format. A component has the name that {@link ColumnName}
+ * Which columns the properties of a row class stand for, in every format. A component has the name that {@link ColumnName}
  * gives it, else its own. The column of exactly that name is meant; where there is none, the one that differs from it only in
  * case, blanks and punctuation. Where two components differ only in these, they are found by their exact names. Immutable.
  */
@@ -23,42 +23,44 @@ public final class RecordColumns {
     private static final int SHOWN = 50;
     private static final int SEVERAL = -1;
 
-    private final Class<?> type;
+    private final List<Property> properties;
     private final List<String> names;
     private final Map<String, Integer> exact = new HashMap<>();
     private final Map<String, Integer> alike = new HashMap<>();
 
-    private RecordColumns(Class<?> type) {
-        this.type = type;
-        this.names = Arrays.stream(type.getRecordComponents())
-                .map(RecordColumns::name)
-                .toList();
+    private RecordColumns(RowClass rows) {
+        this.properties = rows.properties();
+        this.names = properties.stream().map(Property::column).toList();
         for (int i = 0; i < names.size(); i++) {
             Integer other = exact.put(names.get(i), i);
             if (other != null) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
-                        "the components '" + component(other) + "' and '" + component(i) + "' of " + type.getName()
-                                + " both stand for the column '" + names.get(i) + "'");
+                        "the components '" + properties.get(other).name() + "' and '"
+                                + properties.get(i).name() + "' of "
+                                + rows.type().getName() + " both stand for the column '" + names.get(i) + "'");
             }
             alike.merge(key(names.get(i)), i, (one, another) -> SEVERAL);
+        }
+        for (int i = 0; i < names.size() && !rows.type().isRecord(); i++) {
+            // JavaBeans call a field isActive "active".
+            alike.putIfAbsent(key(PropertyFinder.stem(names.get(i))), i);
         }
         alike.put("", SEVERAL);
     }
 
     /**
-     * Those of a record class.
+     * Those of a row class.
      *
      * @throws EngineException if two components stand for the same column
      */
     public static RecordColumns of(Class<?> type) {
-        return new RecordColumns(type);
+        return of(RowClass.of(type));
     }
 
-    /** The name of a component's column. */
-    public static String name(RecordComponent component) {
-        ColumnName given = component.getAnnotation(ColumnName.class);
-        return given == null ? component.getName() : given.value();
+    /** The same for a class that is already described. */
+    public static RecordColumns of(RowClass rows) {
+        return new RecordColumns(rows);
     }
 
     /** The names of the columns that records are written to, in the order of the components. */
@@ -113,8 +115,8 @@ public final class RecordColumns {
 
     /** What is wrong where a component has no column. */
     public String missing(int place, List<String> columns) {
-        return "no column '" + names.get(place) + "' for the component '" + component(place) + "' of " + type.getName()
-                + "; its columns are " + shown(columns) + "; " + advice();
+        return "no column '" + names.get(place) + "' for the " + properties.get(place) + "; its columns are "
+                + shown(columns) + "; " + advice();
     }
 
     /** Like {@link #find}, but with -1 for a component that has no column. */
@@ -152,8 +154,8 @@ public final class RecordColumns {
 
     /** What is wrong where several columns may be a component's. */
     public String several(int place, List<String> candidates) {
-        return "several columns that may be the component '" + component(place) + "' of " + type.getName() + ": '"
-                + String.join("', '", candidates) + "'; " + advice();
+        return "several columns that may be the " + properties.get(place) + ": '" + String.join("', '", candidates)
+                + "'; " + advice();
     }
 
     /** What helps where a column is not found. */
@@ -161,14 +163,16 @@ public final class RecordColumns {
         return "say which one it is with @ColumnName(\"…\") at the component";
     }
 
+    /** What helps where a primitive property has no value. */
+    public static String boxedTypeAdvice(Class<?> primitive) {
+        return "to read it as null, declare the component with the boxed type, "
+                + MethodType.methodType(primitive).wrap().returnType().getSimpleName() + " instead of " + primitive;
+    }
+
     /** Names for messages. */
     public static String shown(List<String> columns) {
         return String.join(", ", columns.subList(0, Math.min(SHOWN, columns.size())))
                 + (columns.size() > SHOWN ? ", …" : "");
-    }
-
-    private String component(int place) {
-        return type.getRecordComponents()[place].getName();
     }
 
     /** The letters and digits of a name, in one case. */

@@ -4,11 +4,9 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.ConditionNode;
 import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.record.RowClass;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -59,18 +57,17 @@ public final class ConditionRewrites {
         return typed(condition, column -> {
             OptionalInt index = components.apply(column);
             return index.isPresent()
-                    ? valueClass(record.getRecordComponents()[index.getAsInt()].getGenericType())
+                    ? boxed(RowClass.of(record)
+                            .properties()
+                            .get(index.getAsInt())
+                            .type()
+                            .javaClass())
                     : Object.class;
         });
     }
 
-    private static Class<?> valueClass(Type type) {
-        if (type instanceof ParameterizedType generic && generic.getRawType() == Optional.class) {
-            return valueClass(generic.getActualTypeArguments()[0]);
-        }
-        return type instanceof Class<?> plain
-                ? MethodType.methodType(plain).wrap().returnType()
-                : Object.class;
+    private static Class<?> boxed(Class<?> type) {
+        return MethodType.methodType(type).wrap().returnType();
     }
 
     /**
@@ -81,7 +78,9 @@ public final class ConditionRewrites {
     public static Condition typed(Condition condition, Function<String, Class<?>> types) {
         return mapLeaves(condition, leaf -> {
             Class<?> type = types.apply(Outcomes.columns(leaf).iterator().next());
-            if (type == String.class || FieldType.of(type).isEmpty()) {
+            if (type == String.class
+                    || type == byte[].class
+                    || FieldType.of(type).isEmpty()) {
                 return leaf;
             }
             return leaf instanceof ConditionNode.Compared compared

@@ -1,14 +1,17 @@
 package io.evenkeel.internal.text;
 
+import io.evenkeel.internal.record.ScalarType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
+import java.time.Duration;
 import java.time.LocalTime;
+import java.time.MonthDay;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Year;
+import java.time.ZonedDateTime;
+import java.util.Base64;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -25,45 +28,47 @@ public record FieldType(String title, boolean primitive, Function<String, Object
     private static final int LONGEST_NUMBER = 1000;
     private static final int LARGEST_EXPONENT = 100_000;
 
-    private static final FieldType BYTE =
-            whole("whole number from -128 to 127", Byte::valueOf, BigDecimal::byteValueExact);
-    private static final FieldType SHORT =
-            whole("whole number from -32768 to 32767", Short::valueOf, BigDecimal::shortValueExact);
-    private static final FieldType INT = whole("whole number of 32 bits", Integer::valueOf, BigDecimal::intValueExact);
-    private static final FieldType LONG = whole("whole number of 64 bits", Long::valueOf, BigDecimal::longValueExact);
-    private static final FieldType FLOAT = number("number", text -> Float.valueOf(decimal(text)));
-    private static final FieldType DOUBLE = number("number", text -> Double.valueOf(decimal(text)));
-    private static final FieldType BOOLEAN = number("true or false", FieldType::truth);
-    private static final FieldType CHARACTER = new FieldType("single character", false, FieldType::character);
+    private static final ClassValue<Optional<FieldType>> KNOWN = new ClassValue<>() {
+        @Override
+        protected Optional<FieldType> computeValue(Class<?> type) {
+            return ScalarType.of(type)
+                    .map(kind -> of(kind, type))
+                    .map(found -> type.isPrimitive() ? found.asPrimitive() : found);
+        }
+    };
 
-    private static final Map<Class<?>, FieldType> KNOWN = Map.ofEntries(
-            Map.entry(String.class, new FieldType("text", false, text -> text)),
-            Map.entry(byte.class, BYTE.asPrimitive()),
-            Map.entry(Byte.class, BYTE),
-            Map.entry(short.class, SHORT.asPrimitive()),
-            Map.entry(Short.class, SHORT),
-            Map.entry(int.class, INT.asPrimitive()),
-            Map.entry(Integer.class, INT),
-            Map.entry(long.class, LONG.asPrimitive()),
-            Map.entry(Long.class, LONG),
-            Map.entry(float.class, FLOAT.asPrimitive()),
-            Map.entry(Float.class, FLOAT),
-            Map.entry(double.class, DOUBLE.asPrimitive()),
-            Map.entry(Double.class, DOUBLE),
-            Map.entry(boolean.class, BOOLEAN.asPrimitive()),
-            Map.entry(Boolean.class, BOOLEAN),
-            Map.entry(char.class, CHARACTER.asPrimitive()),
-            Map.entry(Character.class, CHARACTER),
-            Map.entry(BigDecimal.class, number("decimal number", BigDecimal::new)),
-            Map.entry(BigInteger.class, whole("whole number", BigInteger::new, FieldType::wholeValue)),
-            Map.entry(LocalDate.class, number("date such as 2026-01-31", IsoText::date)),
-            Map.entry(LocalTime.class, number("time such as 23:59:59", LocalTime::parse)),
-            Map.entry(LocalDateTime.class, number("date and time such as 2026-01-31T23:59:59", IsoText::dateTime)),
-            Map.entry(
-                    OffsetDateTime.class,
-                    number("date, time and offset such as 2026-01-31T23:59:59+01:00", OffsetDateTime::parse)),
-            Map.entry(Instant.class, number("instant such as 2026-01-31T23:59:59Z", IsoText::instant)),
-            Map.entry(UUID.class, number("UUID", UUID::fromString)));
+    private static FieldType of(ScalarType kind, Class<?> type) {
+        return switch (kind) {
+            case BOOLEAN -> number("true or false", FieldType::truth);
+            case BYTE -> whole("whole number from -128 to 127", Byte::valueOf, BigDecimal::byteValueExact);
+            case SHORT -> whole("whole number from -32768 to 32767", Short::valueOf, BigDecimal::shortValueExact);
+            case INT -> whole("whole number of 32 bits", Integer::valueOf, BigDecimal::intValueExact);
+            case LONG -> whole("whole number of 64 bits", Long::valueOf, BigDecimal::longValueExact);
+            case FLOAT -> number("number", text -> Float.valueOf(decimal(text)));
+            case DOUBLE -> number("number", text -> Double.valueOf(decimal(text)));
+            case BIG_INTEGER -> whole("whole number", BigInteger::new, FieldType::wholeValue);
+            case BIG_DECIMAL -> number("decimal number", BigDecimal::new);
+            case CHARACTER -> new FieldType("single character", false, FieldType::character);
+            case STRING -> new FieldType("text", false, text -> text);
+            case ENUM -> enumeration(type);
+            case BYTES ->
+                number("byte array in Base64", text -> Base64.getDecoder().decode(text));
+            case UUID -> number("UUID", UUID::fromString);
+            case LOCAL_DATE -> number("date such as 2026-01-31", IsoText::date);
+            case LOCAL_TIME -> number("time such as 23:59:59", LocalTime::parse);
+            case LOCAL_DATE_TIME -> number("date and time such as 2026-01-31T23:59:59", IsoText::dateTime);
+            case INSTANT -> number("instant such as 2026-01-31T23:59:59Z", IsoText::instant);
+            case OFFSET_DATE_TIME ->
+                number("date, time and offset such as 2026-01-31T23:59:59+01:00", OffsetDateTime::parse);
+            case ZONED_DATE_TIME ->
+                number("date, time and zone such as 2026-01-31T23:59:59+01:00[Europe/Paris]", ZonedDateTime::parse);
+            case OFFSET_TIME -> number("time and offset such as 23:59:59+01:00", OffsetTime::parse);
+            case YEAR -> number("year such as 2026", text -> Year.of(Integer.parseInt(text)));
+            case YEAR_MONTH -> number("year and month such as 2026-01", IsoText::yearMonth);
+            case MONTH_DAY -> number("month and day such as --01-31", MonthDay::parse);
+            case DURATION -> number("duration such as PT1H30M", Duration::parse);
+        };
+    }
 
     /**
      * Whole numbers may have a point or an exponent, as other programs write them, where no part of the value is lost: 7.0
@@ -105,7 +110,7 @@ public record FieldType(String title, boolean primitive, Function<String, Object
 
     /** The type of a class, if it is one. */
     public static Optional<FieldType> of(Class<?> type) {
-        return type.isEnum() ? Optional.of(enumeration(type)) : Optional.ofNullable(KNOWN.get(type));
+        return KNOWN.get(type);
     }
 
     private static FieldType enumeration(Class<?> type) {

@@ -3,6 +3,7 @@ package io.evenkeel.internal.text;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 
 /**
@@ -34,6 +35,12 @@ final class IsoText {
                 && number(text, 11, 13) < 24 // which may be 24 at the end of a day
                 && number(text, 17, SECONDS) < 60; // which may be a leap second
         return isUsual ? dateTimeAtStart(text, SECONDS).toInstant(ZoneOffset.UTC) : Instant.parse(text);
+    }
+
+    /** {@code YearMonth} prints years above 9999 without the sign that it needs to parse them. */
+    static YearMonth yearMonth(String text) {
+        return YearMonth.parse(
+                text.indexOf('-') > "2026".length() && Character.isDigit(text.charAt(0)) ? "+" + text : text);
     }
 
     private static boolean hasDate(String text) {

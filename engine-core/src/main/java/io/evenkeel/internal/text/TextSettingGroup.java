@@ -18,6 +18,7 @@ public final class TextSettingGroup implements SettingGroup {
                 TextSettings.MALFORMED,
                 TextSettings.MAX_LINE_LENGTH,
                 TextSettings.MIN_SPLIT_SIZE,
-                TextSettings.MAX_SPLIT_SIZE);
+                TextSettings.MAX_SPLIT_SIZE,
+                TimeSettings.TIME_ZONE);
     }
 }

@@ -29,6 +29,15 @@ public final class ValueAdvice {
         if (ValueSpelling.isNumber(type) && CurrencySign.of(value).isPresent()) {
             return "; the numbers of a file may have a sign of one currency only, so read it as a text";
         }
+        if (TimeFormats.isTimestamp(type) && value.matches("-?\\d{9,19}(?:\\.\\d+)?")) {
+            return "; if it counts from 1970, set epochUnit(…)";
+        }
+        if (TimeFormats.isTimestamp(type)
+                && type != LocalDateTime.class
+                && value.matches(".*\\d:\\d\\d(?:\\.\\d+)?")
+                && !value.matches(".*[T ]\\d.*[-+].*")) {
+            return "; it has no offset: set timeZone(…), or read it as a LocalDateTime";
+        }
         boolean isDay = type == LocalDate.class || type == LocalDateTime.class;
         return isDay && DAY_NUMBER.matcher(value).matches()
                 ? "; it looks like the number that a spreadsheet has for a day: give the column the format of a date there, and"

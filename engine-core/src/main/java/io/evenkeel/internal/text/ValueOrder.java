@@ -87,13 +87,18 @@ public final class ValueOrder {
     public interface TextReading {
 
         /** As programs write values that no person types. */
-        TextReading USUAL = (type, text) -> {
-            try {
-                return ValueSpelling.USUAL.read(type, text);
-            } catch (UnclearValueException e) {
-                return Optional.empty();
-            }
-        };
+        TextReading USUAL = of(ValueSpelling.USUAL);
+
+        /** Reads in a spelling; an ambiguous text is no value. */
+        static TextReading of(ValueSpelling spelling) {
+            return (type, text) -> {
+                try {
+                    return spelling.read(type, text);
+                } catch (UnclearValueException e) {
+                    return Optional.empty();
+                }
+            };
+        }
 
         /** The value. */
         Optional<Object> read(Class<?> type, String text);

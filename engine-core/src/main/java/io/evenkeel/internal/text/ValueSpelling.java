@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -17,9 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param decimalMark before the decimals of numbers
  * @param dayFirst whether the day stands before the month in dates such as 1/2/2026; null if that is not known
  * @param currency the sign that may stand beside numbers; empty if none may, since amounts of two currencies are no numbers of one
+ * @param times the patterns, epoch unit and time zone that were set
  */
 public record ValueSpelling(
-        DecimalMark decimalMark, @Nullable Boolean dayFirst, String currency) implements Serializable {
+        DecimalMark decimalMark, @Nullable Boolean dayFirst, String currency, TimeFormats times)
+        implements Serializable {
 
     /** As other programs write them. */
     public static final ValueSpelling USUAL = new ValueSpelling(DecimalMark.USUAL, null, "");
@@ -27,9 +30,18 @@ public record ValueSpelling(
     private static final Set<String> TRUE = Set.of("t", "yes", "y", "1", "on", "wahr", "ja", "vrai", "oui");
     private static final Set<String> FALSE = Set.of("f", "no", "n", "0", "off", "falsch", "nein", "faux", "non");
 
+    /** Without time formats. */
+    public ValueSpelling(DecimalMark decimalMark, @Nullable Boolean dayFirst, String currency) {
+        this(decimalMark, dayFirst, currency, TimeFormats.NONE);
+    }
+
+    public ValueSpelling withTimes(TimeFormats changed) {
+        return new ValueSpelling(decimalMark, dayFirst, currency, changed);
+    }
+
     /** Whether texts of a type are read as Java writes them first, and {@link #parse} tells of the others. */
     public boolean isUsual(Class<?> type) {
-        return !isNumber(type) || decimalMark.readsPoint();
+        return isNumber(type) ? decimalMark.readsPoint() : times.patternOf(type) == null;
     }
 
     /**
@@ -40,7 +52,12 @@ public record ValueSpelling(
      */
     public Optional<Object> parse(Class<?> type, FieldType known, String text) throws UnclearValueException {
         if (!isNumber(type)) {
-            return plain(type, text.strip()).flatMap(known::parse);
+            Optional<Object> formatted = times.parse(type, text.strip());
+            if (formatted.isPresent() || times.patternOf(type) != null) {
+                return formatted;
+            }
+            Optional<Object> detected = plain(type, text.strip()).flatMap(known::parse);
+            return detected.isPresent() ? detected : throughZone(type, text.strip());
         }
         Optional<Object> value = hasNoMark(text) ? known.parse(text) : Optional.empty();
         return value.isPresent() ? value : number(known, CurrencySign.remove(text, currency));
@@ -58,6 +75,24 @@ public record ValueSpelling(
         }
         Optional<Object> usual = isUsual(type) ? known.get().parse(text) : Optional.empty();
         return usual.isPresent() ? usual : parse(type, known.get(), text);
+    }
+
+    /** A timestamp without an offset for a class with one, or the reverse, if a time zone is set. */
+    private Optional<Object> throughZone(Class<?> type, String text) throws UnclearValueException {
+        if (times.zone() == null || !TimeFormats.isTimestamp(type)) {
+            return Optional.empty();
+        }
+        return type == LocalDateTime.class
+                ? DateText.moment(text, dayFirst).flatMap(moment -> times.as(type, moment.toZonedDateTime()))
+                : DateText.dateAndTime(text, dayFirst).flatMap(local -> times.as(type, LocalDateTime.parse(local)));
+    }
+
+    /** Says why a text is no value of a class, and what may help. */
+    public String problem(Class<?> type, FieldType known, String text) {
+        TimePattern pattern = times.patternOf(type);
+        return pattern != null
+                ? "it does not match the pattern " + pattern
+                : "it is no " + known.title() + ValueAdvice.of(type, text);
     }
 
     /** Where a whole number is wanted, one that can be read in two ways may be whole in one of them only. */
@@ -97,7 +132,7 @@ public record ValueSpelling(
         if (type == LocalDateTime.class) {
             return DateText.dateAndTime(text, dayFirst);
         }
-        if (type == OffsetDateTime.class) {
+        if (type == OffsetDateTime.class || type == ZonedDateTime.class) {
             return DateText.moment(text, dayFirst).map(OffsetDateTime::toString);
         }
         if (type == Instant.class) {

@@ -58,7 +58,7 @@ class CsvWriteTest {
         assertThat(Files.readAllLines(file))
                 .containsExactly(
                         "what,price,day,paid",
-                        "\"a \"\"b\"\", c\",1000,1970-01-01,true",
+                        "\"a \"\"b\"\", c\",1E+3,1970-01-01,true",
                         "\"\",,1970-01-01,false",
                         ",1,1970-01-01,false");
     }

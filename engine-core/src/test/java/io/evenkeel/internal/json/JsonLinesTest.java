@@ -280,8 +280,14 @@ class JsonLinesTest {
     }
 
     @Test
+    void recursiveRecordsAreRead() throws Exception {
+        assertThat(records("{\"again\":{\"again\":{}}}", Endless.class))
+                .containsExactly(new Endless(new Endless(new Endless(null))));
+    }
+
+    @Test
     void classesThatCanNotBeReadAreRefused() {
-        for (Class<?> type : List.of(String.class, Endless.class, Unknown.class)) {
+        for (Class<?> type : List.of(String.class, Unknown.class)) {
             assertThatThrownBy(() -> records("{}", type))
                     .isInstanceOfSatisfying(
                             EngineException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_ARGUMENT))

@@ -1,0 +1,124 @@
+package io.evenkeel.internal.record;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.error.Thrown;
+import io.evenkeel.record.ColumnName;
+import io.evenkeel.record.Decimal;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A component of a record, or a property or field of another row class. Immutable. */
+public final class Property {
+
+    private final Class<?> owner;
+    private final String name;
+    private final Members members;
+    private final TypeMapping mapping;
+    private final String column;
+
+    /** How a property is accessed. It has a field or a getter; all members are accessible. */
+    record Members(
+            @Nullable Field field,
+            @Nullable Method getter,
+            @Nullable Method setter) {
+
+        Type genericType() {
+            return getter != null
+                    ? getter.getGenericReturnType()
+                    : Objects.requireNonNull(field).getGenericType();
+        }
+
+        Class<?> erasure() {
+            return getter != null
+                    ? getter.getReturnType()
+                    : Objects.requireNonNull(field).getType();
+        }
+
+        <A extends Annotation> Optional<A> annotation(Class<A> type) {
+            return Stream.<@Nullable AccessibleObject>of(getter, field, setter)
+                    .flatMap(member -> Stream.ofNullable(member == null ? null : member.getAnnotation(type)))
+                    .findFirst();
+        }
+    }
+
+    /** @param component the record component, which has the annotations; null for other classes */
+    Property(Class<?> owner, String name, Members members, TypeMapping mapping, @Nullable RecordComponent component) {
+        this.owner = owner;
+        this.name = name;
+        this.members = members;
+        this.mapping = mapping;
+        this.column = Optional.ofNullable(component == null ? null : component.getAnnotation(ColumnName.class))
+                .or(() -> members.annotation(ColumnName.class))
+                .map(ColumnName::value)
+                .orElse(name);
+    }
+
+    /** Returns its name in Java. */
+    public String name() {
+        return name;
+    }
+
+    /** Returns the name of its column. */
+    public String column() {
+        return column;
+    }
+
+    /** Returns the type that formats store. */
+    public ValueType type() {
+        return mapping.stored();
+    }
+
+    /** Returns how its declared type maps to that one. */
+    public TypeMapping mapping() {
+        return mapping;
+    }
+
+    /** Returns its declared type, for messages. */
+    public String typeName() {
+        return members.genericType().getTypeName();
+    }
+
+    /** Returns its declared precision and scale. */
+    public Optional<Decimal> decimal() {
+        return members.annotation(Decimal.class);
+    }
+
+    Members members() {
+        return members;
+    }
+
+    /** Returns its value in a row, in the stored form. */
+    public @Nullable Object get(Object row) {
+        return mapping.toStored(getDeclared(row));
+    }
+
+    /** Returns its value in a row, as the row has it. */
+    public @Nullable Object getDeclared(Object row) {
+        try {
+            Method getter = members.getter();
+            return getter != null
+                    ? getter.invoke(row)
+                    : Objects.requireNonNull(members.field()).get(row);
+        } catch (ReflectiveOperationException e) {
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "the accessor of " + this + " failed: " + Thrown.textOf(e.getCause() == null ? e : e.getCause()),
+                    e);
+        }
+    }
+
+    /** Names it and its class, for messages. */
+    @Override
+    public String toString() {
+        return (owner.isRecord() ? "component '" : "property '") + name + "' of " + owner.getName();
+    }
+}

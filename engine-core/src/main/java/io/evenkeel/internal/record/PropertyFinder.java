@@ -1,0 +1,205 @@
+package io.evenkeel.internal.record;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.record.Property.Members;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.TypeVariable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the properties of a row class. Those of a class that is no record are its instance fields that are not private or have an
+ * accessor, followed by the other pairs of getter and setter in alphabetical order. Transient fields are none. Stateless.
+ */
+final class PropertyFinder {
+
+    private PropertyFinder() {}
+
+    static boolean hasProperties(Class<?> type) {
+        boolean isValue = Stream.of(Iterable.class, Map.class, Number.class, Enum.class, CharSequence.class)
+                .anyMatch(family -> family.isAssignableFrom(type));
+        return !isValue
+                && !type.isArray()
+                && !type.isInterface()
+                && !isOfJdk(type)
+                && !members(type).isEmpty();
+    }
+
+    static List<Property> find(Class<?> type, Map<TypeVariable<?>, TypeMapping> arguments) {
+        List<Property> properties = new ArrayList<>();
+        if (type.isRecord()) {
+            for (RecordComponent component : type.getRecordComponents()) {
+                Members members = new Members(null, accessible(component.getAccessor(), type), null);
+                TypeMapping mapping = TypeMapping.of(component.getGenericType(), arguments, false);
+                properties.add(new Property(type, component.getName(), members, mapping, component));
+            }
+            return List.copyOf(properties);
+        }
+        Map<TypeVariable<?>, TypeMapping> variables = withInherited(type, arguments);
+        members(type).forEach((name, members) -> {
+            Stream.<@Nullable AccessibleObject>of(members.field(), members.getter(), members.setter())
+                    .flatMap(Stream::ofNullable)
+                    .forEach(member -> accessible(member, type));
+            properties.add(
+                    new Property(type, name, members, TypeMapping.of(members.genericType(), variables, true), null));
+        });
+        return List.copyOf(properties);
+    }
+
+    static <M extends AccessibleObject> M accessible(M member, Class<?> type) {
+        if (!member.trySetAccessible()) {
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    type.getName() + " is not accessible; its module must open the package " + type.getPackageName());
+        }
+        return member;
+    }
+
+    /** The name of a property as accessors have it: {@code Active} for {@code active} and {@code isActive}. */
+    static String stem(String name) {
+        boolean hasPrefix = name.length() > 2 && name.startsWith("is") && Character.isUpperCase(name.charAt(2));
+        return hasPrefix ? name.substring(2) : capitalized(name);
+    }
+
+    private static boolean isOfJdk(Class<?> type) {
+        return type.getClassLoader() == null || type.getClassLoader().equals(ClassLoader.getPlatformClassLoader());
+    }
+
+    /** The class and its superclasses outside the JDK, from the top. */
+    private static List<Class<?>> hierarchy(Class<?> type) {
+        List<Class<?>> classes = new ArrayList<>();
+        for (Class<?> each = type; each != null && !isOfJdk(each); each = each.getSuperclass()) {
+            classes.add(0, each);
+        }
+        return classes;
+    }
+
+    private static Map<TypeVariable<?>, TypeMapping> withInherited(
+            Class<?> type, Map<TypeVariable<?>, TypeMapping> own) {
+        Map<TypeVariable<?>, TypeMapping> variables = new HashMap<>(own);
+        for (Class<?> each = type; each != null; each = each.getSuperclass()) {
+            if (each.getGenericSuperclass() instanceof ParameterizedType parent) {
+                List<TypeMapping> arguments = Arrays.stream(parent.getActualTypeArguments())
+                        .map(argument -> TypeMapping.of(argument, variables, true))
+                        .toList();
+                variables.putAll(TypeMapping.bind((Class<?>) parent.getRawType(), arguments));
+            }
+        }
+        return variables;
+    }
+
+    private static Map<String, Members> members(Class<?> type) {
+        List<Method> methods = new ArrayList<>();
+        for (Class<?> each : hierarchy(type)) {
+            methods.addAll(
+                    0,
+                    Arrays.stream(each.getDeclaredMethods())
+                            .filter(method -> !method.isSynthetic()
+                                    && (method.getModifiers() & (Modifier.STATIC | Modifier.PRIVATE)) == 0)
+                            .sorted(Comparator.comparing(Method::toString))
+                            .toList());
+        }
+        Map<String, Members> found = new LinkedHashMap<>();
+        Set<String> taken = new HashSet<>();
+        for (Class<?> each : hierarchy(type)) {
+            for (Field field : each.getDeclaredFields()) {
+                if (!field.isSynthetic() && !Modifier.isStatic(field.getModifiers())) {
+                    addField(field, methods, found, taken);
+                }
+            }
+        }
+        Map<String, Members> pairs = new TreeMap<>();
+        for (Method method : methods) {
+            String stem = method.getName().replaceFirst("^(get|is)(?=\\p{Lu})", "");
+            Method setter = setter(methods, List.of(stem), method.getReturnType());
+            if (!stem.equals(method.getName())
+                    && method.getParameterCount() == 0
+                    && setter != null
+                    && !taken.contains(method.getName())) {
+                pairs.putIfAbsent(decapitalized(stem), new Members(null, method, setter));
+            }
+        }
+        pairs.forEach(found::putIfAbsent);
+        return found;
+    }
+
+    /** @param taken collects the names of the getters that belong to fields */
+    private static void addField(Field field, List<Method> methods, Map<String, Members> found, Set<String> taken) {
+        String name = propertyName(field, methods);
+        Method getter = getter(methods, name);
+        if (getter != null) {
+            taken.add(getter.getName());
+        }
+        List<String> stems = List.of(capitalized(name), name, stem(name));
+        Method setter = getter == null ? null : setter(methods, stems, getter.getReturnType());
+        boolean hasOwnType = getter != null && getter.getReturnType() != field.getType();
+        setter = setter != null ? setter : setter(methods, stems, field.getType());
+        boolean isHidden = Modifier.isPrivate(field.getModifiers()) && getter == null && setter == null;
+        if (!isHidden && !Modifier.isTransient(field.getModifiers())) {
+            // A getter of another type, such as Optional for a nullable field, counts only if the setter agrees with
+            // it.
+            boolean usesGetter = !hasOwnType
+                    || (getter != null && setter != null && setter.getParameterTypes()[0] == getter.getReturnType());
+            found.put(
+                    name,
+                    new Members(
+                            field, usesGetter ? getter : null, Modifier.isFinal(field.getModifiers()) ? null : setter));
+        }
+    }
+
+    /** The name of a field, without an affix as in {@code _name}, {@code name_} or {@code mName} if its getter has none. */
+    private static String propertyName(Field field, List<Method> methods) {
+        String bare = decapitalized(field.getName().replaceFirst("^_(?=.)|^m(?=\\p{Lu})|(?<=.)_$", ""));
+        boolean hasAffix = Modifier.isPrivate(field.getModifiers())
+                && getter(methods, field.getName()) == null
+                && getter(methods, bare) != null;
+        return hasAffix ? bare : field.getName();
+    }
+
+    private static @Nullable Method getter(List<Method> methods, String name) {
+        return Stream.of("get" + capitalized(name), "get" + name, "is" + capitalized(name), name)
+                .flatMap(wanted ->
+                        methods.stream().filter(method -> method.getName().equals(wanted)))
+                .filter(method -> method.getParameterCount() == 0
+                        && method.getReturnType() != void.class
+                        && !method.getName().equals("hashCode"))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static @Nullable Method setter(List<Method> methods, List<String> stems, Class<?> type) {
+        return stems.stream()
+                .flatMap(stem ->
+                        methods.stream().filter(method -> method.getName().equals("set" + stem)))
+                .filter(method -> method.getParameterCount() == 1 && method.getParameterTypes()[0] == type)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static String capitalized(String name) {
+        return Character.toUpperCase(name.charAt(0)) + name.substring(1);
+    }
+
+    /** As JavaBeans do it: {@code URL} stays as it is. */
+    private static String decapitalized(String name) {
+        return name.length() > 1 && Character.isUpperCase(name.charAt(1))
+                ? name
+                : Character.toLowerCase(name.charAt(0)) + name.substring(1);
+    }
+}

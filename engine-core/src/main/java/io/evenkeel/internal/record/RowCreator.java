@@ -1,0 +1,122 @@
+package io.evenkeel.internal.record;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.error.Thrown;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Creates rows: passes some properties to a constructor, and assigns the others by their setters or fields. Immutable. */
+final class RowCreator {
+
+    private final Constructor<?> constructor;
+    private final List<Property> properties;
+
+    /** The index of the property for each parameter. */
+    private final int[] parameters;
+
+    private final int[] assigned;
+    private final boolean isInOrder;
+
+    private RowCreator(Constructor<?> constructor, List<Property> properties, int[] parameters) {
+        this.constructor = PropertyFinder.accessible(constructor, constructor.getDeclaringClass());
+        this.properties = properties;
+        this.parameters = parameters;
+        this.assigned = IntStream.range(0, properties.size())
+                .filter(property -> Arrays.stream(parameters).noneMatch(passed -> passed == property))
+                .toArray();
+        this.isInOrder =
+                Arrays.equals(parameters, IntStream.range(0, properties.size()).toArray());
+    }
+
+    /**
+     * Chooses the constructor: the canonical one of a record; the one without parameters if all properties have setters; otherwise the
+     * longest one whose parameters are all known to be properties.
+     *
+     * @throws EngineException if there is none
+     */
+    static RowCreator of(Class<?> type, List<Property> properties) {
+        List<Constructor<?>> constructors = Arrays.stream(type.getDeclaredConstructors())
+                .filter(constructor -> !constructor.isSynthetic() && !Modifier.isAbstract(type.getModifiers()))
+                .sorted(Comparator.<Constructor<?>>comparingInt(each -> -each.getParameterCount())
+                        .thenComparing(Constructor::toString))
+                .toList();
+        List<Class<?>> types = properties.stream()
+                .<Class<?>>map(property -> property.members().erasure())
+                .toList();
+        boolean hasSetters =
+                properties.stream().allMatch(property -> property.members().setter() != null);
+        for (Constructor<?> constructor : constructors) {
+            if (type.isRecord()
+                    ? types.equals(List.of(constructor.getParameterTypes()))
+                    : hasSetters && constructor.getParameterCount() == 0) {
+                return new RowCreator(
+                        constructor,
+                        properties,
+                        IntStream.range(0, constructor.getParameterCount()).toArray());
+            }
+        }
+        for (Constructor<?> constructor : constructors) {
+            Optional<int[]> parameters = ConstructorParameters.match(constructor, properties);
+            if (parameters.isPresent()) {
+                return new RowCreator(constructor, properties, parameters.get());
+            }
+        }
+        throw new EngineException(
+                ErrorCode.INVALID_ARGUMENT, "rows of " + type.getName() + " can't be created: " + reason(type));
+    }
+
+    private static String reason(Class<?> type) {
+        if (Modifier.isAbstract(type.getModifiers())) {
+            return "it is abstract";
+        } else if (type.getEnclosingClass() != null && !Modifier.isStatic(type.getModifiers())) {
+            return "it is an inner class; declare it static";
+        }
+        return "it needs a constructor without parameters, or one whose parameters are known to be its properties; compile"
+                + " with -parameters to match them by name";
+    }
+
+    Object create(@Nullable Object[] values) throws RowCreationException {
+        @Nullable Object[] arguments = isInOrder ? values : new Object[parameters.length];
+        for (int i = 0; !isInOrder && i < parameters.length; i++) {
+            arguments[i] = values[parameters[i]];
+        }
+        Property current = null;
+        try {
+            Object row = constructor.newInstance(arguments);
+            for (int index : assigned) {
+                current = properties.get(index);
+                Method setter = current.members().setter();
+                if (setter != null) {
+                    setter.invoke(row, values[index]);
+                } else {
+                    Objects.requireNonNull(current.members().field()).set(row, values[index]);
+                }
+            }
+            return row;
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof VirtualMachineError error) {
+                throw error;
+            }
+            String member = current == null
+                    ? "constructor of " + constructor.getDeclaringClass().getName()
+                    : "setter of " + current;
+            throw new RowCreationException(
+                    "the " + member + " refused " + RowText.of(values) + ": " + Thrown.textOf(e.getCause()), e);
+        } catch (ReflectiveOperationException e) {
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "rows of " + constructor.getDeclaringClass().getName() + " can't be created: " + e,
+                    e);
+        }
+    }
+}
