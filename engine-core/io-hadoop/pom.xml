@@ -17,6 +17,7 @@
   <properties>
     <hadoop-thirdparty.version>1.5.0</hadoop-thirdparty.version>
     <aws.version>2.59.7</aws.version>
+    <kerby.version>2.0.3</kerby.version>
     <s3proxy.version>3.0.0</s3proxy.version>
     <!-- The same for every profile: the distribution takes it from here. -->
     <connector.directory>${project.basedir}/target/connector</connector.directory>
@@ -97,6 +98,62 @@
       <groupId>org.apache.hadoop</groupId>
       <artifactId>hadoop-hdfs-client</artifactId>
       <version>${hadoop.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- For Kerberos. -->
+    <dependency>
+      <groupId>com.google.re2j</groupId>
+      <artifactId>re2j</artifactId>
+      <version>1.1</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kerby</groupId>
+      <artifactId>kerb-util</artifactId>
+      <version>${kerby.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <!-- For WebHDFS and encryption zones. Jersey only parses content types. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>2.20.1</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>javax.ws.rs</groupId>
+      <artifactId>javax.ws.rs-api</artifactId>
+      <version>2.1.1</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.glassfish.jersey.core</groupId>
+      <artifactId>jersey-common</artifactId>
+      <version>2.46</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.glassfish.hk2</groupId>
+      <artifactId>osgi-resource-locator</artifactId>
+      <version>1.0.3</version>
       <scope>runtime</scope>
       <exclusions>
         <exclusion>
@@ -190,6 +247,44 @@
       <artifactId>evenkeel-io-parquet</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- A Kerberos server. -->
+    <dependency>
+      <groupId>org.apache.hadoop</groupId>
+      <artifactId>hadoop-minikdc</artifactId>
+      <version>${hadoop.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kerby</groupId>
+      <artifactId>kerb-simplekdc</artifactId>
+      <version>${kerby.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- For its administration shell and for tokens. -->
+        <exclusion>
+          <groupId>org.jline</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.jcraft</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.jboss.xnio</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.nimbusds</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- A server with the protocol of S3. -->
     <dependency>
       <groupId>org.gaul</groupId>
@@ -253,7 +348,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <!-- The others are there already, as the engine needs them. -->
-              <includeGroupIds>org.apache.hadoop,org.apache.hadoop.thirdparty,software.amazon.awssdk,software.amazon.s3.analyticsaccelerator,com.fasterxml.woodstox,org.codehaus.woodstox,org.apache.httpcomponents,commons-logging,org.reactivestreams,org.apache.commons</includeGroupIds>
+              <includeGroupIds>org.apache.hadoop,org.apache.hadoop.thirdparty,software.amazon.awssdk,software.amazon.s3.analyticsaccelerator,com.fasterxml.woodstox,org.codehaus.woodstox,org.apache.httpcomponents,commons-logging,org.reactivestreams,org.apache.commons,com.google.re2j,org.apache.kerby,com.fasterxml.jackson.core,javax.ws.rs,org.glassfish.jersey.core,org.glassfish.hk2</includeGroupIds>
               <excludeArtifactIds>commons-compress,commons-lang3,commons-math3</excludeArtifactIds>
               <outputDirectory>${connector.directory}</outputDirectory>
             </configuration>

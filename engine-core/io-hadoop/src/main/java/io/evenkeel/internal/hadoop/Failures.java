@@ -6,11 +6,17 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.regex.Pattern;
+import javax.security.sasl.SaslException;
 import org.apache.hadoop.fs.PathIOException;
 import org.apache.hadoop.security.AccessControlException;
+import org.jspecify.annotations.Nullable;
 
 /** What Hadoop throws, as the exceptions that the engine knows from the local disk. Stateless. */
 final class Failures {
+
+    private static final Pattern AUTHENTICATION = Pattern.compile(
+            "^(Client cannot authenticate|SIMPLE authentication is not enabled|Authentication required)");
 
     private Failures() {}
 
@@ -28,7 +34,14 @@ final class Failures {
             return failure;
         }
         FileSystemException known;
-        if (failure instanceof FileNotFoundException) {
+        Throwable rejected = authenticationFailure(failure);
+        if (rejected != null) {
+            known = new FileSystemException(
+                    path.toString(),
+                    null,
+                    "Kerberos authentication failed (" + firstLine(rejected) + "); check that"
+                            + " hadoop.security.authentication is kerberos, and " + KerberosLogin.ADVICE);
+        } else if (failure instanceof FileNotFoundException) {
             known = new NoSuchFileException(path.toString());
         } else if (failure instanceof AccessDeniedException || failure instanceof AccessControlException) {
             known = new AccessDeniedException(path.toString(), null, firstLine(failure));
@@ -41,7 +54,19 @@ final class Failures {
         return known;
     }
 
-    private static String firstLine(IOException failure) {
+    /** Hadoop uses one exception class for failed authentication and for missing permissions. */
+    private static @Nullable Throwable authenticationFailure(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SaslException
+                    || (cause instanceof AccessControlException
+                            && AUTHENTICATION.matcher(firstLine(cause)).find())) {
+                return cause;
+            }
+        }
+        return null;
+    }
+
+    private static String firstLine(Throwable failure) {
         return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     }
 }
