@@ -5,6 +5,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 
 /** What a failed file operation means, in words: the JDK puts some of it into the type only. */
 public final class FileFailures {
@@ -18,6 +19,9 @@ public final class FileFailures {
         }
         if (failure instanceof NoSuchFileException) {
             return "no such file or directory";
+        }
+        if (failure instanceof NotDirectoryException) {
+            return "not a directory";
         }
         if (failure instanceof FileAlreadyExistsException) {
             return "it exists already";

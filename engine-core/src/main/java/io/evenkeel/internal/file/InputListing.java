@@ -31,10 +31,14 @@ public final class InputListing {
     private static final Map<String, String> TABLE_LOGS = Map.of("_delta_log", "Delta Lake", ".hoodie", "Apache Hudi");
 
     private final List<FilePiece> files = new ArrayList<>();
-    private final UnfinishedCommits commits = new UnfinishedCommits();
     private final StreamSinkOutputs streams = new StreamSinkOutputs();
+    private final UnfinishedCommits commits;
+    private final StoreListings stores;
 
-    private InputListing() {}
+    private InputListing(UnfinishedCommits commits) {
+        this.commits = commits;
+        this.stores = new StoreListings(commits);
+    }
 
     /**
      * Lists an input.
@@ -46,7 +50,10 @@ public final class InputListing {
         if (input.isBlank()) {
             throw new EngineException(ErrorCode.INVALID_ARGUMENT, "an input needs a path, not an empty text");
         }
-        InputListing listing = new InputListing();
+        return UnfinishedCommits.listConsistently(input, commits -> list(input, new InputListing(commits)));
+    }
+
+    private static List<FilePiece> list(String input, InputListing listing) {
         List<String> elements = input.indexOf(',') < 0 || exists(input) ? List.of(input) : PathPattern.splitList(input);
         for (String element : elements) {
             listing.add(elements.size() > 1 ? element.strip() : element, input);
@@ -66,10 +73,11 @@ public final class InputListing {
                 addNamed(path.store().look(path).orElseThrow(() -> notFound("no such file or directory:", element)));
                 return;
             }
-            Collection<FileStatus> matches = new PathPattern(withoutFileScheme(element)).matches();
+            Collection<FileStatus> matches = new PathPattern(withoutFileScheme(element), commits).matches();
             if (matches.isEmpty()) {
                 throw notFound("nothing matches", element);
             }
+            stores.prefetch(matches);
             for (FileStatus match : matches) {
                 if (!isBeingCopied(match)) {
                     addMatch(match);
@@ -148,7 +156,8 @@ public final class InputListing {
                 throw differing(file, column);
             }
         }
-        if (column != null && above.isEmpty()) {
+        boolean isPaged = directory instanceof StorePath && success.isPresent();
+        if ((column != null || isPaged) && above.isEmpty()) {
             requireNoCommitSince(success, directory);
         }
     }
@@ -172,13 +181,16 @@ public final class InputListing {
         }
     }
 
-    /** Partitions are listed one by one, so a commit in between would show in only some. Every commit renews {@code _SUCCESS}. */
-    private static void requireNoCommitSince(Optional<FileStatus> success, FilePath table) throws IOException {
-        if (success.isEmpty()) {
+    /** Partitions and pages are listed one by one, so a commit in between would show in only some. Every commit renews {@code _SUCCESS}. */
+    private void requireNoCommitSince(Optional<FileStatus> success, FilePath table) throws IOException {
+        if (success.isEmpty() && table instanceof StorePath remote) {
+            commits.complete(remote);
+        } else if (success.isEmpty()) {
             new UnfinishedCommits().completeAt(table);
         }
         Optional<FileStatus> now = table.store().look(table.resolve(OutputDirectory.SUCCESS));
         if (!now.map(FileStatus::modifiedMicros).equals(success.map(FileStatus::modifiedMicros))) {
+            commits.noteCommit();
             throw new EngineException(
                     ErrorCode.INPUT_UNREADABLE, "another job changed " + table + " while it was listed; read it again");
         }
@@ -209,17 +221,14 @@ public final class InputListing {
     }
 
     /** What is in a directory, where an output that was begun to take its place there has done so. */
-    private static List<FileStatus> wholeEntries(FilePath directory) throws IOException {
+    private List<FileStatus> wholeEntries(FilePath directory) throws IOException {
         if (directory instanceof LocalPath local) {
             OutputStaging.requireWhole(local.path());
             List<FileStatus> entries = entries(directory);
             OutputStaging.requireWhole(local.path());
             return entries;
         }
-        List<FileStatus> entries = entries(directory);
-        boolean isPublishing =
-                entries.stream().anyMatch(entry -> entry.path().name().equals(OutputDirectory.ATTEMPTS));
-        return isPublishing && StoreCommit.settle((StorePath) directory) ? entries(directory) : entries;
+        return stores.entries((StorePath) directory);
     }
 
     private static List<FileStatus> entries(FilePath directory) throws IOException {
@@ -230,8 +239,7 @@ public final class InputListing {
                         name -> !PathPattern.isHidden(name)
                                 || isMark(name)
                                 || isHiddenColumn(name)
-                                || isTableLog(name)
-                                || name.equals(OutputDirectory.ATTEMPTS));
+                                || isTableLog(name));
     }
 
     /** Refuses tables that keep files whose rows were replaced or deleted: all files together are none of their states. */

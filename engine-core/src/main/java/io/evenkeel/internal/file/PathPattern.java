@@ -25,9 +25,10 @@ final class PathPattern {
     private static final Pattern STORE = Pattern.compile("([a-zA-Z][a-zA-Z0-9+.-]+://[^/]*/)(.*)", Pattern.DOTALL);
 
     private final List<String> alternatives;
-    private final UnfinishedCommits commits = new UnfinishedCommits();
+    private final UnfinishedCommits commits;
 
-    PathPattern(String pattern) {
+    PathPattern(String pattern, UnfinishedCommits commits) {
+        this.commits = commits;
         alternatives = expand(pattern);
     }
 

@@ -6,58 +6,70 @@ import io.evenkeel.internal.packing.StoredFile;
 import io.evenkeel.internal.store.FilePath;
 import io.evenkeel.internal.store.FileStatus;
 import io.evenkeel.internal.store.NewFile;
+import io.evenkeel.internal.store.ParallelCalls;
 import io.evenkeel.internal.store.PendingFile;
-import io.evenkeel.internal.store.RemoteStore;
 import io.evenkeel.internal.store.StorePath;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.UUID;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * An output in another store than the local disk. The tasks' files are whole before anybody sees one of them, and are published
- * by a {@link StoreCommit}. What is replaced has files of other names, so that the steps of the commit may be repeated by
- * anybody. Confined to the driver's thread that runs the job.
+ * An output in a remote store. The tasks' files stay invisible until the job commits them by the {@link CommitProtocol}. Confined
+ * to the driver's thread that runs the job.
  */
 final class StoreOutput implements JobOutput {
 
+    private static final int SHORT_MARK = 8;
+
     private final StorePath output;
-    private final RemoteStore store;
-    private final boolean wasThere;
+    private final CommitProtocol protocol;
+    private final String job;
+    private final boolean existed;
 
-    /** What new files have in their names; empty if they replace nothing. */
+    /** Part of the new files' names, so that they differ from all existing ones; empty if the directory was empty. */
     private final String mark;
-
-    /** There as long as no other job has cleaned up behind itself, which would take this one's files along. */
-    private final StorePath sign;
 
     /** Null if the output is the whole directory. */
     private final @Nullable TableUpdate update;
 
-    private boolean isBegun;
+    /** Whether the job has proposed its commit and does not know the result, so that it must not withdraw. */
+    private boolean isInDoubt;
 
-    private StoreOutput(StorePath output, boolean wasThere, String mark, StorePath sign, @Nullable TableUpdate update) {
-        this.update = update;
+    private StoreOutput(StorePath output, String job, boolean existed, String mark, @Nullable TableUpdate update) {
         this.output = output;
-        this.store = output.store();
-        this.wasThere = wasThere;
+        this.protocol = new CommitProtocol(output);
+        this.job = job;
+        this.existed = existed;
         this.mark = mark;
-        this.sign = sign;
+        this.update = update;
     }
 
     static StoreOutput prepare(StorePath output, boolean overwrite, Collection<StoredFile> inputs) {
+        CommitProtocol protocol = new CommitProtocol(output);
         try {
-            boolean isThere = isThere(output);
-            boolean replaces = isThere && replaces(output, overwrite);
+            boolean exists = exists(output);
+            if (exists && overwrite) {
+                protocol.recoverOrAbandon();
+            } else if (exists) {
+                protocol.recover();
+            }
+            boolean replaces = exists && !entries(output).isEmpty();
+            if (replaces && !overwrite) {
+                throw alreadyExists(output);
+            }
             if (replaces) {
                 requireNoInput(output, inputs);
             }
-            String job = UUID.randomUUID().toString().substring(0, 8);
-            return new StoreOutput(output, isThere, replaces ? job : "", writeSign(output, job), null);
+            String job = protocol.register();
+            // Another job may have committed just before the registration.
+            replaces = replaces || (overwrite && !entries(output).isEmpty());
+            return new StoreOutput(output, job, exists, replaces ? job.substring(0, SHORT_MARK) : "", null);
         } catch (IOException e) {
             throw notWritable(output, e);
         }
@@ -65,23 +77,18 @@ final class StoreOutput implements JobOutput {
 
     /** Prepares an append or a dynamic partition overwrite. */
     static StoreOutput prepare(StorePath output, TableUpdate update) {
+        CommitProtocol protocol = new CommitProtocol(output);
         try {
-            boolean isThere = isThere(output);
-            if (isThere) {
-                StoreCommit.settle(output);
+            boolean exists = exists(output);
+            if (exists) {
+                protocol.recover();
                 update.requireCompatible(output);
             }
-            String job = PartNames.uniqueMark();
-            return new StoreOutput(output, isThere, job, writeSign(output, job), update);
+            String job = protocol.register();
+            return new StoreOutput(output, job, exists, job, update);
         } catch (IOException e) {
             throw notWritable(output, e);
         }
-    }
-
-    private static StorePath writeSign(StorePath output, String job) throws IOException {
-        String sign = OutputDirectory.ATTEMPTS + "/" + job;
-        StoreCommit.write(output, sign, "");
-        return output.resolve(sign);
     }
 
     private static EngineException notWritable(StorePath output, IOException cause) {
@@ -92,43 +99,18 @@ final class StoreOutput implements JobOutput {
     }
 
     /** Whether the directory exists, once the commits of the tables above it are complete. */
-    private static boolean isThere(StorePath output) throws IOException {
+    private static boolean exists(StorePath output) throws IOException {
         new UnfinishedCommits().completeAbove(output);
-        FileStatus there = output.store().look(output).orElse(null);
-        if (there != null && !there.isDirectory()) {
+        Optional<FileStatus> status = output.store().look(output);
+        if (status.isPresent() && !status.get().isDirectory()) {
             throw new EngineException(
                     ErrorCode.OUTPUT_EXISTS,
                     output + " exists and is not a directory; outputs are directories, choose another path");
         }
-        return there != null;
+        return status.isPresent();
     }
 
-    private static boolean replaces(StorePath output, boolean overwrite) throws IOException {
-        settle(output, overwrite);
-        if (old(output).isEmpty()) {
-            return false;
-        }
-        if (!overwrite) {
-            throw exists(output);
-        }
-        return true;
-    }
-
-    /** What can't be completed may be replaced all the same. */
-    private static void settle(StorePath output, boolean overwrite) throws IOException {
-        try {
-            StoreCommit.settle(output);
-        } catch (IOException e) {
-            if (!overwrite) {
-                throw e;
-            }
-            LoggerFactory.getLogger(StoreOutput.class)
-                    .warn("{} has an output that a job did not complete; it is replaced", output, e);
-            StoreCommit.forget(output);
-        }
-    }
-
-    private static EngineException exists(StorePath output) {
+    private static EngineException alreadyExists(StorePath output) {
         return new EngineException(
                 ErrorCode.OUTPUT_EXISTS,
                 "the output directory " + output + " exists; remove it, choose another, or ask to overwrite it");
@@ -146,19 +128,13 @@ final class StoreOutput implements JobOutput {
         }
     }
 
-    /** What an output would replace. */
-    private static List<FileStatus> old(StorePath output) throws IOException {
+    /** The entries of the directory, except {@code _temporary}. */
+    private static List<FileStatus> entries(StorePath output) throws IOException {
         try {
             return output.store().list(output, name -> !name.equals(OutputDirectory.ATTEMPTS));
         } catch (NoSuchFileException e) {
             return List.of();
         }
-    }
-
-    private static List<FileStatus> withoutMark(List<FileStatus> entries) {
-        return entries.stream()
-                .filter(entry -> !entry.path().name().equals(OutputDirectory.SUCCESS))
-                .toList();
     }
 
     @Override
@@ -175,75 +151,129 @@ final class StoreOutput implements JobOutput {
     public void commit(Collection<WrittenPart> parts, int partitions, List<String> runs) {
         WrittenPart.requireAll(parts, partitions, output);
         try {
-            List<PendingFile> files = new ArrayList<>();
-            parts.forEach(part -> files.addAll(part.pending()));
-            List<FilePath> replaced = replacedBy(files);
-            requireUndisturbed();
-            for (String run : runs) {
-                NewFile name = store.create(output, JobOutput.markOf(run));
-                name.close();
-                files.add(name.pending());
+            requireRegistered();
+            protocol.announce(job);
+            CommitManifest manifest = manifest(parts, runs);
+            requireRegistered();
+            isInDoubt = true;
+            boolean hasWon = protocol.commit(job, manifest) || hasPublishedAny(manifest);
+            isInDoubt = false;
+            if (!hasWon) {
+                throw superseded();
             }
-            StoreCommit commit = new StoreCommit(output, replaced, files, update != null);
-            commit.begin();
-            if (store.look(sign).isEmpty()) {
-                StoreCommit.forget(output);
-            }
-            requireUndisturbed();
-            isBegun = true;
-            commit.complete();
         } catch (IOException e) {
             throw new EngineException(
                     ErrorCode.DISK_FAILED,
                     "the output " + output + " can't be completed: " + FileFailures.reason(e)
-                            + (isBegun ? "; whoever reads or writes it next with Evenkeel goes on with that" : ""),
+                            + (isInDoubt ? "; the next job that reads or writes it may still complete the commit" : ""),
                     e);
         }
+        try {
+            protocol.release(job);
+        } catch (IOException e) {
+            LoggerFactory.getLogger(StoreOutput.class)
+                    .warn("{} is complete, but has temporary files: {}", output, FileFailures.reason(e));
+        }
     }
 
-    private List<FilePath> replacedBy(List<PendingFile> files) throws IOException {
-        if (update != null) {
-            return update.replacedBy(
-                    output,
-                    files.stream().map(file -> FilePath.of(file.place())).toList());
+    private CommitManifest manifest(Collection<WrittenPart> parts, List<String> runs) throws IOException {
+        for (StorePath table : StoreTrees.tablesAbove(output)) {
+            excludeVisibleCommits(table);
         }
-        List<FileStatus> entries = old(output);
+        List<PendingFile> files = new ArrayList<>();
+        parts.forEach(part -> files.addAll(part.pending()));
+        List<FilePath> replaced = update == null
+                ? replacedByOverwrite()
+                : update.replacedBy(
+                        output,
+                        files.stream().map(file -> FilePath.of(file.place())).toList());
+        for (String run : runs) {
+            NewFile name = output.store().create(output, JobOutput.markOf(run));
+            name.close();
+            files.add(name.pending());
+        }
+        return new CommitManifest(output, replaced, files, update != null);
+    }
+
+    /** An account may have access to one partition only. */
+    private static void excludeVisibleCommits(StorePath table) throws IOException {
+        try {
+            new CommitProtocol(table).excludeCommits();
+        } catch (AccessDeniedException e) {
+            LoggerFactory.getLogger(StoreOutput.class).debug("No access to the table {}", table, e);
+        }
+    }
+
+    private List<FilePath> replacedByOverwrite() throws IOException {
+        List<FileStatus> entries = entries(output);
         if (!entries.isEmpty() && mark.isEmpty()) {
-            throw exists(output);
+            throw alreadyExists(output);
         }
-        return StoreCommit.filesIn(withoutMark(entries));
+        List<FilePath> files = StoreTrees.files(entries);
+        List<FilePath> written = files.stream()
+                .flatMap(file -> file.parent().stream())
+                .filter(directory -> directory.name().equals(OutputDirectory.ATTEMPTS))
+                .flatMap(directory -> directory.parent().stream())
+                .distinct()
+                .toList();
+        for (FilePath subdirectory : written) {
+            new CommitProtocol((StorePath) subdirectory).excludeCommits();
+        }
+        FilePath success = output.resolve(OutputDirectory.SUCCESS);
+        return (written.isEmpty() ? files : StoreTrees.files(entries(output)))
+                .stream().filter(file -> !file.equals(success)).toList();
     }
 
-    /** As {@link JobOutput#hasRun} says: without its sign no job puts an output in its place any more. */
+    /** A job that another process has committed may be fenced by the next commit before it notices. */
+    private boolean hasPublishedAny(CommitManifest manifest) throws IOException {
+        return !mark.isEmpty()
+                && ParallelCalls.map(
+                                manifest.files(),
+                                file -> output.store()
+                                        .look(FilePath.of(file.place()))
+                                        .isPresent())
+                        .contains(true);
+    }
+
+    /** As {@link JobOutput#hasRun} specifies. */
     static boolean hasRun(StorePath output, String run) throws IOException {
-        RemoteStore store = output.store();
-        StoreCommit.settle(output);
-        if (store.look(output.resolve(JobOutput.markOf(run))).isPresent()) {
-            return true;
+        CommitProtocol protocol = new CommitProtocol(output);
+        FilePath marker = output.resolve(JobOutput.markOf(run));
+        CommitState state = CommitState.read(output);
+        protocol.recover(state);
+        if (!state.isIdle() && output.store().look(marker).isEmpty()) {
+            protocol.fence();
         }
-        store.deleteFiles(output, StoreCommit.signsIn(output));
-        return StoreCommit.settle(output)
-                && store.look(output.resolve(JobOutput.markOf(run))).isPresent();
+        return output.store().look(marker).isPresent();
     }
 
-    private void requireUndisturbed() throws IOException {
-        if (store.look(sign).isEmpty()) {
-            throw new EngineException(
-                    ErrorCode.OUTPUT_NOT_WRITABLE,
-                    "another job has written to " + output + " meanwhile, and its output stands; let one job at a time"
-                            + " write to a directory");
+    private void requireRegistered() throws IOException {
+        if (!protocol.isRegistered(job)) {
+            throw mark.isEmpty() && !entries(output).isEmpty() ? alreadyExists(output) : superseded();
         }
+    }
+
+    private EngineException superseded() {
+        return new EngineException(
+                ErrorCode.OUTPUT_NOT_WRITABLE,
+                "another job has written to " + output + " meanwhile, and its output stands; let one job at a time"
+                        + " write to a directory");
     }
 
     @Override
     public void abort(Throwable cause) {
+        if (isInDoubt) {
+            return;
+        }
         try {
-            if (isBegun || StoreCommit.isBegun(output)) {
-                return; // by this job, or by another one
+            if (!protocol.isRegistered(job)) {
+                // The failure may be a task's whose files the other job has removed.
+                LoggerFactory.getLogger(StoreOutput.class).warn("Another job has committed to {} first", output);
             }
-            store.abandon(output);
-            if (!wasThere && old(output).isEmpty()) {
-                store.deleteDirectory(output);
+            protocol.release(job);
+            Optional<FilePath> parent = output.parent();
+            if (!existed && parent.isPresent()) {
+                output.store().deleteFiles(parent.get(), List.of(StoreTrees.placeholder(output)));
             }
         } catch (IOException e) {
             cause.addSuppressed(e);

@@ -94,7 +94,7 @@ public record TableUpdate(boolean replacesPartitions, List<String> columns, Stri
 
     private void collect(FilePath directory, List<PathColumn> values, Written written, List<FilePath> replaced)
             throws IOException {
-        completeCommit(directory);
+        completeCommit(directory, values.size());
         List<FileStatus> entries = checkedEntries(directory, values.size());
         if (values.size() == columns.size()) {
             entries.stream()
@@ -138,15 +138,12 @@ public record TableUpdate(boolean replacesPartitions, List<String> columns, Stri
         return !PartNames.isOwn(name) || written.partitions().contains(EmptyPartitionValues.restored(values, name));
     }
 
-    /** A crashed commit to one partition would otherwise be completed later, on top of this one. */
-    private static void completeCommit(FilePath directory) throws IOException {
+    /** A commit to one partition would otherwise be completed later, on top of this one. */
+    private static void completeCommit(FilePath directory, int level) throws IOException {
         if (directory instanceof LocalPath local) {
             OutputStaging.requireWhole(local.path());
-        } else if (StoreCommit.settle((StorePath) directory)) {
-            throw new EngineException(
-                    ErrorCode.OUTPUT_NOT_WRITABLE,
-                    "the unfinished commit of another job to " + directory + " had to be completed first, which"
-                            + " discards the pending uploads of this job; run it again");
+        } else if (level > 0) {
+            new CommitProtocol((StorePath) directory).excludeCommits();
         }
     }
 

@@ -2,33 +2,43 @@ package io.evenkeel.internal.store;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 
 /**
- * A store that is not the local disk, found by {@link java.util.ServiceLoader}. Most can't rename several files at once, and
- * some none at all: so each file is written whole before anybody sees it, and is published by a step that may be repeated.
+ * A store other than the local disk, found by {@link java.util.ServiceLoader}. Most cannot rename several files atomically, so
+ * each file is written completely and then published by an idempotent step. A completed write or delete must be visible in every
+ * listing that starts later. Conditional writes are not required.
  */
 public interface RemoteStore extends FileStore {
 
-    /** Whether paths with this scheme are its own, such as {@code s3a}. */
+    /** Whether it serves paths with this scheme, such as {@code s3a}. */
     boolean supports(String scheme);
 
     /**
-     * Begins a file that nobody sees until it is published.
+     * Starts a file that is invisible until it is published. Until then it is an upload, or a file in a subdirectory of the
+     * output's {@code _temporary}.
      *
-     * @param output the directory that all of the job's files are for
-     * @param name of the file below it, perhaps with directories on its way
+     * @param output the directory of the job's output
+     * @param name the path relative to it
      */
     NewFile create(FilePath output, String name) throws IOException;
 
-    /** Lets files be seen, each at once; does nothing to those that were published before. */
+    /**
+     * Makes files visible, each atomically. Files that are already published, also by a concurrent call, are skipped.
+     *
+     * @throws java.nio.file.NoSuchFileException if a file is neither pending nor published
+     */
     void publish(Collection<PendingFile> files) throws IOException;
 
-    /** Removes what is in the output's directory {@code _temporary}, and then all that was begun and not published. */
-    void abandon(FilePath output) throws IOException;
+    /** Creates an empty file and its parent directories, unless it exists. */
+    void touch(FilePath file) throws IOException;
 
-    /** Removes files of an output, those that are there, and the directories in it that are empty then. */
-    void deleteFiles(FilePath output, Collection<FilePath> files) throws IOException;
+    /** Incomplete uploads at any depth below a directory, or the first page of them. They can only be aborted. */
+    List<PendingFile> listUploads(FilePath directory) throws IOException;
 
-    /** Removes a directory with all in it, if it is there. */
-    void deleteDirectory(FilePath directory) throws IOException;
+    /** Aborts those of the uploads that still exist. */
+    void abortUploads(Collection<PendingFile> uploads) throws IOException;
+
+    /** Deletes those of the files that exist, and then their parent directories below {@code top} that are empty. */
+    void deleteFiles(FilePath top, Collection<FilePath> files) throws IOException;
 }

@@ -26,7 +26,10 @@ public record StorePath(URI uri) implements FilePath {
                     "a path that begins with " + text.substring(0, colon)
                             + ":// has a user and a password in it; say them in settings, where they are kept secret");
         }
-        return of(text.substring(0, colon), authority, path < 0 ? "/" : text.substring(path));
+        String scheme = text.substring(0, colon);
+        // Hadoop resolves "." and "..", so paths that name the same file must be equal here too.
+        URI uri = of(scheme, authority, path < 0 ? "/" : text.substring(path)).uri;
+        return of(scheme, authority, uri.normalize().getPath());
     }
 
     private static StorePath of(String scheme, @Nullable String authority, String path) {

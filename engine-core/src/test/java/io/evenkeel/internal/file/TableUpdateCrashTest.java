@@ -42,9 +42,8 @@ class TableUpdateCrashTest {
     private final MemoryStore store = MemoryStore.instance();
 
     @AfterEach
-    void emptyStore() throws IOException {
-        store.revive();
-        store.deleteDirectory(FilePath.of("memory://updates"));
+    void emptyStore() {
+        store.reset();
     }
 
     private static TableUpdate update(boolean replaces) {

@@ -2,12 +2,12 @@ package io.evenkeel.internal.store;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,9 +24,42 @@ import java.util.function.Predicate;
 public final class MemoryStore implements RemoteStore {
 
     private final Map<String, byte[]> files = new ConcurrentSkipListMap<>();
-    private final Map<String, byte[]> begun = new ConcurrentHashMap<>();
+    private final Map<String, String> history = new ConcurrentHashMap<>();
+    private final Map<String, Integer> versions = new ConcurrentHashMap<>();
+    private final Map<PendingFile, byte[]> begun = new ConcurrentHashMap<>();
     private final AtomicInteger tickets = new AtomicInteger();
     private final AtomicInteger callsLeft = new AtomicInteger(Integer.MAX_VALUE);
+    private volatile Interceptor interceptor = changes -> {};
+
+    /** Runs before each request, and between the entries of a listing. It may block or fail. */
+    @FunctionalInterface
+    public interface Interceptor {
+        void before(boolean changes) throws IOException;
+    }
+
+    public void intercept(Interceptor next) {
+        interceptor = next;
+    }
+
+    /** Removes all files, uploads and faults. */
+    public void reset() {
+        revive();
+        interceptor = changes -> {};
+        files.clear();
+        versions.clear();
+        begun.clear();
+        history.clear();
+    }
+
+    /** The content of each file that has ever been published. */
+    public Map<String, String> history() {
+        return Map.copyOf(history);
+    }
+
+    /** The paths of all files. */
+    public List<String> paths() {
+        return List.copyOf(files.keySet());
+    }
 
     /** The one that paths lead to. */
     public static MemoryStore instance() {
@@ -49,6 +82,7 @@ public final class MemoryStore implements RemoteStore {
     }
 
     private void change() throws IOException {
+        interceptor.before(true);
         if (callsLeft.getAndUpdate(left -> left == Integer.MAX_VALUE || left < 0 ? left : left - 1) <= 0) {
             throw new IOException("the process is dead");
         }
@@ -66,10 +100,16 @@ public final class MemoryStore implements RemoteStore {
     }
 
     @Override
-    public Optional<FileStatus> look(FilePath path) {
+    public Optional<FileStatus> look(FilePath path) throws IOException {
+        interceptor.before(false);
+        return status(path);
+    }
+
+    private Optional<FileStatus> status(FilePath path) {
         byte[] bytes = files.get(path.toString());
         if (bytes != null) {
-            return Optional.of(new FileStatus(path, FileStatus.Kind.FILE, bytes.length, Arrays.hashCode(bytes)));
+            int version = versions.getOrDefault(path.toString(), 0);
+            return Optional.of(new FileStatus(path, FileStatus.Kind.FILE, bytes.length, version));
         }
         return files.keySet().stream().anyMatch(name -> name.startsWith(below(path)))
                 ? Optional.of(new FileStatus(path, FileStatus.Kind.DIRECTORY, 0, 0))
@@ -88,7 +128,8 @@ public final class MemoryStore implements RemoteStore {
             if (file.startsWith(below(directory))) {
                 String name = file.substring(from).split("/")[0];
                 if (names.test(name)) {
-                    look(directory.resolve(name)).ifPresent(status -> found.put(name, status));
+                    status(directory.resolve(name)).ifPresent(status -> found.put(name, status));
+                    interceptor.before(false);
                 }
             }
         }
@@ -97,6 +138,7 @@ public final class MemoryStore implements RemoteStore {
 
     @Override
     public RangedFile open(FileStatus expected) throws IOException {
+        interceptor.before(false);
         byte[] bytes = files.get(expected.path().toString());
         if (bytes == null) {
             throw new NoSuchFileException(expected.path().toString());
@@ -122,7 +164,8 @@ public final class MemoryStore implements RemoteStore {
     @Override
     public NewFile create(FilePath output, String name) throws IOException {
         change();
-        String ticket = output + "#" + tickets.incrementAndGet();
+        String ticket = "#" + tickets.incrementAndGet();
+        PendingFile upload = new PendingFile(output.resolve(name).uri(), 0, ticket);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         return new NewFile() {
             @Override
@@ -132,7 +175,7 @@ public final class MemoryStore implements RemoteStore {
 
             @Override
             public void close() {
-                begun.put(ticket, bytes.toByteArray());
+                begun.put(upload, bytes.toByteArray());
             }
 
             @Override
@@ -143,7 +186,7 @@ public final class MemoryStore implements RemoteStore {
             @Override
             public void discard() throws IOException {
                 change();
-                begun.remove(ticket);
+                begun.remove(upload);
             }
         };
     }
@@ -152,21 +195,47 @@ public final class MemoryStore implements RemoteStore {
     public void publish(Collection<PendingFile> published) throws IOException {
         for (PendingFile file : published) {
             change();
-            byte[] bytes = begun.remove(file.ticket());
-            String path = FilePath.of(URI.create(file.place().toString())).toString();
-            if (bytes != null) {
-                files.put(path, bytes);
-            } else if (!files.containsKey(path)) {
-                throw new NoSuchFileException(path);
-            }
+            move(file);
+        }
+    }
+
+    private synchronized void move(PendingFile file) throws IOException {
+        byte[] bytes = begun.remove(new PendingFile(file.place(), 0, file.ticket()));
+        String path = FilePath.of(file.place()).toString();
+        if (bytes != null) {
+            files.put(path, bytes);
+            history.put(path, new String(bytes, StandardCharsets.UTF_8));
+            versions.put(path, tickets.incrementAndGet());
+        } else if (!files.containsKey(path)) {
+            throw new NoSuchFileException(path);
         }
     }
 
     @Override
-    public void abandon(FilePath output) throws IOException {
-        deleteDirectory(output.resolve("_temporary"));
+    public void touch(FilePath file) throws IOException {
         change();
-        begun.keySet().removeIf(ticket -> ticket.startsWith(output + "#"));
+        if (files.putIfAbsent(file.toString(), new byte[0]) == null) {
+            versions.put(file.toString(), tickets.incrementAndGet());
+        }
+    }
+
+    /** In pages of two. */
+    @Override
+    public List<PendingFile> listUploads(FilePath directory) throws IOException {
+        interceptor.before(false);
+        return begun.keySet().stream()
+                .filter(upload -> FilePath.of(upload.place()).toString().startsWith(below(directory)))
+                .sorted(Comparator.comparing(PendingFile::place))
+                .limit(2)
+                .toList();
+    }
+
+    @Override
+    public void abortUploads(Collection<PendingFile> uploads) throws IOException {
+        for (PendingFile upload : uploads) {
+            change();
+            begun.remove(upload);
+        }
     }
 
     @Override
@@ -175,11 +244,5 @@ public final class MemoryStore implements RemoteStore {
             change();
             files.remove(path.toString());
         }
-    }
-
-    @Override
-    public void deleteDirectory(FilePath directory) throws IOException {
-        change();
-        files.keySet().removeIf(name -> name.startsWith(below(directory)));
     }
 }

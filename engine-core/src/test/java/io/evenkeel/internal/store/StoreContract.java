@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -67,12 +68,37 @@ public abstract class StoreContract {
         NewFile open = store(output).create(output, "open");
         open.write(1);
         open.discard();
-        store(output).abandon(output);
+        store(output).abortUploads(store(output).listUploads(output));
+        FilePath temporary = output.resolve("_temporary");
+        if (store(output).look(temporary).isPresent()) {
+            store(output).deleteFiles(output, files(temporary));
+        }
+        assertThat(store(output).listUploads(output)).isEmpty();
         assertThatThrownBy(() -> store(output).publish(List.of(left))).isInstanceOf(IOException.class);
         assertThat(store(output).list(output, name -> true))
                 .extracting(status -> status.path().name())
                 .containsExactly("kept");
         assertThat(read(output.resolve("kept"))).isEmpty();
+    }
+
+    private static List<FilePath> files(FilePath directory) throws IOException {
+        List<FilePath> files = new ArrayList<>();
+        for (FileStatus entry : directory.store().list(directory, name -> true)) {
+            files.addAll(entry.isDirectory() ? files(entry.path()) : List.of(entry.path()));
+        }
+        return files;
+    }
+
+    @Test
+    void concurrentCallsPublishAndTouchTheSameFiles() throws Exception {
+        FilePath output = directory();
+        PendingFile pending = write(output, NAME, "text");
+        ParallelCalls.forEach(List.of(1, 2, 3), caller -> {
+            store(output).publish(List.of(pending));
+            store(output).touch(output.resolve("a/_SUCCESS"));
+        });
+        assertThat(read(output.resolve(NAME))).isEqualTo("text");
+        assertThat(read(output.resolve("a/_SUCCESS"))).isEmpty();
     }
 
     @Test
@@ -101,9 +127,6 @@ public abstract class StoreContract {
         store(output).publish(List.of(write(output, "file", "x")));
         assertThatThrownBy(() -> none.store().list(output.resolve("file"), name -> true))
                 .isInstanceOf(NotDirectoryException.class);
-        store(output).deleteDirectory(none);
-        store(output).deleteDirectory(output);
-        assertThat(none.store().look(output.resolve("file"))).isEmpty();
     }
 
     @Test

@@ -31,10 +31,8 @@ class StoreOutputTest {
     private final MemoryStore store = MemoryStore.instance();
 
     @BeforeEach
-    void empty() throws Exception {
-        store.revive();
-        store.abandon(FilePath.of(OUTPUT));
-        store.deleteDirectory(FilePath.of("memory://bucket"));
+    void empty() {
+        store.reset();
     }
 
     /** A job that writes each row to a partition of its own. */
@@ -120,7 +118,7 @@ class StoreOutputTest {
         for (String step : List.of(
                 "delete " + OUTPUT + "/../other",
                 "delete " + other,
-                "delete memory://else/some/out/part-00000",
+                "delete " + OUTPUT + "/%2E%2E/other",
                 "publish 1 " + other + " x#1")) {
             put(other, "kept");
             put(OUTPUT + "/_temporary/commit", "evenkeel-commit 1\n" + step + "\nend\n");

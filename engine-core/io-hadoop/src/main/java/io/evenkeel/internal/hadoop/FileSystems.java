@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -38,31 +39,43 @@ final class FileSystems {
             Map.entry("abfss", "org.apache.hadoop:hadoop-azure"),
             Map.entry("gs", "org.apache.hadoop:hadoop-gcp"));
 
+    private static final Set<String> S3_ALIASES = Set.of("s3", "s3n");
+
     private final ConcurrentMap<Key, FileSystem> opened = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Key, Boolean> registered = new ConcurrentHashMap<>();
 
     /** What a file system is made for. */
     private record Key(String scheme, @Nullable String authority, Map<String, String> settings) {}
 
     /** Whether Hadoop knows a scheme, if the libraries for it are there. */
     boolean knows(String scheme) {
-        return LIBRARIES.containsKey(hadoops(scheme, Map.of()))
-                || configuration(settings()).get("fs." + scheme + ".impl") != null;
+        return LIBRARIES.containsKey(scheme) || S3_ALIASES.contains(scheme) || isRegistered(scheme);
     }
 
-    /** The path as Hadoop writes it. */
-    static Path path(URI uri) {
-        String scheme = hadoops(uri.getScheme(), settings());
-        return new Path(
-                scheme.equals(uri.getScheme())
-                        ? uri
-                        : URI.create(scheme
-                                + uri.toString().substring(uri.getScheme().length())));
+    /** A file system is named in the settings, or its jar registers it as a service. Every access to a path asks this. */
+    private boolean isRegistered(String scheme) {
+        return registered.computeIfAbsent(new Key(scheme, null, settings()), key -> {
+            Configuration configuration = configuration(key.settings());
+            try {
+                return configuration.get("fs." + scheme + ".impl") != null
+                        || FileSystem.getFileSystemClass(scheme, configuration) != null;
+            } catch (IOException e) {
+                return false;
+            }
+        });
     }
 
-    /** {@code s3://} is what Amazon's own services write for the same files, unless somebody has set up another meaning. */
-    private static String hadoops(String scheme, Map<String, String> settings) {
-        boolean isS3 = scheme.equals("s3") || scheme.equals("s3n");
-        return isS3 && !settings.containsKey("fs." + scheme + ".impl") ? "s3a" : scheme;
+    /** The path under the name that its file system has for itself, which may have another scheme. */
+    static Path path(FileSystem system, URI uri) {
+        return system.makeQualified(new Path(null, null, uri.getPath()));
+    }
+
+    /** {@code s3://} and {@code s3n://} mean {@code s3a://}, unless the settings name a class for them. */
+    private static URI resolveAlias(URI uri, Configuration configuration) {
+        String scheme = uri.getScheme();
+        return S3_ALIASES.contains(scheme) && configuration.get("fs." + scheme + ".impl") == null
+                ? URI.create("s3a" + uri.toString().substring(scheme.length()))
+                : uri;
     }
 
     /**
@@ -71,7 +84,7 @@ final class FileSystems {
      * @throws EngineException saying what to add to the class path
      */
     FileSystem of(FilePath path) throws IOException {
-        URI uri = path(path.uri()).toUri();
+        URI uri = path.uri();
         Key key = new Key(uri.getScheme(), uri.getAuthority(), settings());
         FileSystem known = opened.get(key);
         if (known != null) {
@@ -84,13 +97,16 @@ final class FileSystems {
         }
     }
 
-    private static FileSystem open(URI uri, Map<String, String> settings) {
+    private static FileSystem open(URI named, Map<String, String> settings) {
+        Configuration configuration = configuration(settings);
+        URI uri = resolveAlias(named, configuration);
         // Hadoop and the libraries below it look for classes where the thread does, which is the program's own.
         Thread thread = Thread.currentThread();
         ClassLoader loader = thread.getContextClassLoader();
         thread.setContextClassLoader(FileSystems.class.getClassLoader());
         try {
-            return FileSystem.newInstance(uri, configuration(settings));
+            KerberosLogin.enableIfConfigured(configuration);
+            return FileSystem.newInstance(uri, configuration);
         } catch (UnsupportedFileSystemException | NoClassDefFoundError e) {
             throw missing(uri, e);
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package io.evenkeel.internal.hadoop;
 import io.evenkeel.internal.store.FilePath;
 import io.evenkeel.internal.store.FileStatus;
 import io.evenkeel.internal.store.NewFile;
+import io.evenkeel.internal.store.ParallelCalls;
 import io.evenkeel.internal.store.PendingFile;
 import io.evenkeel.internal.store.RangedFile;
 import io.evenkeel.internal.store.RemoteStore;
@@ -12,7 +13,9 @@ import java.nio.file.NotDirectoryException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -24,6 +27,8 @@ import org.apache.hadoop.fs.Path;
  * is S3, and elsewhere under other names, from which they are renamed. Thread-safe.
  */
 public final class HadoopStore implements RemoteStore {
+
+    private static final int TOUCH_ATTEMPTS = 3;
 
     private final FileSystems systems = new FileSystems();
 
@@ -40,7 +45,7 @@ public final class HadoopStore implements RemoteStore {
         FileSystem system = systems.of(path);
         try {
             return Optional.of(status(
-                    path, Failures.translated(path, () -> system.getFileStatus(FileSystems.path(path.uri())))));
+                    path, Failures.translated(path, () -> system.getFileStatus(FileSystems.path(system, path.uri())))));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
@@ -59,9 +64,12 @@ public final class HadoopStore implements RemoteStore {
     @Override
     public List<FileStatus> list(FilePath directory, Predicate<String> names) throws IOException {
         FileSystem system = systems.of(directory);
-        Path path = FileSystems.path(directory.uri());
+        Path path = FileSystems.path(system, directory.uri());
         List<FileStatus> found = new ArrayList<>();
         for (org.apache.hadoop.fs.FileStatus entry : Failures.translated(directory, () -> system.listStatus(path))) {
+            if (DeletedFiles.isMarkerOf(path, entry)) {
+                return List.of();
+            }
             if (entry.isFile()
                     && entry.getPath().toUri().getPath().equals(path.toUri().getPath())) {
                 throw new NotDirectoryException(directory.toString());
@@ -82,7 +90,7 @@ public final class HadoopStore implements RemoteStore {
                 path,
                 () -> new StreamedFile(
                         expected,
-                        StreamedFile.await(system.openFile(FileSystems.path(path.uri()))
+                        StreamedFile.await(system.openFile(FileSystems.path(system, path.uri()))
                                 .opt("fs.option.openfile.length", Long.toString(expected.size()))
                                 .build())));
     }
@@ -90,60 +98,92 @@ public final class HadoopStore implements RemoteStore {
     @Override
     public NewFile create(FilePath output, String name) throws IOException {
         FileSystem system = systems.of(output);
-        return UploadedFile.isPossible(system)
+        return Uploads.areSupported(system)
                 ? new UploadedFile(system, output.resolve(name))
                 : RenamedFile.create(system, output, name);
     }
 
     @Override
     public void publish(Collection<PendingFile> files) throws IOException {
-        List<PendingFile> uploaded = new ArrayList<>();
-        for (PendingFile file : files) {
-            if (UploadedFile.isOne(file)) {
-                uploaded.add(file);
+        Map<Optional<FilePath>, PendingFile> onePerDirectory = new HashMap<>();
+        files.stream()
+                .filter(file -> !Uploads.isUpload(file))
+                .forEach(file -> onePerDirectory.put(FilePath.of(file.place()).parent(), file));
+        forEach(onePerDirectory.values(), RenamedFile::createParent);
+        forEach(files, (system, file) -> {
+            if (Uploads.isUpload(file)) {
+                Uploads.complete(system, file);
             } else {
-                RenamedFile.publish(systems.of(FilePath.of(file.place())), file);
+                RenamedFile.publish(system, file);
             }
-        }
-        if (!uploaded.isEmpty()) {
-            UploadedFile.publish(systems.of(FilePath.of(uploaded.get(0).place())), uploaded);
-        }
+        });
     }
 
     @Override
-    public void abandon(FilePath output) throws IOException {
-        FilePath waiting = output.resolve(RenamedFile.DIRECTORY);
-        FileSystem system = systems.of(output);
-        if (!UploadedFile.isPossible(system)) {
-            deleteDirectory(waiting);
-            return;
-        }
-        if (look(waiting).isPresent()) {
-            // One by one, since the removal of a directory would leave a mark for the one that it was in.
-            deleteFiles(
-                    output,
-                    list(waiting, name -> true).stream().map(FileStatus::path).toList());
-        }
-        UploadedFile.abandonAll(system, output);
+    public void touch(FilePath file) throws IOException {
+        FileSystem system = systems.of(file);
+        Path path = FileSystems.path(system, file.uri());
+        Failures.translated(file, () -> {
+            // Another process may be creating the same file, or deleting it or its empty directory.
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    system.create(path, false).close();
+                    return true;
+                } catch (IOException e) {
+                    if (system.exists(path)) {
+                        return true;
+                    }
+                    if (attempt == TOUCH_ATTEMPTS) {
+                        throw e;
+                    }
+                }
+            }
+        });
     }
 
     @Override
-    public void deleteFiles(FilePath output, Collection<FilePath> files) throws IOException {
+    public List<PendingFile> listUploads(FilePath directory) throws IOException {
+        FileSystem system = systems.of(directory);
+        return Uploads.areSupported(system)
+                ? Failures.translated(directory, () -> Uploads.list(system, directory))
+                : List.of();
+    }
+
+    @Override
+    public void abortUploads(Collection<PendingFile> uploads) throws IOException {
+        forEach(uploads, Uploads::abort);
+    }
+
+    /** An operation on a pending file. */
+    @FunctionalInterface
+    private interface FileAction {
+        void run(FileSystem system, PendingFile file) throws IOException;
+    }
+
+    /** Runs in parallel. The files are in one store, which the calling thread opens with its own credentials. */
+    private void forEach(Collection<PendingFile> files, FileAction action) throws IOException {
         if (!files.isEmpty()) {
-            FileSystem system = systems.of(output);
-            List<Path> paths =
-                    files.stream().map(file -> FileSystems.path(file.uri())).toList();
-            Failures.translated(output, () -> {
-                DeletedFiles.delete(system, FileSystems.path(output.uri()), paths);
+            FileSystem system = systems.of(FilePath.of(files.iterator().next().place()));
+            ParallelCalls.forEach(
+                    files,
+                    file -> Failures.translated(FilePath.of(file.place()), () -> {
+                        action.run(system, file);
+                        return true;
+                    }));
+        }
+    }
+
+    @Override
+    public void deleteFiles(FilePath top, Collection<FilePath> files) throws IOException {
+        if (!files.isEmpty()) {
+            FileSystem system = systems.of(top);
+            List<Path> paths = files.stream()
+                    .map(file -> FileSystems.path(system, file.uri()))
+                    .toList();
+            Failures.translated(top, () -> {
+                DeletedFiles.delete(system, FileSystems.path(system, top.uri()), paths);
                 return true;
             });
         }
-    }
-
-    @Override
-    public void deleteDirectory(FilePath directory) throws IOException {
-        FileSystem system = systems.of(directory);
-        Path path = FileSystems.path(directory.uri());
-        boolean unused = Failures.translated(directory, () -> system.delete(path, true)); // or not there
     }
 }

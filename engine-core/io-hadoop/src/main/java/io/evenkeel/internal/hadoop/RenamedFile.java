@@ -3,20 +3,26 @@ package io.evenkeel.internal.hadoop;
 import io.evenkeel.internal.store.FilePath;
 import io.evenkeel.internal.store.NewFile;
 import io.evenkeel.internal.store.PendingFile;
-import io.evenkeel.internal.store.StorePath;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
-import java.nio.file.FileAlreadyExistsException;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 
 /** A new file that is written under another name, in a directory of the output that inputs leave out. Confined to one thread. */
 final class RenamedFile extends NewFile {
 
-    /** Where they wait, in the output. */
-    static final String DIRECTORY = "_temporary";
+    private static final String TEMPORARY = "_temporary";
+
+    /** A directory of their own keeps the listings of the commit protocol short. */
+    private static final String DIRECTORY = TEMPORARY + "/files";
+
+    private static final Pattern STAGED = Pattern.compile("(.*/)" + TEMPORARY + "/(?:files/)?[^/]+");
 
     private final FileSystem system;
     private final FilePath place;
@@ -37,7 +43,7 @@ final class RenamedFile extends NewFile {
                 system,
                 output.resolve(name),
                 waiting,
-                Failures.translated(waiting, () -> system.create(FileSystems.path(waiting.uri()), false)));
+                Failures.translated(waiting, () -> system.create(FileSystems.path(system, waiting.uri()), false)));
     }
 
     @Override
@@ -70,36 +76,57 @@ final class RenamedFile extends NewFile {
     @Override
     public void discard() throws IOException {
         try (stream) {
-            boolean unused = system.delete(FileSystems.path(waiting.uri()), false); // or not there
+            boolean unused = system.delete(FileSystems.path(system, waiting.uri()), false); // or not there
         }
     }
 
-    /** Whether a file lies where those wait that are for a directory above the place: nothing else is moved. */
-    private static boolean isFor(FilePath waiting, FilePath place) {
-        FilePath directory = waiting.parent().orElse(waiting);
-        return directory.name().equals(DIRECTORY)
-                && place instanceof StorePath file
-                && directory.parent().orElse(directory) instanceof StorePath output
-                && file.isBelow(output);
+    /** Creates the directory of a file that is still pending. */
+    static void createParent(FileSystem system, PendingFile file) throws IOException {
+        if (system.exists(FileSystems.path(system, URI.create(file.ticket())))) {
+            boolean unused =
+                    system.mkdirs(FileSystems.path(system, file.place()).getParent()); // the rename shows a failure
+        }
     }
 
-    /** Renames a file, unless somebody has done so before. */
+    /** Renames a file, unless that has been done. */
     static void publish(FileSystem system, PendingFile file) throws IOException {
-        FilePath place = FilePath.of(file.place());
-        FilePath waiting = FilePath.of(URI.create(file.ticket()).normalize());
-        if (!isFor(waiting, place)) {
-            throw new IOException(waiting + " is no file that waits to become " + place);
+        Path from = FileSystems.path(system, URI.create(file.ticket()));
+        Path to = FileSystems.path(system, file.place());
+        Matcher staged = STAGED.matcher(from.toUri().getPath());
+        if (!staged.matches() || !to.toUri().getPath().startsWith(staged.group(1))) {
+            throw new IOException(from + " is no file that waits to become " + to);
         }
-        Path from = FileSystems.path(waiting.uri());
-        Path to = FileSystems.path(file.place());
-        boolean isDone = Failures.translated(place, () -> {
-            if (!system.exists(from)) {
-                return system.getFileStatus(to).getLen() == file.bytes();
+        for (boolean isRetry = false; ; isRetry = true) {
+            IOException failure = new IOException(from + " cannot be renamed to " + to);
+            try {
+                if (system.rename(from, to)) {
+                    return;
+                }
+            } catch (IOException e) {
+                failure = e;
             }
-            return (system.mkdirs(to.getParent()) && system.rename(from, to)) || !system.exists(from);
-        });
-        if (!isDone) {
-            throw new FileAlreadyExistsException(place.toString());
+            // Both exist if a store that renames by copying was interrupted.
+            boolean isPending = system.exists(from);
+            if (isPublished(system, file)) {
+                return;
+            }
+            if (!isPending) {
+                throw new FileNotFoundException(from.toString());
+            }
+            if (isRetry) {
+                throw failure;
+            }
+            createParent(system, file); // another process may have deleted it as empty
+        }
+    }
+
+    /** Whether the file is at its final path. */
+    static boolean isPublished(FileSystem system, PendingFile file) throws IOException {
+        try {
+            FileStatus status = system.getFileStatus(FileSystems.path(system, file.place()));
+            return status.isFile() && status.getLen() == file.bytes();
+        } catch (FileNotFoundException e) {
+            return false;
         }
     }
 }

@@ -3,88 +3,129 @@ package io.evenkeel.internal.hadoop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.file.SaveMode;
 import io.evenkeel.internal.store.FilePath;
 import io.evenkeel.internal.store.StoreContract;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
-import org.apache.hadoop.conf.Configuration;
-import org.awaitility.Awaitility;
+import org.apache.hadoop.fs.FSDataOutputStream;
+import org.apache.hadoop.fs.permission.FsPermission;
+import org.apache.hadoop.hdfs.DistributedFileSystem;
+import org.apache.hadoop.util.Progressable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** HDFS, by a cluster of one node in a process of its own; {@code evenkeel.test.hdfs} is the directory of its jars. */
+/** A real HDFS. */
 @Tag("hdfs")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HdfsStoreTest extends StoreContract {
 
+    private static final KillSwitch PROCESS = new KillSwitch();
+
+    private final CommitChecks checks = new CommitChecks(this::directory);
     private Path scratch;
-    private Process cluster;
-    private String address;
+    private HdfsCluster cluster;
+
+    /** The client of a process that can die. */
+    public static final class Mortal extends DistributedFileSystem {
+
+        private static void change() throws IOException {
+            if (PROCESS.isDead()) {
+                throw new IOException("the process is dead");
+            }
+        }
+
+        @Override
+        public FSDataOutputStream create(
+                org.apache.hadoop.fs.Path path,
+                FsPermission permission,
+                boolean overwrite,
+                int bufferSize,
+                short replication,
+                long blockSize,
+                Progressable progress)
+                throws IOException {
+            change();
+            FSDataOutputStream created =
+                    super.create(path, permission, overwrite, bufferSize, replication, blockSize, progress);
+            change(); // leaves the file open
+            return created;
+        }
+
+        @Override
+        public boolean rename(org.apache.hadoop.fs.Path from, org.apache.hadoop.fs.Path to) throws IOException {
+            change();
+            return super.rename(from, to);
+        }
+
+        @Override
+        public boolean delete(org.apache.hadoop.fs.Path path, boolean recursive) throws IOException {
+            change();
+            return super.delete(path, recursive);
+        }
+
+        @Override
+        public boolean mkdirs(org.apache.hadoop.fs.Path path, FsPermission permission) throws IOException {
+            change();
+            return super.mkdirs(path, permission);
+        }
+    }
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
         scratch = directory;
-        Path written = directory.resolve("core-site.xml");
-        cluster = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("evenkeel.test.hdfs") + "/*",
-                        "org.apache.hadoop.test.MiniDFSClusterManager",
-                        "-datanodes",
-                        "1",
-                        "-format",
-                        "-D",
-                        "hdfs.minidfs.basedir=" + directory.resolve("node"),
-                        "-writeConfig",
-                        written.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("said").toFile())
-                .start();
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(2))
-                .until(() -> !cluster.isAlive()
-                        || (Files.exists(written)
-                                && Files.readString(written).strip().endsWith("</configuration>")));
-        assertThat(cluster.isAlive()).as(() -> said(directory)).isTrue();
-        Configuration configuration = new Configuration(false);
-        configuration.addResource(new org.apache.hadoop.fs.Path(written.toUri()));
-        address = configuration.get("fs.defaultFS");
-    }
-
-    private static String said(Path directory) {
-        try {
-            return Files.readString(directory.resolve("said"));
-        } catch (IOException e) {
-            return e.toString();
-        }
+        cluster = HdfsCluster.start(directory, Map.of(), Map.of());
+        System.setProperty("spark.hadoop.fs.hdfs.impl", Mortal.class.getName());
+        // Closing a file otherwise often sleeps for 400 ms.
+        System.setProperty("spark.hadoop.dfs.client.block.write.locateFollowingBlock.initial.delay.ms", "10");
+        System.setProperty("spark.hadoop.dfs.client.block.write.locateFollowingBlock.retries", "12");
     }
 
     @AfterAll
-    void stop() throws InterruptedException {
-        int unused = cluster.destroyForcibly().waitFor();
+    void stop() {
+        cluster.close();
     }
 
     @Override
     protected FilePath directory() {
-        return FilePath.of(address + "/" + UUID.randomUUID());
+        return FilePath.of(cluster.address() + "/" + UUID.randomUUID());
     }
 
     @Test
-    void jobsWriteAndReplace() {
-        String output = address + "/jobs/out";
+    void jobsWriteAndReplaceByBothProtocols() {
         try (EngineSession session = S3Server.session(scratch, Map.of())) {
-            for (int rows : new int[] {1000, 10}) {
-                session.range(0, rows).writeText(output).overwrite(true).save();
-                assertThat(session.textFile(output).count()).isEqualTo(rows);
+            int rows = 1000;
+            for (String address : new String[] {cluster.address(), cluster.webAddress(), cluster.address()}) {
+                session.range(0, --rows)
+                        .writeText(address + "/jobs/out")
+                        .overwrite(true)
+                        .save();
+                assertThat(session.textFile(address + "/jobs/out").count()).isEqualTo(rows);
             }
         }
+    }
+
+    @Test
+    void ofTwoThreadsOneCommits() throws Exception {
+        checks.raceThreads(100);
+    }
+
+    @Test
+    void readersDuringACommitSucceed() throws Exception {
+        checks.readDuringCommits(20);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OVERWRITE", "OVERWRITE_PARTITIONS", "APPEND"})
+    void aDailyJobKilledAtAnyPointLeavesEveryDayOnce(SaveMode mode) throws Exception {
+        checks.killAtEveryChange(mode, PROCESS);
     }
 }

@@ -9,9 +9,11 @@ import io.evenkeel.internal.store.RemoteStore;
 import io.evenkeel.internal.store.StoreContract;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.RawLocalFileSystem;
@@ -66,6 +68,23 @@ class RenamingStoreTest extends StoreContract {
         assertThatThrownBy(() -> ((RemoteStore) other.store()).publish(List.of(wrong)))
                 .hasMessageContaining("no file that waits");
         assertThat(directory.resolve("other")).hasContent("kept");
+    }
+
+    @Test
+    void theClassThatCoreSiteNamesServesTheSchemeS3() throws Exception {
+        Files.writeString(
+                directory.resolve("core-site.xml"),
+                "<configuration><property><name>fs.s3.impl</name><value>" + Disk.class.getName()
+                        + "</value></property></configuration>");
+        String output = "s3://bucket" + directory + "/out";
+        // If S3A were chosen, it would fail without looking for credentials.
+        Map<String, String> properties = Map.of("spark.hadoop.fs.s3a.impl", "none");
+        ProcessBuilder program = Jvms.program(CountingProgram.class, properties, directory.toString(), output);
+        program.environment().put("HADOOP_CONF_DIR", directory.toString());
+        assertThat(program.start().getInputStream())
+                .asString(StandardCharsets.UTF_8)
+                .contains("has 100 rows");
+        assertThat(directory.resolve("out/_SUCCESS")).exists();
     }
 
     @BeforeEach

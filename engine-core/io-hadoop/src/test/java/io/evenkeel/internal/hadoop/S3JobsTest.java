@@ -11,20 +11,14 @@ import io.evenkeel.file.Compression;
 import io.evenkeel.file.SaveMode;
 import io.evenkeel.parquet.ParquetFiles;
 import io.evenkeel.record.Pair;
-import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
@@ -204,13 +198,9 @@ class S3JobsTest {
     void aKilledProgramLeavesNothingThatIsSeen() throws Exception {
         String output = "s3a://bucket/killed";
         Path stands = scratch.resolve("stands");
-        List<String> command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1"));
-        server.settings(S3Server.SECRET).forEach((key, value) -> command.add("-D" + key + "=" + value));
-        command.addAll(List.of("-cp", classPath(), EndingProgram.class.getName(), output, stands.toString()));
-        command.add(Files.createDirectory(scratch.resolve("of-the-program")).toString());
-        Process program = new ProcessBuilder(command)
-                .redirectErrorStream(true)
+        String local = Files.createDirectory(scratch.resolve("of-the-program")).toString();
+        Process program = Jvms.program(
+                        EndingProgram.class, server.settings(S3Server.SECRET), output, stands.toString(), local)
                 .redirectOutput(scratch.resolve("said").toFile())
                 .start();
         try {
@@ -228,11 +218,46 @@ class S3JobsTest {
         assertThat(server.files().listMultipartUploads("bucket")).isEmpty();
     }
 
-    /** Where the classes of the tests are, also if it is not the JVM's own class path that has them. */
-    private static String classPath() {
-        return S3JobsTest.class.getClassLoader() instanceof URLClassLoader loader
-                ? Arrays.stream(loader.getURLs()).map(URL::getPath).collect(Collectors.joining(File.pathSeparator))
-                : System.getProperty("java.class.path");
+    @Test
+    void writesWithoutMultipartUploads() {
+        String setting = "spark.hadoop.fs.s3a.bucket.single.multipart.uploads.enabled";
+        server.files().createContainerInLocation(null, "single");
+        System.setProperty(setting, "false");
+        try {
+            for (int rows : new int[] {9, 5}) {
+                session.range(0, rows)
+                        .writeText("s3a://single/out")
+                        .overwrite(true)
+                        .save();
+                assertThat(session.textFile("s3a://single/out").count()).isEqualTo(rows);
+            }
+        } finally {
+            System.clearProperty(setting);
+        }
+        assertThat(server.files().list("single", ListContainerOptions.Builder.recursive()))
+                .noneMatch(file -> file.getName().contains("_temporary"));
+    }
+
+    @Test
+    void anOverwriteRemovesTheDirectoryMarkersOfOtherWriters() {
+        for (String key : List.of("marked/year=1/", "marked/year=2/")) {
+            server.files()
+                    .putBlob(
+                            "bucket",
+                            server.files().blobBuilder(key).payload(new byte[0]).build());
+        }
+        server.files()
+                .putBlob(
+                        "bucket",
+                        server.files()
+                                .blobBuilder("marked/year=2/a")
+                                .payload("x")
+                                .build());
+        sales().writeCsv("s3a://bucket/marked")
+                .partitionBy("day")
+                .overwrite(true)
+                .saveRecords(Sale.class);
+        assertThat(names("marked")).noneMatch(name -> name.startsWith("year"));
     }
 
     @Test

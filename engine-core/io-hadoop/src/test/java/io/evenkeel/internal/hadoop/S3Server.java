@@ -2,16 +2,22 @@ package io.evenkeel.internal.hadoop;
 
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.SessionBuilder;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import org.gaul.s3proxy.AuthenticationType;
 import org.gaul.s3proxy.S3Proxy;
 import org.gaul.s3proxy.nio2blob.TransientNio2BlobApiMetadata;
 import org.jclouds.ContextBuilder;
 import org.jclouds.blobstore.BlobStore;
 import org.jclouds.blobstore.BlobStoreContext;
+import org.jclouds.rest.AuthorizationException;
 
 /** A server with the protocol of S3 on this machine, with files in memory. Whoever starts it closes it. */
 final class S3Server implements AutoCloseable {
@@ -19,10 +25,14 @@ final class S3Server implements AutoCloseable {
     static final String KEY = "evenkeel-test";
     static final String SECRET = "hush-hush-hush";
 
+    private static final Pattern CHANGE = Pattern.compile("put|copy|remove|initiate|upload|complete|abort");
+
     private final BlobStoreContext context;
     private final S3Proxy proxy;
+    private final KillSwitch clients;
 
-    private S3Server(BlobStoreContext context, S3Proxy proxy) {
+    private S3Server(BlobStoreContext context, S3Proxy proxy, KillSwitch clients) {
+        this.clients = clients;
         this.context = context;
         this.proxy = proxy;
     }
@@ -31,14 +41,38 @@ final class S3Server implements AutoCloseable {
         BlobStoreContext context = ContextBuilder.newBuilder(new TransientNio2BlobApiMetadata())
                 .credentials("a", "b")
                 .buildView(BlobStoreContext.class);
+        KillSwitch clients = new KillSwitch();
         S3Proxy proxy = S3Proxy.builder()
-                .blobStore(context.getBlobStore())
+                .blobStore(guarded(context.getBlobStore(), clients))
                 .endpoint(URI.create("http://127.0.0.1:0"))
                 .ignoreUnknownHeaders(true) // checksums of requests that delete
                 .awsAuthentication(AuthenticationType.AWS_V4, KEY, SECRET)
                 .build();
         proxy.start();
-        return new S3Server(context, proxy);
+        return new S3Server(context, proxy, clients);
+    }
+
+    /** Also makes each request atomic, as it is in S3 and is not in S3Proxy's store. */
+    private static BlobStore guarded(BlobStore store, KillSwitch clients) {
+        InvocationHandler handler = (self, method, arguments) -> {
+            if (CHANGE.matcher(method.getName()).lookingAt() && clients.isDead()) {
+                throw new AuthorizationException("the process is dead");
+            }
+            try {
+                synchronized (store) {
+                    return method.invoke(store, arguments);
+                }
+            } catch (InvocationTargetException e) {
+                throw Objects.requireNonNullElse(e.getCause(), e);
+            }
+        };
+        return (BlobStore)
+                Proxy.newProxyInstance(BlobStore.class.getClassLoader(), new Class<?>[] {BlobStore.class}, handler);
+    }
+
+    /** Makes requests that change something fail. */
+    KillSwitch clients() {
+        return clients;
     }
 
     /** What it keeps, past the protocol. */

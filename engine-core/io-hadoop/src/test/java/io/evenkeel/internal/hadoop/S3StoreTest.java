@@ -1,16 +1,25 @@
 package io.evenkeel.internal.hadoop;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.file.SaveMode;
 import io.evenkeel.internal.store.FilePath;
 import io.evenkeel.internal.store.StoreContract;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** S3, by uploads that are completed. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class S3StoreTest extends StoreContract {
 
+    private final CommitChecks checks = new CommitChecks(this::directory);
     private S3Server server;
 
     @BeforeAll
@@ -28,5 +37,51 @@ class S3StoreTest extends StoreContract {
     @Override
     protected FilePath directory() {
         return FilePath.of("s3a://contract/" + UUID.randomUUID());
+    }
+
+    @Test
+    void partsGrowUntilTheLargestObjectFits() {
+        assertThat(UploadedFile.partBytes(1000)).isEqualTo(16 << 20);
+        assertThat(IntStream.rangeClosed(1, 10_000)
+                        .mapToLong(UploadedFile::partBytes)
+                        .sum())
+                .isGreaterThan(5_000_000_000_000L);
+    }
+
+    @Test
+    void ofTwoThreadsOneCommits() throws Exception {
+        checks.raceThreads(4);
+    }
+
+    @Test
+    @Tag("faults")
+    void ofTwoThreadsOneCommitsInEveryRound() throws Exception {
+        checks.raceThreads(100);
+    }
+
+    @Test
+    @Tag("faults")
+    void ofTwoProcessesOneCommitsInEveryRound() throws Exception {
+        checks.raceProcesses(100, server.settings(S3Server.SECRET));
+    }
+
+    @Test
+    @Tag("faults")
+    void readersDuringACommitSucceed() throws Exception {
+        checks.readDuringCommits(10);
+    }
+
+    @ParameterizedTest
+    @Tag("faults")
+    @CsvSource({"OVERWRITE,true", "OVERWRITE_PARTITIONS,true", "APPEND,true", "OVERWRITE_PARTITIONS,false"})
+    void aDailyJobKilledAtAnyPointLeavesEveryDayOnce(SaveMode mode, String multipart) throws Exception {
+        String setting = "spark.hadoop.fs.s3a.multipart.uploads.enabled";
+        System.setProperty(setting, multipart);
+        try {
+            checks.killAtEveryChange(mode, server.clients());
+        } finally {
+            System.clearProperty(setting);
+            server.clients().revive();
+        }
     }
 }
