@@ -1,5 +1,7 @@
 package io.evenkeel.dataset;
 
+import io.evenkeel.internal.config.SparkResultSettings.Use;
+import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.error.EngineException;
@@ -128,21 +130,25 @@ public final class EngineSession implements AutoCloseable {
 
     /** The same with a say in how the text is read. */
     public TextReader text(String path) {
+        SparkResultSettings.check(configuration, Use.READ_FILES, Use.READ_TEXT);
         return new TextReader(this, path);
     }
 
     /** CSV files, named as text files are; says then how they are read. */
     public CsvReader csv(String path) {
+        SparkResultSettings.check(configuration, Use.READ_FILES);
         return new CsvReader(this, path);
     }
 
     /** Files with JSON objects, one on each line, named as text files are; says then how they are read. */
     public JsonReader json(String path) {
+        SparkResultSettings.check(configuration, Use.READ_FILES);
         return new JsonReader(this, path);
     }
 
     /** Files as they are, named as text files are: whole, or as records of fixed length. */
     public BinaryReader binary(String path) {
+        SparkResultSettings.check(configuration, Use.READ_FILES);
         return new BinaryReader(this, path);
     }
 
@@ -516,6 +522,8 @@ public final class EngineSession implements AutoCloseable {
             runner.run(optimized, action, partitions, site, results);
             materializations.afterJob(optimized);
             kept.tellChanges();
+        } catch (EngineException e) {
+            throw SparkResultSettings.explain(configuration, e);
         } finally {
             Reference.reachabilityFence(plan); // the optimizer's decisions last as long as the original plan
         }

@@ -1,5 +1,7 @@
 package io.evenkeel.dataset;
 
+import io.evenkeel.internal.config.SparkResultSettings.Use;
+import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.Compression;
@@ -63,6 +65,7 @@ record FileSave<T>(
      * @param fields the names of the values of rows that are lists or arrays
      */
     void run(RowFormat<T> format, List<String> fields, CallSite site) {
+        checkSparkSettings(format);
         RowPath<T> path = new RowPath<>(partitionColumns, fields);
         MovingPositions positions = MovingPositions.of(rows.node);
         JobOutput output = prepare(format, positions);
@@ -79,6 +82,14 @@ record FileSave<T>(
         } catch (RuntimeException | Error e) {
             output.abort(e);
             throw e;
+        }
+    }
+
+    private void checkSparkSettings(RowFormat<T> format) {
+        if (format.suffix().endsWith(".csv")) {
+            SparkResultSettings.check(rows.session.configuration(), Use.WRITE_CSV);
+        } else if (format.suffix().endsWith(".parquet")) {
+            SparkResultSettings.check(rows.session.configuration(), Use.WRITE_PARQUET);
         }
     }
 

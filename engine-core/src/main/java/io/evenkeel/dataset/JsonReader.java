@@ -1,5 +1,7 @@
 package io.evenkeel.dataset;
 
+import io.evenkeel.internal.config.SparkResultSettings.Use;
+import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.file.BadRow;
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.event.LeftOutRows;
@@ -150,6 +152,7 @@ public final class JsonReader {
      *     components
      */
     public <R> Dataset<R> records(Class<R> type) {
+        SparkResultSettings.check(session.configuration(), Use.READ_RECORDS);
         return session.source(
                 JsonFileSource.ofRecords(path, options, times, type, where, badRows), CallSites.of("records"));
     }

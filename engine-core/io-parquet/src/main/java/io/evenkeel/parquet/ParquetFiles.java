@@ -1,5 +1,7 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.internal.config.SparkResultSettings.Use;
+import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 
@@ -19,6 +21,7 @@ public final class ParquetFiles {
 
     /** Files, named as text files are: a file, a directory, a glob, or several of these; says then how they are read. */
     public static ParquetInput read(EngineSession session, String path) {
+        SparkResultSettings.check(session.configuration(), Use.READ_FILES, Use.READ_PARQUET);
         return new ParquetInput(session, path);
     }
 

@@ -1,5 +1,8 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.error.EngineException;
+import io.evenkeel.internal.config.SparkResultSettings.Use;
+import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.Condition;
@@ -56,6 +59,7 @@ public final class ParquetInput {
      *     or one of another type; the message names file, column and type
      */
     public <R> Dataset<R> records(Class<R> type) {
+        SparkResultSettings.check(session.configuration(), Use.READ_RECORDS);
         RowShape.OfRecords<R> shape = new RowShape.OfRecords<>(type);
         return read(
                 files -> SchemaChecks.checked(shape, files),
@@ -91,6 +95,7 @@ public final class ParquetInput {
 
     private <R> Dataset<R> read(Function<Footers, RowShape<R>> shape, Optional<Condition> selection) {
         TextSettings settings = TextSettings.from(session.configuration());
+        try {
         return session.read(ParquetSource.of(
                 path,
                 shape,
@@ -98,5 +103,8 @@ public final class ParquetInput {
                 minPartitions,
                 settings.minSplitSize().bytes(),
                 settings.maxSplitSize().bytes()));
+        } catch (EngineException e) {
+            throw SparkResultSettings.explain(session.configuration(), e);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.config;
 
+import java.util.Set;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import java.io.IOException;
@@ -27,6 +28,13 @@ public record ConfigurationLayer(String origin, Map<String, String> values) {
     private static final String TEST_FAMILY = "evenkeel.test.";
 
     private static final String TEST_ROOT = "evenkeel.root";
+
+    /** The origin of {@link #ofSparkProperties}. */
+    static final String SPARK_PROPERTIES = "Spark's system properties";
+
+    /** Spark settings that change results and are implemented, as aliases. */
+    private static final Set<String> HONOURED =
+            Set.of("spark.sql.sources.partitionOverwriteMode", "spark.sql.session.timeZone");
 
     /** Copies the values. */
     public ConfigurationLayer {
@@ -83,6 +91,23 @@ public record ConfigurationLayer(String origin, Map<String, String> values) {
             }
         }
         return new ConfigurationLayer("spark-submit", values);
+    }
+
+    /**
+     * Returns the system properties that are Spark settings and change the result of an operation. {@code spark-submit} and the
+     * launcher pass them this way, and Spark itself reads them from {@code -D} flags.
+     */
+    public static ConfigurationLayer ofSparkProperties(Properties properties) {
+        Map<String, String> values = new TreeMap<>();
+        for (String key : properties.stringPropertyNames()) {
+            boolean changesOperation = SparkResultSettings.find(key)
+                    .filter(rule -> rule.use() != SparkResultSettings.Use.START)
+                    .isPresent();
+            if (changesOperation || HONOURED.contains(key)) {
+                values.put(key, properties.getProperty(key));
+            }
+        }
+        return new ConfigurationLayer(SPARK_PROPERTIES, values);
     }
 
     /**

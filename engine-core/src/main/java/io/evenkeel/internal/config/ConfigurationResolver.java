@@ -63,8 +63,14 @@ public final class ConfigurationResolver {
             if (setting == null && isOfStores(name)) {
                 continue;
             }
+            Optional<SparkResultSettings.Rule> rule = SparkResultSettings.find(name);
+            if (setting == null && rule.isPresent()) {
+                checkResultSetting(rule.get(), name, value, layer, notices);
+                values.put(name, value);
+                continue;
+            }
             if (setting == null) {
-                notices.add(name, withoutEqual(name, value, layer));
+                notices.add(name, withoutEqual(name, layer));
                 continue;
             }
             Optional<Alias> alias = setting.alias(name);
@@ -101,12 +107,23 @@ public final class ConfigurationResolver {
                 .toList();
     }
 
-    /** Why a name of Spark's that no setting here has may be left out. */
-    private String withoutEqual(String name, String value, ConfigurationLayer layer) {
-        SparkOnly.refusal(name, value).ifPresent(reason -> {
+    /** Most of these settings are rejected later, by the operation that they would change. */
+    private static void checkResultSetting(
+            SparkResultSettings.Rule rule, String name, String value, ConfigurationLayer layer, Notices notices) {
+        if (rule.accepts(value)) {
+            return;
+        }
+        if (rule.use() == SparkResultSettings.Use.START) {
             throw new EngineException(
-                    ErrorCode.INVALID_CONFIGURATION, name + "=" + value + " (" + layer.origin() + "): " + reason);
-        });
+                    ErrorCode.INVALID_CONFIGURATION, name + "=" + value + " (" + layer.origin() + "): " + rule.remedy());
+        }
+        if (!layer.origin().equals(ConfigurationLayer.SPARK_PROPERTIES)) { // the launcher has printed these notices
+            notices.add(name + "=" + value, "an error " + rule.use().when() + ": " + rule.remedy());
+        }
+    }
+
+    /** Why a name of Spark's that no setting here has may be left out. */
+    private String withoutEqual(String name, ConfigurationLayer layer) {
         if (!name.startsWith(SettingCatalog.SPARK_FAMILY) || catalog.isNearlyKnown(name)) {
             throw unknown(name, layer);
         }

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * Settings of Spark's that have no equal here: what holds instead, and what to do. They are left out with a notice, so that
- * a {@code spark-defaults.conf} can be used as it is; the few without which the result may be another are refused.
+ * a {@code spark-defaults.conf} can be used as it is. Those that change results are in {@link SparkResultSettings}.
  */
 public final class SparkOnly {
 
@@ -38,8 +38,13 @@ public final class SparkOnly {
           archives*
         pages are for browsers of this machine: see evenkeel.ui.enabled, and 'evenkeel history' for event logs
           api* app* driver.log* eventLog* extraListeners* history* log* metrics* plugins* taskMetrics* ui*
-        a damaged or missing file fails the job: leave it out of the input
-          files.ignore* sql.files.ignore*
+        the rows are the same, but files are laid out by the options of their writer, such as compression(…)
+          sql.parquet.compression.codec sql.parquet.writeLegacyFormat sql.parquet.datetimeRebaseModeInWrite
+          sql.parquet.int96RebaseModeInWrite sql.files.maxRecordsPerFile sql.jsonGenerator.ignoreNullFields
+          hadoop.mapred.output.compress* hadoop.mapreduce.output.fileoutputformat.compress*
+        the row class declares the types, and the columns of all files are merged
+          sql.parquet.mergeSchema sql.parquet.inferTimestampNTZ.enabled sql.sources.partitionColumnTypeInference.enabled
+          sql.timestampType
         a directory that exists is replaced only by a writer that was told overwrite(true)
           hadoop.validateOutputSpecs
         files are read and written without Hadoop: docs/files.md tells how
@@ -69,21 +74,7 @@ public final class SparkOnly {
           broadcast* cleaner* checkpoint* rdd* hadoopRDD* task* shutdown* cache* default.*
         """;
 
-    private static final String FILES_OF_THIS_MACHINE =
-            "paths without a scheme are files of this machine: write hdfs://… before those that are elsewhere";
-
     private static final Map<String, String> ADVICE = Collections.unmodifiableMap(read(TABLE));
-
-    /** Settings without which the result may be another. */
-    private static final Map<String, Refusal> REFUSED = Map.of(
-            "spark.hadoop.textinputformat.record.delimiter",
-            new Refusal(
-                    "\\s*|\\\\n",
-                    "lines end at LF or CR LF; read whole files with session.binary(path).texts() and cut them"),
-            "spark.hadoop.fs.defaultFS",
-            new Refusal("file:.*", FILES_OF_THIS_MACHINE),
-            "spark.hadoop.fs.default.name",
-            new Refusal("file:.*", FILES_OF_THIS_MACHINE));
 
     private SparkOnly() {}
 
@@ -113,13 +104,6 @@ public final class SparkOnly {
         return Optional.ofNullable(known);
     }
 
-    /** Why a program can't run with this value; empty if it can. */
-    static Optional<String> refusal(String name, String value) {
-        return Optional.ofNullable(REFUSED.get(name))
-                .filter(refusal -> !value.matches(refusal.harmless()))
-                .map(Refusal::reason);
-    }
-
     /** Whether a setting of Hadoop's is for the stores that files may be in, and not for what only Hadoop or Spark do. */
     public static boolean isOfStores(String name) {
         return name.startsWith(ResolvedConfiguration.STORES) && advice(name).isEmpty();
@@ -132,11 +116,4 @@ public final class SparkOnly {
                 names.computeIfAbsent(advice, first -> new ArrayList<>()).add(name));
         return names;
     }
-
-    /**
-     * A setting that can't be left out.
-     *
-     * @param harmless what its value may be all the same, as a regular expression
-     */
-    private record Refusal(String harmless, String reason) {}
 }

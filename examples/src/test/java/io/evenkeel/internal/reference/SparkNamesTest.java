@@ -136,7 +136,7 @@ final class SparkNamesTest {
         "spark.sql.adaptive.coalescePartitions.minPartitionSize, 1m",
         "spark.sql.ansi.enabled, true",
         "spark.hadoop.mapreduce.job.queuename, batch",
-        "spark.files.ignoreCorruptFiles, true",
+        "spark.sql.parquet.compression.codec, gzip",
         "spark.acme.report.month, 2026-01"
     })
     void whatHasNoEqualIsLeftOutWithANotice(String name, String value) {
@@ -152,7 +152,6 @@ final class SparkNamesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "spark.hadoop.textinputformat.record.delimiter, ;",
         "spark.hadoop.fs.defaultFS, hdfs://namenode:8020",
         "spark.shuffle.file.bufer, 64k",
         "spark.io.compression.codec, lz5",

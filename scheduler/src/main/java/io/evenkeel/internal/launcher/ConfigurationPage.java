@@ -1,5 +1,7 @@
 package io.evenkeel.internal.launcher;
 
+import java.util.stream.Stream;
+import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.internal.config.Alias;
 import io.evenkeel.internal.config.Setting;
 import io.evenkeel.internal.config.SettingCatalog;
@@ -24,14 +26,23 @@ public final class ConfigurationPage {
             In brackets stand the default of a setting and the values it takes, unless these are true and false.
             """;
 
+    private static final String SPARK_RESULTS = """
+
+            ## Spark settings that change results
+
+            `spark.sql.sources.partitionOverwriteMode` and `spark.sql.session.timeZone` are honoured. The settings below are
+            accepted with the values shown, with which Spark returns the same rows. Another value fails only the operation
+            that it would change, so other jobs run with a cluster's `spark-defaults.conf`. All of them are also read from
+            system properties, where `spark-submit` puts them, except those that are checked when the session starts.
+
+            """;
+
     private static final String SPARK_ONLY = """
 
             ## Settings of Spark's without an equal
 
-            They are left out with a notice, which says what holds instead; a star stands for any end. Others that begin with
-            `spark.hadoop.` are for files in [remote stores](stores.md#remote-stores).
-            `spark.hadoop.textinputformat.record.delimiter` and a `spark.hadoop.fs.defaultFS` elsewhere are errors, as the
-            result could be another without them.
+            These are ignored with a notice that says what applies instead; a star stands for any suffix. Other names that
+            begin with `spark.hadoop.` configure [remote stores](stores.md#remote-stores).
 
             """;
 
@@ -51,6 +62,8 @@ public final class ConfigurationPage {
             page.append("\n## ").append(group).append("\n\n");
             settings.forEach(setting -> page.append(item(text(setting))));
         });
+        page.append(SPARK_RESULTS);
+        SparkResultSettings.rules().forEach(rule -> page.append(item(text(rule))));
         page.append(SPARK_ONLY);
         SparkOnly.namesByAdvice().forEach((advice, names) -> {
             String sentence = Character.toUpperCase(advice.charAt(0)) + advice.substring(1);
@@ -73,6 +86,14 @@ public final class ConfigurationPage {
                         .collect(Collectors.joining(", ", " In Spark: ", "."));
         return "**" + code(setting.key()) + "** (" + value + form + "): " + marked(setting.description()) + idle
                 + spark;
+    }
+
+    private static String text(SparkResultSettings.Rule rule) {
+        String names = rule.names().stream().map(ConfigurationPage::code).collect(Collectors.joining(", "));
+        String accepted = Stream.of(rule.accepted().replace("\\\\", "\\").replace(".*", "…").split("\\|", -1))
+                .map(value -> value.isEmpty() ? "empty" : code(value))
+                .collect(Collectors.joining(" or "));
+        return names + " (" + accepted + "). Otherwise an error " + rule.use().when() + ": " + rule.remedy() + ".";
     }
 
     private static String inSpark(Alias alias) {

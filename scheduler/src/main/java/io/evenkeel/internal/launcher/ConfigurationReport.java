@@ -1,5 +1,7 @@
 package io.evenkeel.internal.launcher;
 
+import java.util.Optional;
+import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.internal.config.ResolvedConfiguration;
 import io.evenkeel.internal.config.Setting;
 import io.evenkeel.internal.config.SparkOnly;
@@ -55,6 +57,11 @@ final class ConfigurationReport {
         Setting<?> setting = environment.catalog().find(name).orElse(null);
         if (setting == null && SparkOnly.isOfStores(name)) {
             out.println(name + " is handed to the module evenkeel-io-hadoop, for files in other places");
+            return;
+        }
+        Optional<SparkResultSettings.Rule> rule = SparkResultSettings.find(name);
+        if (setting == null && rule.isPresent()) {
+            out.println(name + " has no equal here: " + rule.get().remedy());
             return;
         }
         if (setting == null) {
