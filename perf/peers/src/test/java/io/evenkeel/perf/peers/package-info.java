@@ -1,0 +1,4 @@
+@NullMarked
+package io.evenkeel.perf.peers;
+
+import org.jspecify.annotations.NullMarked;
