@@ -1,7 +1,5 @@
 package io.evenkeel.dataset;
 
-import io.evenkeel.internal.config.SparkResultSettings.Use;
-import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.error.EngineException;
@@ -18,6 +16,8 @@ import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.combine.Combiner;
 import io.evenkeel.internal.config.ApplicationSettings;
+import io.evenkeel.internal.config.SparkResultSettings;
+import io.evenkeel.internal.config.SparkResultSettings.Use;
 import io.evenkeel.internal.dataset.SkewStrategies;
 import io.evenkeel.internal.error.Credentials;
 import io.evenkeel.internal.event.ConsoleReport;

@@ -1,11 +1,11 @@
 package io.evenkeel.dataset;
 
-import io.evenkeel.internal.config.SparkResultSettings.Use;
-import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.Compression;
 import io.evenkeel.file.SaveMode;
+import io.evenkeel.internal.config.SparkResultSettings;
+import io.evenkeel.internal.config.SparkResultSettings.Use;
 import io.evenkeel.internal.file.FileSource;
 import io.evenkeel.internal.file.JobOutput;
 import io.evenkeel.internal.file.OutputSettings;

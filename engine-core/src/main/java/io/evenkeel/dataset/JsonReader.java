@@ -1,9 +1,9 @@
 package io.evenkeel.dataset;
 
-import io.evenkeel.internal.config.SparkResultSettings.Use;
-import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.file.BadRow;
 import io.evenkeel.file.Condition;
+import io.evenkeel.internal.config.SparkResultSettings;
+import io.evenkeel.internal.config.SparkResultSettings.Use;
 import io.evenkeel.internal.event.LeftOutRows;
 import io.evenkeel.internal.file.BadRows;
 import io.evenkeel.internal.json.JsonFileSource;

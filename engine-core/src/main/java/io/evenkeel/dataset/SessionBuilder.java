@@ -118,7 +118,7 @@ public final class SessionBuilder {
                         new ConfigurationLayer("the program", values),
                         ConfigurationLayer.ofSparkSubmit(System.getProperties(), SessionBuilder::runsOnSpark),
                         ConfigurationLayer.ofSystemProperties(System.getProperties()),
- ConfigurationLayer.ofSparkProperties(System.getProperties())));
+                        ConfigurationLayer.ofSparkProperties(System.getProperties())));
         resolved.notices()
                 .forEach(notice -> LoggerFactory.getLogger(SessionBuilder.class).warn(notice));
         // Tasks open files without a session, in whatever JVM they run.

@@ -1,9 +1,9 @@
 package io.evenkeel.parquet;
 
-import io.evenkeel.internal.config.SparkResultSettings.Use;
-import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.internal.config.SparkResultSettings;
+import io.evenkeel.internal.config.SparkResultSettings.Use;
 
 /**
  * Parquet files as datasets of records, and datasets of records as Parquet files. Stateless.

@@ -1,11 +1,11 @@
 package io.evenkeel.parquet;
 
-import io.evenkeel.error.EngineException;
-import io.evenkeel.internal.config.SparkResultSettings.Use;
-import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.error.EngineException;
 import io.evenkeel.file.Condition;
+import io.evenkeel.internal.config.SparkResultSettings;
+import io.evenkeel.internal.config.SparkResultSettings.Use;
 import io.evenkeel.internal.file.InputListing;
 import io.evenkeel.internal.text.ConditionRewrites;
 import io.evenkeel.internal.text.TextSettings;
@@ -96,13 +96,13 @@ public final class ParquetInput {
     private <R> Dataset<R> read(Function<Footers, RowShape<R>> shape, Optional<Condition> selection) {
         TextSettings settings = TextSettings.from(session.configuration());
         try {
-        return session.read(ParquetSource.of(
-                path,
-                shape,
-                selection,
-                minPartitions,
-                settings.minSplitSize().bytes(),
-                settings.maxSplitSize().bytes()));
+            return session.read(ParquetSource.of(
+                    path,
+                    shape,
+                    selection,
+                    minPartitions,
+                    settings.minSplitSize().bytes(),
+                    settings.maxSplitSize().bytes()));
         } catch (EngineException e) {
             throw SparkResultSettings.explain(session.configuration(), e);
         }

@@ -39,17 +39,24 @@ class SparkResultSettingsTest {
         "spark.sql.files.ignoreCorruptFiles, true, nothing"
     })
     void onlyTheAffectedOperationFails(String name, String value, String rejected) throws Exception {
-        String json = Files.writeString(directory.resolve("a.json"), "{\"id\":1}\n").toString();
+        String json =
+                Files.writeString(directory.resolve("a.json"), "{\"id\":1}\n").toString();
         Map<String, Consumer<EngineSession>> operations = Map.of(
                 "read text", session -> session.textFile(json),
                 "read records", session -> session.json(json).records(Row.class),
                 "read parquet", session -> ParquetFiles.read(session, json),
-                "write csv", session -> session.of(List.of(new Row(1))).writeCsv(directory + "/csv").saveRecords(Row.class),
-                "write parquet", session -> ParquetFiles.write(session.of(List.of(new Row(1))), directory + "/parquet").saveRecords(Row.class));
+                "write csv",
+                        session -> session.of(List.of(new Row(1)))
+                                .writeCsv(directory + "/csv")
+                                .saveRecords(Row.class),
+                "write parquet",
+                        session -> ParquetFiles.write(session.of(List.of(new Row(1))), directory + "/parquet")
+                                .saveRecords(Row.class));
         try (EngineSession session = session(name, value)) {
             operations.forEach((operation, run) -> {
                 if (operation.equals(rejected)) {
-                    assertThatThrownBy(() -> run.accept(session)).hasMessageContaining(name + "=" + value + " is not supported: ");
+                    assertThatThrownBy(() -> run.accept(session))
+                            .hasMessageContaining(name + "=" + value + " is not supported: ");
                 } else {
                     run.accept(session);
                 }

@@ -115,7 +115,8 @@ public final class ConfigurationResolver {
         }
         if (rule.use() == SparkResultSettings.Use.START) {
             throw new EngineException(
-                    ErrorCode.INVALID_CONFIGURATION, name + "=" + value + " (" + layer.origin() + "): " + rule.remedy());
+                    ErrorCode.INVALID_CONFIGURATION,
+                    name + "=" + value + " (" + layer.origin() + "): " + rule.remedy());
         }
         if (!layer.origin().equals(ConfigurationLayer.SPARK_PROPERTIES)) { // the launcher has printed these notices
             notices.add(name + "=" + value, "an error " + rule.use().when() + ": " + rule.remedy());

@@ -205,7 +205,8 @@ public final class SparkResultSettings {
 
     /** Returns a failure, extended by the settings with which Spark might have tolerated the input. */
     public static EngineException explain(Configuration configuration, EngineException failure) {
-        String violations = BAD_INPUT_CODES.contains(failure.code()) ? violations(configuration, List.of(Use.BAD_INPUT)) : "";
+        String violations =
+                BAD_INPUT_CODES.contains(failure.code()) ? violations(configuration, List.of(Use.BAD_INPUT)) : "";
         String message = String.valueOf(failure.getMessage());
         return violations.isEmpty() || message.contains(violations)
                 ? failure
@@ -216,7 +217,8 @@ public final class SparkResultSettings {
         return configuration.values().entrySet().stream()
                 .flatMap(setting -> find(setting.getKey())
                         .filter(rule -> uses.contains(rule.use()) && !rule.accepts(setting.getValue()))
-                        .map(rule -> setting.getKey() + "=" + setting.getValue() + " is not supported: " + rule.remedy())
+                        .map(rule ->
+                                setting.getKey() + "=" + setting.getValue() + " is not supported: " + rule.remedy())
                         .stream())
                 .collect(Collectors.joining(". "));
     }

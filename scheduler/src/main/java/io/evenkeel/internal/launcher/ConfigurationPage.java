@@ -1,13 +1,13 @@
 package io.evenkeel.internal.launcher;
 
-import java.util.stream.Stream;
-import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.internal.config.Alias;
 import io.evenkeel.internal.config.Setting;
 import io.evenkeel.internal.config.SettingCatalog;
 import io.evenkeel.internal.config.SparkOnly;
+import io.evenkeel.internal.config.SparkResultSettings;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the reference page of all settings, {@code docs/configuration.md}. Immutable. */
 public final class ConfigurationPage {
@@ -90,7 +90,8 @@ public final class ConfigurationPage {
 
     private static String text(SparkResultSettings.Rule rule) {
         String names = rule.names().stream().map(ConfigurationPage::code).collect(Collectors.joining(", "));
-        String accepted = Stream.of(rule.accepted().replace("\\\\", "\\").replace(".*", "…").split("\\|", -1))
+        String accepted = Stream.of(
+                        rule.accepted().replace("\\\\", "\\").replace(".*", "…").split("\\|", -1))
                 .map(value -> value.isEmpty() ? "empty" : code(value))
                 .collect(Collectors.joining(" or "));
         return names + " (" + accepted + "). Otherwise an error " + rule.use().when() + ": " + rule.remedy() + ".";

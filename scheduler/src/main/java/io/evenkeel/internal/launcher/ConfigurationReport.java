@@ -1,12 +1,12 @@
 package io.evenkeel.internal.launcher;
 
-import java.util.Optional;
-import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.internal.config.ResolvedConfiguration;
 import io.evenkeel.internal.config.Setting;
 import io.evenkeel.internal.config.SparkOnly;
+import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.internal.error.Credentials;
 import java.io.PrintStream;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Prints settings. Confined to the launcher's main thread. */

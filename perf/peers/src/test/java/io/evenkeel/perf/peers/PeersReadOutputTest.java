@@ -42,13 +42,43 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PeersReadOutputTest {
 
     private static final List<@Nullable String> ONE_LINE = Arrays.asList(
-            "plain", null, "", "a,b", "say \"hi\"", "\"", "C:\\dir\\", "\\\"", " padded ", "#1", "it's", "a;b|c\td", "é漢", "\\N");
+            "plain",
+            null,
+            "",
+            "a,b",
+            "say \"hi\"",
+            "\"",
+            "C:\\dir\\",
+            "\\\"",
+            " padded ",
+            "#1",
+            "it's",
+            "a;b|c\td",
+            "é漢",
+            "\\N");
 
-    private static final List<@Nullable String> WITH_LINE_BREAKS =
-            Stream.concat(ONE_LINE.stream(), Stream.of("two\nlines", "\"a\"\n\"b\"", "cr\r\nlf")).toList();
+    private static final List<@Nullable String> WITH_LINE_BREAKS = Stream.concat(
+                    ONE_LINE.stream(), Stream.of("two\nlines", "\"a\"\n\"b\"", "cr\r\nlf"))
+            .toList();
 
     private static final List<@Nullable String> PARTITIONS = Arrays.asList(
-            "plain", null, "", "a b", "a/b", "a=b", "50%", "%41", "a:b", "a+b", "x#?*[1]{2}^", "\"q\" 'r'", "a\\b", "a,b", "a\nb", "..", "_x");
+            "plain",
+            null,
+            "",
+            "a b",
+            "a/b",
+            "a=b",
+            "50%",
+            "%41",
+            "a:b",
+            "a+b",
+            "x#?*[1]{2}^",
+            "\"q\" 'r'",
+            "a\\b",
+            "a,b",
+            "a\nb",
+            "..",
+            "_x");
 
     private static final UUID ID = UUID.fromString("123e4567-e89b-12d3-a456-426614174000");
 
@@ -62,7 +92,8 @@ class PeersReadOutputTest {
             .config("spark.sql.streaming.fileSink.log.compactInterval", "2")
             .getOrCreate();
 
-    private final EngineSession session = EngineSession.builder().master("local[1]").build();
+    private final EngineSession session =
+            EngineSession.builder().master("local[1]").build();
 
     @TempDir
     Path directory;
@@ -103,7 +134,9 @@ class PeersReadOutputTest {
     }
 
     private static List<Text> texts(List<@Nullable String> values) {
-        return IntStream.range(0, values.size()).mapToObj(id -> new Text(values.get(id), id)).toList();
+        return IntStream.range(0, values.size())
+                .mapToObj(id -> new Text(values.get(id), id))
+                .toList();
     }
 
     private static List<@Nullable String> emptyAsNull(List<@Nullable String> values) {
@@ -118,9 +151,15 @@ class PeersReadOutputTest {
 
     /** Returns the values of the expressions as strings, row after row. */
     private static List<@Nullable String> inSpark(DataFrameReader reader, String path, String... expressions) {
-        String[] casts = Stream.of(expressions).map(value -> "cast(" + value + " as string)").toArray(String[]::new);
+        String[] casts = Stream.of(expressions)
+                .map(value -> "cast(" + value + " as string)")
+                .toArray(String[]::new);
         List<@Nullable String> values = new ArrayList<>();
-        for (var row : reader.load(path).coalesce(1).sortWithinPartitions("id").selectExpr(casts).collectAsList()) {
+        for (var row : reader.load(path)
+                .coalesce(1)
+                .sortWithinPartitions("id")
+                .selectExpr(casts)
+                .collectAsList()) {
             IntStream.range(0, row.size()).forEach(column -> values.add(row.getString(column)));
         }
         return values;
@@ -209,11 +248,23 @@ class PeersReadOutputTest {
         String out = write(format, true, typed(), Typed.class);
         DataFrameReader reader = format.equals("parquet")
                 ? reader(format)
-                : reader(format).schema("id int, uuid string, clock string, day date, local timestamp_ntz, moment timestamp, price double");
+                : reader(format)
+                        .schema(
+                                "id int, uuid string, clock string, day date, local timestamp_ntz, moment timestamp, price double");
         assertThat(inSpark(reader, out, "uuid", "clock", "day", "local", "unix_millis(moment)", "double(price)"))
                 .containsExactly(
-                        ID.toString(), "12:00:00", "2026-01-31", "2026-01-31 12:00:00", "1769860800000", "19.5",
-                        ID.toString(), "12:00:07.250", "2026-01-31", "2026-01-31 12:00:07.25", "1769860807250", "19.5");
+                        ID.toString(),
+                        "12:00:00",
+                        "2026-01-31",
+                        "2026-01-31 12:00:00",
+                        "1769860800000",
+                        "19.5",
+                        ID.toString(),
+                        "12:00:07.250",
+                        "2026-01-31",
+                        "2026-01-31 12:00:07.25",
+                        "1769860807250",
+                        "19.5");
     }
 
     @ParameterizedTest
@@ -222,11 +273,22 @@ class PeersReadOutputTest {
         String out = write(format, false, typed(), Typed.class);
         // In JSON, DuckDB detects a timestamp without an offset only if no value has a fraction of a second.
         String local = format.equals("json") ? "epoch_ms(local::TIMESTAMP)" : "epoch_ms(local)";
-        String[] values = {"uuid", "clock + INTERVAL 1 HOUR", "day + 1", local, "epoch_ms(moment)", "price::DOUBLE * 2"};
+        String[] values = {"uuid", "clock + INTERVAL 1 HOUR", "day + 1", local, "epoch_ms(moment)", "price::DOUBLE * 2"
+        };
         assertThat(inDuckDb(format, out, "", values))
                 .containsExactly(
-                        ID.toString(), "13:00:00", "2026-02-01", "1769860800000", "1769860800000", "39.0",
-                        ID.toString(), "13:00:07.25", "2026-02-01", "1769860807250", "1769860807250", "39.0");
+                        ID.toString(),
+                        "13:00:00",
+                        "2026-02-01",
+                        "1769860800000",
+                        "1769860800000",
+                        "39.0",
+                        ID.toString(),
+                        "13:00:07.25",
+                        "2026-02-01",
+                        "1769860807250",
+                        "1769860807250",
+                        "39.0");
         String onTheMinute = write(format, true, typed().subList(0, 1), Typed.class);
         assertThat(inDuckDb(format, onTheMinute, "", "typeof(local)")).containsExactly("TIMESTAMP");
     }
@@ -234,7 +296,8 @@ class PeersReadOutputTest {
     @ParameterizedTest
     @ValueSource(strings = {"csv", "json"})
     void offsetsOnAFullMinute(String format) throws SQLException {
-        String out = write(format, false, List.of(new Zoned(1, OffsetDateTime.parse("2026-01-31T13:00+01:00"))), Zoned.class);
+        String out = write(
+                format, false, List.of(new Zoned(1, OffsetDateTime.parse("2026-01-31T13:00+01:00"))), Zoned.class);
         assertThat(inSpark(reader(format).schema("id int, moment timestamp"), out, "unix_millis(moment)"))
                 .containsExactly("1769860800000");
         assertThat(inDuckDb(format, out, "", "epoch_ms(moment)")).containsExactly("1769860800000");
@@ -244,7 +307,12 @@ class PeersReadOutputTest {
     void timesAsPartitionValues() throws SQLException {
         String out = write("parquet", true, typed(), Typed.class, "day", "local", "moment");
         String[] expected = {
-            "2026-01-31", "2026-01-31 12:00:00", "1769860800000", "2026-01-31", "2026-01-31 12:00:07.25", "1769860807250"
+            "2026-01-31",
+            "2026-01-31 12:00:00",
+            "1769860800000",
+            "2026-01-31",
+            "2026-01-31 12:00:07.25",
+            "1769860807250"
         };
         assertThat(inSpark(reader("parquet"), out, "day", "timestamp(local)", "unix_millis(timestamp(moment))"))
                 .containsExactly(expected);
