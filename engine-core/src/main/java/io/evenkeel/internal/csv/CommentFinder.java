@@ -43,19 +43,20 @@ final class CommentFinder {
         }
         int width = rows.get(0).count();
         int firstWidth = top.get(0).count();
-        if (comments.size() == 1 && firstWidth > 1 && (firstWidth == width || (fillsShortRows && firstWidth > width))) {
+        boolean isOneLine = comments.stream().filter(line -> !line.isBlank()).count() == 1;
+        if (isOneLine && firstWidth > 1 && (firstWidth == width || (fillsShortRows && firstWidth > width))) {
             return 0;
         }
         boolean hasNamesBelow = TitleFinder.areNames(rows, 0);
         boolean fitsTable =
                 top.stream().filter(row -> row.line() <= comments.size()).allMatch(row -> row.count() == width);
-        boolean lacksOneName = comments.size() == 1 && width > 2 && firstWidth == width - 1;
+        boolean lacksOneName = isOneLine && width > 2 && firstWidth == width - 1;
         if (hasNamesBelow && !fitsTable && !lacksOneName && !top.get(0).isWrong()) {
             return comments.size();
         }
         boolean isProse =
                 comments.stream().allMatch(line -> line.isBlank() || line.startsWith("# ") || line.equals("#"));
-        if (fitsTable ? !isProse || (!hasNamesBelow && comments.size() == 1) : lacksOneName) {
+        if (fitsTable ? !isProse || (!hasNamesBelow && isOneLine) : lacksOneName) {
             return 0;
         }
         throw new EngineException(

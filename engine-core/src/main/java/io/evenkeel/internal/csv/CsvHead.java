@@ -92,11 +92,15 @@ record CsvHead(FoundText file, byte[] head, boolean isWhole, CsvOptions options)
         return file.file().name();
     }
 
-    /** The lines at the top that start with {@code #}, and the empty ones between them. */
+    /** The lines at the top that start with {@code #}, and the empty ones before and between them. */
     List<String> leadingComments() {
         int start =
                 file.text().dialect().isConverted() ? 0 : file.text().dialect().markBytes();
-        if (start >= head.length || head[start] != '#') {
+        int first = start;
+        while (first < head.length && (head[first] == '\n' || head[first] == '\r')) {
+            first++;
+        }
+        if (first >= head.length || head[first] != '#') {
             return List.of();
         }
         List<String> lines = new ArrayList<>(new String(head, start, head.length - start, StandardCharsets.ISO_8859_1)

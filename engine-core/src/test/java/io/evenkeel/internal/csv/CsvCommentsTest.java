@@ -86,6 +86,14 @@ class CsvCommentsTest {
     }
 
     @Test
+    void commentsAboveTheHeaderAreDetectedAfterEmptyLines() throws Exception {
+        for (String text : List.of("\n# c, d\n#\na;b;c\n1;2;3\n", "\r\n#a;b;c\n1;2;3\n", "\n\n#;b;c\n1;2;3\n")) {
+            Path file = Files.writeString(directory.resolve("rows.csv"), text);
+            assertThat(CsvRows.readAll(file, CsvRows.options(), 16)).containsExactly(List.of("1", "2", "3"));
+        }
+    }
+
+    @Test
     void errorsCountCommentLinesAndNameTheOption() throws Exception {
         Path file = Files.writeString(directory.resolve("rows.csv"), "a,b\n1,2\n# note\n3,4\n5\n");
         assertThat(CsvRows.readAll(file, CsvRows.options(), 16).toString()).contains("line 3", "comment('#')");
