@@ -1,6 +1,7 @@
 package io.evenkeel.internal.skew.page;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The applications that a site shows. Thread-safe. */
@@ -17,10 +18,20 @@ interface Applications {
         boolean isRunning() {
             return ended == 0;
         }
+
+        /** Returns whether it runs in this process. */
+        boolean isLive() {
+            return isRunning() && source.isEmpty();
+        }
     }
 
     /** All there are, the latest first. */
     List<Entry> list();
+
+    /** Returns the number of failed jobs by source, for those of these applications where it is cheap to find. */
+    default Map<String, Long> failedJobs(List<Entry> entries) {
+        return Map.of();
+    }
 
     /** One by its id. */
     Optional<ShownApplication> find(String id);

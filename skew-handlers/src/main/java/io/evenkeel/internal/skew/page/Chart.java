@@ -17,10 +17,11 @@ import java.util.stream.IntStream;
  *
  * @param label what is shown, also for screen readers
  * @param across what the horizontal axis counts
+ * @param isBars whether the horizontal axis counts items, and the first curve is drawn as bars
  * @param curves named, each with a value for each of {@code x}
  */
 @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-record Chart(String label, String across, double[] x, List<Curve> curves) {
+record Chart(String label, String across, boolean isBars, double[] x, List<Curve> curves) {
 
     private static final int STEPS = 240;
     private static final int MOST_TASKS = 1_000;
@@ -51,10 +52,11 @@ record Chart(String label, String across, double[] x, List<Curve> curves) {
         double[] x =
                 IntStream.range(0, STEPS).mapToDouble(i -> i * step / 1_000).toArray();
         return new Chart(
-                "Tasks at a time, and rows a second",
-                "seconds",
+                "Active tasks and read throughput",
+                "Time (s)",
+                false,
                 x,
-                List.of(new Curve("tasks", running), new Curve("rows a second", rows)));
+                List.of(new Curve("Active tasks", running), new Curve("Records/s", rows)));
     }
 
     /** How long each task of a stage took and how many rows it read, the longest last. */
@@ -74,10 +76,11 @@ record Chart(String label, String across, double[] x, List<Curve> curves) {
             rows[i] = tasks.get(row, Measure.INPUT_RECORDS) + tasks.get(row, Measure.SHUFFLE_READ_RECORDS);
         }
         return new Chart(
-                "Time and rows of each task, the longest last",
-                "tasks",
+                "Duration and records read per task, sorted by duration",
+                "Task rank",
+                true,
                 x,
-                List.of(new Curve("seconds", seconds), new Curve("rows", rows)));
+                List.of(new Curve("Duration (s)", seconds), new Curve("Records read", rows)));
     }
 
     void write(Html html) {
@@ -87,7 +90,7 @@ record Chart(String label, String across, double[] x, List<Curve> curves) {
         html.text(label)
                 .raw("\" data-across=\"")
                 .text(across)
-                .raw("\" data-x=\"")
+                .raw("\" data-bars=\"" + isBars + "\" data-x=\"")
                 .raw(numbers(x));
         html.raw("\" data-names=\"")
                 .text(String.join("|", curves.stream().map(Curve::name).toList()));

@@ -58,7 +58,7 @@ record JobState(
             tasks += declared;
             StageState state = job.ended() > 0 ? StageState.SKIPPED : StageState.PENDING;
             for (StageLog stage : attempts.getOrDefault(id, List.of())) {
-                if (isFor(stage, job)) {
+                if (ranFor(stage, job)) {
                     state = StageState.of(stage);
                     active += stage.runningTasks();
                     succeeded += stage.count(TaskOutcome.SUCCEEDED);
@@ -74,7 +74,7 @@ record JobState(
     }
 
     /** Whether a stage attempt ran while the job did: its output may have been there before. */
-    private static boolean isFor(StageLog stage, JobLog job) {
+    static boolean ranFor(StageLog stage, JobLog job) {
         return stage.submitted() > 0
                 && (stage.completed() == 0 || stage.completed() >= job.submitted())
                 && (job.ended() == 0 || stage.submitted() <= job.ended());
@@ -97,6 +97,11 @@ record JobState(
 
     int count(StageState state) {
         return stages.getOrDefault(state, 0);
+    }
+
+    /** Returns its description, or else its action and call site. */
+    String title() {
+        return job.description().isEmpty() ? name : job.description();
     }
 
     /** In the words of Spark's interface. */

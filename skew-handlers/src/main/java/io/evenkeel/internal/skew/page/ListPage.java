@@ -1,38 +1,54 @@
 package io.evenkeel.internal.skew.page;
 
 import io.evenkeel.internal.skew.diagnosis.judge.Words;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
+import io.evenkeel.internal.skew.diagnosis.report.Html;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** The applications of a directory of event logs. Stateless. */
+/** The history server's list of applications. Stateless. */
 final class ListPage {
 
-    private static final int MOST = 2_000;
+    private static final int PAGE_SIZE = 100;
 
     private ListPage() {}
 
-    static String of(List<Applications.Entry> entries) {
-        DateTimeFormatter times =
-                DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneId.systemDefault());
-        return PageFrame.of(Words.plural(entries.size(), "application"), html -> {
-            PageFrame.table(html, "application", "began", "took", "id", "written by");
-            for (Applications.Entry entry : entries.subList(0, Math.min(MOST, entries.size()))) {
-                html.raw("<tr><td><a href=\"" + PageFrame.path(entry.id()) + "\">")
-                        .text(entry.name().isEmpty() ? entry.id() : entry.name())
-                        .raw("</a></td>");
-                for (String cell : List.of(
-                        times.format(Instant.ofEpochMilli(entry.started())),
-                        entry.isRunning() ? "runs" : Words.time(Math.max(0, entry.ended() - entry.started())),
-                        entry.id(),
-                        "Spark " + entry.version())) {
-                    html.raw("<td>").text(cell).raw("</td>");
-                }
-                html.raw("</tr>\n");
+    static String of(Applications applications, List<Applications.Entry> entries, Request request) {
+        int from = request.number("from", 0);
+        List<Applications.Entry> shown =
+                entries.stream().skip(from).limit(PAGE_SIZE).toList();
+        Map<String, Long> failedJobs = applications.failedJobs(shown);
+        return PageFrame.of("History Server: " + Words.plural(entries.size(), "application"), html -> {
+            Table table = new Table(
+                    html,
+                    Table.text("App Name"),
+                    Table.text("App ID"),
+                    Table.word("Status"),
+                    Table.word("Started"),
+                    Table.number("Duration"),
+                    Table.word("User"));
+            for (Applications.Entry entry : shown) {
+                table.cell(cell -> Links.write(
+                                cell,
+                                new Links(entry.id()).tab(""),
+                                entry.name().isEmpty() ? entry.id() : entry.name()))
+                        .cells(entry.id())
+                        .cell(cell -> status(cell, entry, failedJobs.get(entry.source())))
+                        .cells(
+                                Cells.time(entry.started()),
+                                entry.isRunning() ? "" : Words.time(Math.max(0, entry.ended() - entry.started())),
+                                entry.user());
             }
-            PageFrame.endTable(html);
+            table.end();
+            Cells.pager(html, "/applications?", from, PAGE_SIZE, entries.size());
         });
+    }
+
+    private static void status(Html html, Applications.Entry entry, @Nullable Long failedJobs) {
+        if (failedJobs != null && failedJobs > 0) {
+            html.element("span class=\"status failed\"", Words.plural(failedJobs, "failed job"));
+        } else {
+            Cells.status(html, entry.isRunning() ? "incomplete" : failedJobs == null ? "finished" : "succeeded");
+        }
     }
 }

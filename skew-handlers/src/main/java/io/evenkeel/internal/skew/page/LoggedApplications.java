@@ -19,6 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The event logs of a directory, or one log. The list reads only the first lines of each; a whole log is read when somebody
@@ -28,10 +30,14 @@ final class LoggedApplications implements Applications {
 
     private static final int MOST_READ = 3;
 
+    /** How many bytes of logs one request for the list may read to find failed jobs. */
+    private static final long SCAN_BYTES = 8 << 20;
+
     /** How large a log was, and when it was written last. */
     private record State(long bytes, long millis) {}
 
-    private record Known(State state, Entry entry) {}
+    /** @param failedJobs -1 until the whole log was read */
+    private record Known(State state, Entry entry, long failedJobs) {}
 
     private record Read(State state, LoggedApplication application) {}
 
@@ -83,8 +89,48 @@ final class LoggedApplications implements Applications {
         } catch (EngineException e) {
             entry = new Entry("", "", "", "", source.name(), 0, 0);
         }
-        known.put(source.name(), new Known(state, entry));
+        known.put(source.name(), new Known(state, entry, -1));
         return entry;
+    }
+
+    @Override
+    public synchronized Map<String, Long> failedJobs(List<Entry> entries) {
+        Set<String> wanted = entries.stream().map(Entry::source).collect(Collectors.toSet());
+        Map<String, Long> failed = new HashMap<>();
+        long budget = SCAN_BYTES;
+        try (FoundLogs found = FoundLogs.under(place)) {
+            for (LogSource source : found.sources()) {
+                Known log = known.get(source.name());
+                if (log == null || !wanted.contains(source.name())) {
+                    continue;
+                }
+                // The size of a log in an archive is unknown.
+                if (log.failedJobs() < 0
+                        && log.state().millis() > 0
+                        && log.state().bytes() <= budget) {
+                    budget -= log.state().bytes();
+                    log = scanned(source, log);
+                    known.put(source.name(), log);
+                }
+                if (log.failedJobs() >= 0) {
+                    failed.put(source.name(), log.failedJobs());
+                }
+            }
+        }
+        return failed;
+    }
+
+    private Known scanned(LogSource source, Known head) {
+        try {
+            ApplicationLog log = reader.read(source).get(0);
+            return new Known(head.state(), entryOf(log, source, head.state()), failedJobs(log));
+        } catch (EngineException e) {
+            return head; // reported when the user opens the log
+        }
+    }
+
+    private static long failedJobs(ApplicationLog log) {
+        return log.details().ui().totals().failedJobs();
     }
 
     /** A log whose end was not read ended when its file was written last, unless its name says that it goes on. */
@@ -132,7 +178,7 @@ final class LoggedApplications implements Applications {
         ApplicationLog log =
                 all.stream().filter(each -> each.id().equals(id)).findFirst().orElse(all.get(0));
         LoggedApplication application = new LoggedApplication(entryOf(log, source, state), log);
-        known.put(source.name(), new Known(state, application.entry()));
+        known.put(source.name(), new Known(state, application.entry(), failedJobs(log)));
         read.put(id, new Read(state, application));
         return application;
     }

@@ -1,25 +1,28 @@
 package io.evenkeel.internal.skew.page;
 
 import io.evenkeel.internal.skew.diagnosis.judge.Words;
+import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.report.Html;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** What stands around the content of every page. Stateless. */
+/** The header and the tabs around the content of every page. Stateless. */
 final class PageFrame {
 
-    private static final String[][] PAGES = {
-        {"", "Overview"},
-        {"executors", "Executors"},
-        {"datasets", "Datasets"},
-        {"settings", "Settings"},
-        {"report", "Skew report"}
-    };
+    private record Tab(String path, String title) {}
+
+    private static final List<Tab> TABS = List.of(
+            new Tab("", "Jobs"),
+            new Tab("stages", "Stages"),
+            new Tab("datasets", "Storage"),
+            new Tab("settings", "Environment"),
+            new Tab("executors", "Executors"),
+            new Tab("report", "Diagnosis"));
 
     private PageFrame() {}
 
-    /** A page without an application. */
+    /** Returns a page that belongs to no application. */
     static String of(String title, Consumer<Html> content) {
         Html html = new Html();
         head(html, title, false);
@@ -28,43 +31,59 @@ final class PageFrame {
         return end(html);
     }
 
-    /**
-     * A page of an application.
-     *
-     * @param page its part of the address; empty for the first
-     */
-    static String of(ShownApplication application, String page, Consumer<Html> content) {
-        Applications.Entry entry = application.entry();
-        String name = entry.name().isEmpty() ? entry.id() : entry.name();
-        Html html = new Html();
-        head(html, name, entry.isRunning());
-        html.raw("<header>").element("h1", name);
-        long end = entry.isRunning() ? System.currentTimeMillis() : entry.ended();
-        html.element(
-                "p class=\"soft\"",
-                entry.id()
-                        + (entry.isRunning() ? ", running for " : ", took ")
-                        + Words.time(Math.max(0, end - entry.started()))
-                        + (entry.source().isEmpty() ? "" : ", from " + entry.source()));
-        html.raw("<p id=\"state\" role=\"status\"></p>\n<nav>");
-        for (String[] each : PAGES) {
-            html.raw("<a href=\"" + path(entry.id()))
-                    .text(each[0])
-                    .raw(each[0].equals(page) ? "\" aria-current=\"page\">" : "\">")
-                    .text(each[1])
-                    .raw("</a> ");
-        }
-        html.raw("</nav></header>\n<main>\n");
+    /** Returns a page that shows an application's log, and refreshes while the application runs. */
+    static String of(ShownApplication application, String tab, BiConsumer<Html, ApplicationLog> content) {
+        Html html = begin(application, tab, true);
+        return application.look(log -> {
+            content.accept(html, log);
+            return end(html);
+        });
+    }
+
+    /** Returns a page of an application that does not refresh. */
+    static String snapshot(ShownApplication application, String tab, Consumer<Html> content) {
+        Html html = begin(application, tab, false);
         content.accept(html);
         return end(html);
     }
 
-    /** The address of an application's first page; others are below it. */
-    static String path(String id) {
-        return "/applications/" + URLEncoder.encode(id, StandardCharsets.UTF_8).replace("+", "%20") + "/";
+    private static Html begin(ShownApplication application, String tab, boolean refreshes) {
+        Applications.Entry entry = application.entry();
+        Links links = application.links();
+        String name = entry.name().isEmpty() ? entry.id() : entry.name();
+        long failed = application.look(log -> log.details().ui().totals().failedJobs());
+        Html html = new Html();
+        head(html, (failed > 0 ? "(" + failed + " failed) " : "") + name, refreshes && entry.isRunning());
+        html.raw("<header>").element("h1", name).raw("<p class=\"soft\">");
+        if (failed > 0) {
+            html.raw("<a class=\"status failed\" href=\"" + links.tab("") + "\">" + Words.plural(failed, "failed job")
+                    + "</a> ");
+        }
+        html.text(entry.id() + " · " + uptime(application, entry));
+        if (!entry.source().isEmpty()) {
+            Links.write(html.text(" · " + entry.source() + " · "), "/applications", "All applications");
+        }
+        html.raw("</p>\n<p id=\"state\" role=\"status\"></p>\n<nav>");
+        for (Tab each : TABS) {
+            html.raw("<a href=\"" + links.tab(each.path()))
+                    .raw(each.path().equals(tab) ? "\" aria-current=\"page\">" : "\">")
+                    .text(each.title())
+                    .raw("</a> ");
+        }
+        return html.raw("</nav></header>\n<main>\n");
     }
 
-    private static void head(Html html, String title, boolean isRunning) {
+    private static String uptime(ShownApplication application, Applications.Entry entry) {
+        if (!entry.isRunning()) {
+            return "Duration " + Words.time(Math.max(0, entry.ended() - entry.started()));
+        }
+        long lastSeen = application.look(ApplicationLog::lastSeen);
+        return entry.source().isEmpty()
+                ? "Running for " + Words.time(Math.max(0, lastSeen - entry.started()))
+                : "Incomplete: running or killed, last event at " + Cells.time(Math.max(lastSeen, entry.started()));
+    }
+
+    private static void head(Html html, String title, boolean refreshes) {
         html.raw("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n")
                 .raw("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n")
                 .element("title", title)
@@ -72,26 +91,10 @@ final class PageFrame {
                 .raw("<link rel=\"icon\" href=\"data:,\">\n")
                 .raw("<script src=\"/assets/uplot.js\" defer></script>\n")
                 .raw("<script src=\"/assets/page.js\" defer></script>\n</head>\n")
-                .raw(isRunning ? "<body data-running>\n" : "<body>\n");
+                .raw(refreshes ? "<body data-running>\n" : "<body>\n");
     }
 
     private static String end(Html html) {
         return html.raw("</main>\n</body>\n</html>\n").toString();
-    }
-
-    /** The head of a table. */
-    static void table(Html html, String... titles) {
-        html.raw("<div class=\"scroll\"><table><thead>").row("th scope=\"col\"", titles);
-        html.raw("</thead><tbody>\n");
-    }
-
-    static void endTable(Html html) {
-        html.raw("</tbody></table></div>\n");
-    }
-
-    /** How much of something is done. */
-    static void progress(Html html, int done, int running, int all) {
-        html.raw("<progress max=\"" + Math.max(1, all) + "\" value=\"" + Math.min(done, all) + "\"></progress> ")
-                .text(done + "/" + all + (running == 0 ? "" : ", " + running + " running"));
     }
 }

@@ -54,6 +54,9 @@ final class RestInterface implements Function<Request, Answer> {
         if (application.isEmpty()) {
             return Answer.notFound("no such app: " + request.part(1));
         }
+        if (request.part(2).equals("executors") && request.part(4).equals("threads")) {
+            return ThreadDumps.json(application.get(), request.part(3));
+        }
         Applications.Entry entry = application.get().entry();
         return application.get().look(log -> answer(entry, log, request.below(2)));
     }
@@ -137,12 +140,12 @@ final class RestInterface implements Function<Request, Answer> {
         if (request.path().size() == 2) {
             return json(json -> {
                 json.writeStartArray();
-                log.details().datasets().forEach(dataset -> RestParts.dataset(json, dataset));
+                Datasets.cached(log).forEach(dataset -> RestParts.dataset(json, dataset));
                 json.writeEndArray();
             });
         }
         int id = Request.count(request.part(2));
-        Optional<DatasetLog> found = log.details().datasets().stream()
+        Optional<DatasetLog> found = Datasets.cached(log).stream()
                 .filter(dataset -> dataset.id() == id)
                 .findFirst();
         return found.map(dataset -> json(json -> RestParts.dataset(json, dataset)))

@@ -151,7 +151,7 @@ final class RestStages {
         RestParts.timeIfKnown(json, "firstTaskLaunchedTime", firstLaunch(tasks));
         RestParts.timeIfKnown(json, "completionTime", stage.completed());
         if (!stage.failureReason().isEmpty()) {
-            json.writeStringProperty("failureReason", stage.failureReason());
+            json.writeStringProperty("failureReason", log.details().ui().failureReason(stage));
         }
         for (Sum sum : SUMS) {
             json.writeNumberProperty(sum.name(), StageState.sum(stage, sum.measure()));
@@ -167,7 +167,7 @@ final class RestStages {
         stage.rdds().stream().map(RddInfo::id).forEach(json::writeNumber);
         json.writeEndArray();
         json.writeArrayPropertyStart("accumulatorUpdates");
-        for (CounterLog counter : stage.counters()) {
+        for (CounterLog counter : log.details().ui().accumulators(stage)) {
             json.writeStartObject();
             json.writeNumberProperty("id", counter.id());
             json.writeStringProperty("name", counter.name());

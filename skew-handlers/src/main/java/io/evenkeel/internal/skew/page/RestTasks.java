@@ -2,11 +2,11 @@ package io.evenkeel.internal.skew.page;
 
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.log.ExecutorLog;
-import io.evenkeel.internal.skew.diagnosis.log.FailedTask;
 import io.evenkeel.internal.skew.diagnosis.log.Measure;
 import io.evenkeel.internal.skew.diagnosis.log.StageLog;
 import io.evenkeel.internal.skew.diagnosis.log.TaskOutcome;
 import io.evenkeel.internal.skew.diagnosis.log.TaskTable;
+import io.evenkeel.internal.skew.diagnosis.log.UiDetails;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -79,14 +79,25 @@ final class RestTasks {
         json.writeStringProperty("status", status(tasks.outcome(row)));
         json.writeStringProperty("taskLocality", tasks.locality(row).name());
         json.writeBooleanProperty("speculative", tasks.speculative(row));
-        RestParts.emptyList(json, "accumulatorUpdates");
-        if (tasks.outcome(row) == TaskOutcome.FAILED) {
-            stage.failures().stream()
-                    .filter(failure -> failure.index() == tasks.index(row) && failure.attempt() == tasks.attempt(row))
-                    .map(FailedTask::problem)
-                    .findFirst()
-                    .ifPresent(problem -> json.writeStringProperty("errorMessage", problem));
+        json.writeArrayPropertyStart("accumulatorUpdates");
+        for (UiDetails.Update update : TaskList.updates(log, stage, row)) {
+            json.writeStartObject();
+            json.writeNumberProperty("id", update.id());
+            json.writeStringProperty("name", update.name());
+            json.writeStringProperty("update", update.update());
+            json.writeStringProperty("value", update.value());
+            json.writeEndObject();
         }
+        json.writeEndArray();
+        TaskList.error(log, stage, row).ifPresent(error -> {
+            boolean traceHasMessage = error.stackTrace().contains(error.message());
+            json.writeStringProperty(
+                    "errorMessage",
+                    traceHasMessage ? error.stackTrace() : (error.message() + "\n" + error.stackTrace()).strip());
+            if (!error.inputRow().isEmpty()) {
+                json.writeStringProperty("inputRow", error.inputRow());
+            }
+        });
         metrics(json, tasks, row);
         RestParts.empty(json, "executorLogs");
         json.writeNumberProperty("schedulerDelay", schedulerDelay(tasks, row));

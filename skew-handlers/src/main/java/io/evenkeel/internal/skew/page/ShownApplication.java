@@ -5,15 +5,19 @@ import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import java.util.function.Function;
 
-/** An application that can be looked at. Thread-safe. */
+/** An application that the web UI shows. Thread-safe. */
 interface ShownApplication {
 
     Applications.Entry entry();
 
-    /** Looks at what its log tells. */
+    default Links links() {
+        return new Links(entry().id());
+    }
+
+    /** Applies a function to its log. Calls must not be nested. */
     <T> T look(Function<ApplicationLog, T> view);
 
-    /** What is said about it; not always of this very moment. */
+    /** Returns its diagnosis, which may be a second old. */
     ApplicationVerdict verdict();
 
     /** Returns the threads of an executor. May wait for another process, so it is not called within {@link #look}. */

@@ -9,11 +9,10 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Finds the answer to a request: a page, a file that pages load, or JSON below {@code /api/v1}. Immutable. */
+/** Routes a request to a page, an asset, the metrics or the REST API. Immutable. */
 final class Site implements Function<Request, Answer> {
 
     private final Applications applications;
@@ -27,44 +26,59 @@ final class Site implements Function<Request, Answer> {
     @Override
     public Answer apply(Request request) {
         return switch (request.part(0)) {
-            case "" -> front();
+            case "" -> front(request);
             case "applications" ->
-                applications
-                        .find(request.part(1))
-                        .map(application -> page(application, request.below(2)))
-                        .orElseGet(() -> Answer.notFound("There is no application " + request.part(1) + "."));
+                request.path().size() == 1
+                        ? Answer.page(ListPage.of(applications, applications.list(), request))
+                        : applications
+                                .find(request.part(1))
+                                .map(application -> page(application, request.below(2)))
+                                .orElseGet(() -> Answer.notFound("Application " + request.part(1) + " not found."));
             case "assets" -> asset(request.part(1));
+            case "metrics" -> Metrics.of(applications);
             case "api" ->
-                request.part(1).equals("v1") ? rest.apply(request.below(2)) : Answer.notFound("There is only /api/v1.");
-            default -> Answer.notFound("There is no such page.");
+                request.part(1).equals("v1")
+                        ? rest.apply(request.below(2))
+                        : Answer.notFound("The REST API is at /api/v1.");
+            default -> Answer.notFound("Page not found.");
         };
     }
 
-    private Answer front() {
+    private Answer front(Request request) {
         List<Applications.Entry> all = applications.list();
-        if (all.size() == 1) {
-            Optional<ShownApplication> only = applications.find(all.get(0).id());
-            if (only.isPresent()) {
-                return page(only.get(), new Request(List.of(), Map.of()));
-            }
-        }
-        return Answer.page(ListPage.of(all));
+        Optional<ShownApplication> only =
+                all.size() == 1 ? applications.find(all.get(0).id()) : Optional.empty();
+        return Answer.page(only.map(application -> JobsPage.of(application, request))
+                .orElseGet(() -> ListPage.of(applications, all, request)));
     }
 
     private static Answer page(ShownApplication application, Request request) {
+        boolean isTab = request.path().size() <= 1;
         return switch (request.part(0)) {
-            case "" -> Answer.page(OverviewPage.of(application));
+            case "", "jobs" ->
+                isTab
+                        ? Answer.page(JobsPage.of(application, request))
+                        : found(JobPage.of(application, Request.count(request.part(1))), "Job");
             case "stages" ->
-                StagePage.of(application, request.below(1))
-                        .map(Answer::page)
-                        .orElseGet(() -> Answer.notFound("There is no such stage, or it is not known any more."));
-            case "executors" -> Answer.page(TablePages.executors(application));
-            case "datasets" -> Answer.page(TablePages.datasets(application));
-            case "settings" -> Answer.page(TablePages.settings(application));
+                isTab
+                        ? Answer.page(StageTable.page(application, request))
+                        : found(StagePage.of(application, request.below(1)), "Stage");
+            case "executors" ->
+                Answer.page(
+                        request.part(2).equals("threads")
+                                ? ThreadDumps.page(application, request.part(1))
+                                : TablePages.executors(application));
+            case "datasets" -> Answer.page(TablePages.storage(application));
+            case "settings" -> Answer.page(TablePages.environment(application));
+            case "metrics" -> Metrics.of(application, new Exposition());
             case "report" ->
                 Answer.pageAlone(HtmlReport.of(new Report(List.of(application.verdict()), List.of(), false)));
-            default -> Answer.notFound("There is no such page.");
+            default -> Answer.notFound("Page not found.");
         };
+    }
+
+    private static Answer found(Optional<String> page, String kind) {
+        return page.map(Answer::page).orElseGet(() -> Answer.notFound(kind + " not found, or no longer retained."));
     }
 
     private static Answer asset(String name) {
@@ -74,7 +88,7 @@ final class Site implements Function<Request, Answer> {
                         "text/css; charset=utf-8",
                         joined(PageParts.style().getBytes(StandardCharsets.UTF_8), read("uplot.css"), read(name)));
             case "page.js", "uplot.js" -> Answer.file("text/javascript; charset=utf-8", read(name));
-            default -> Answer.notFound("There is no such file.");
+            default -> Answer.notFound("File not found.");
         };
     }
 

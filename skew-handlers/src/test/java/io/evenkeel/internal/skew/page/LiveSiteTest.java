@@ -2,11 +2,13 @@ package io.evenkeel.internal.skew.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.internal.event.ThreadDump;
 import io.evenkeel.testing.Json;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -30,9 +32,13 @@ final class LiveSiteTest {
 
     /** The whole answer, with its head. */
     private String ask(String request, String host) throws IOException {
+        return ask(site, request, host, "");
+    }
+
+    private static String ask(LiveSite site, String request, String host, String headers) throws IOException {
         try (Socket socket =
                 new Socket(InetAddress.getLoopbackAddress(), site.address().getPort())) {
-            String head = request + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
+            String head = request + " HTTP/1.1\r\nHost: " + host + "\r\n" + headers + "Connection: close\r\n\r\n";
             socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
@@ -73,7 +79,17 @@ final class LiveSiteTest {
     @Test
     void textOfTheProgramIsNeverMarkup() throws IOException {
         SkewedRun.shown(site).runMaps().runToTheHotKey().fail().end();
-        for (String page : List.of("", "stages/0/0", "stages/1/0", "executors", "datasets", "settings", "report")) {
+        for (String page : List.of(
+                "",
+                "jobs/0",
+                "stages",
+                "executors/driver/threads",
+                "stages/0/0",
+                "stages/1/0",
+                "executors",
+                "datasets",
+                "settings",
+                "report")) {
             assertThat(ask("GET " + APPLICATION + page))
                     .as(page)
                     .startsWith("HTTP/1.1 200")
@@ -88,6 +104,85 @@ final class LiveSiteTest {
         assertThat(ask("GET /applications/%3Cb%3E/")).startsWith("HTTP/1.1 404").contains("text/plain");
         assertThat(ask("GET " + APPLICATION + "datasets"))
                 .contains("3/4", "2.00 KB", "Memory Serialized 2x Replicated");
+    }
+
+    @Test
+    void aFailedJobShowsItsCauseStackTraceAndInputRow() throws IOException {
+        SkewedRun.shown(site).runMaps().runToTheHotKey().fail().end();
+        for (String page : List.of("", "jobs/0", "stages/1/0")) {
+            assertThat(ask("GET " + APPLICATION + page))
+                    .as(page)
+                    .contains(
+                            "1 failed job",
+                            "<p class=\"cause\">java.lang.Error: no &lt;b&gt;</p>",
+                            "<code>java.sql.SQLException: cannot reach",
+                            "<code>app//com.acme.Main.parse(Main.java:42)</code>",
+                            "Row[key=&lt;b&gt;row&lt;/b&gt;]",
+                            "TaskRun.java:2")
+                    .doesNotContain("java.lang.Error: java.lang.Error");
+        }
+        assertThat(ask("GET /api/v1" + APPLICATION + "stages/1/0/taskList")).contains("Main.java:42", "\"inputRow\"");
+    }
+
+    @Test
+    void accumulatorsAndMetricsAreAvailableWhileTheStageRuns() throws IOException {
+        SkewedRun run = SkewedRun.shown(site).runMaps().runToTheHotKey();
+        await("/api/v1" + APPLICATION + "stages/1/0", "123456");
+        assertThat(ask("GET /api/v1" + APPLICATION + "stages/1/0?details=false"))
+                .contains("\"value\":\"15\"", "\"name\":\"revenue\",\"value\":\"1.5\"", "\"inputRecords\":21");
+        assertThat(ask("GET " + APPLICATION + "stages/1/0")).contains("revenue: 0.5", ">1.5<", "threads#task-1-3");
+        assertThat(ask("GET /metrics")).containsPattern("\nevenkeel_active_tasks\\{.*} 1\n");
+
+        run.fail().end();
+        String answer = ask("GET /metrics");
+        assertThat(answer)
+                .contains("text/plain; version=0.0.4", "name=\"seen \\\"<b>\\\" \\\\ \\n\"} 15.0\n")
+                .containsPattern("\nevenkeel_jobs_total\\{.*status=\"failed\"} 1\n")
+                .containsPattern("\nevenkeel_tasks_total\\{.*status=\"succeeded\"} 7\n")
+                .endsWith("\n");
+        String label = "[a-z_]+=\"([^\"\\\\\n]|\\\\[\"\\\\n])*\"";
+        String metric = "";
+        for (String line :
+                answer.substring(answer.indexOf("\r\n\r\n") + 4).lines().toList()) {
+            if (line.startsWith("# ")) {
+                metric = line.split(" ", -1)[2];
+            } else {
+                assertThat(line).matches(metric + "\\{" + label + "(," + label + ")*} [0-9.E-]+");
+            }
+        }
+    }
+
+    @Test
+    void aRunnerWithoutThreadDumpsSaysSo() throws IOException {
+        SkewedRun.shown(site).runMaps().end();
+        site.takeThreadDumpsFrom(executor -> ThreadDump.unavailable("Not on this runner."));
+        assertThat(ask("GET " + APPLICATION + "executors/driver/threads")).contains("Not on this runner.");
+        assertThat(ask("GET /api/v1" + APPLICATION + "executors/driver/threads"))
+                .startsWith("HTTP/1.1 503");
+        assertThat(ask("GET /api/v1" + APPLICATION + "executors/9/threads")).startsWith("HTTP/1.1 404");
+    }
+
+    @Test
+    void aTokenProtectsEveryRoute() throws IOException {
+        try (LiveSite locked = LiveSite.open(0, "open:sesame")) {
+            SkewedRun.shown(locked).runMaps().end();
+            String basic =
+                    "Basic " + Base64.getEncoder().encodeToString("ann:open:sesame".getBytes(StandardCharsets.UTF_8));
+            for (String path : List.of("/", "/metrics", "/assets/page.js", "/api/v1/version", APPLICATION + "report")) {
+                assertThat(ask(locked, "GET " + path, "localhost", ""))
+                        .startsWith("HTTP/1.1 401")
+                        .contains("Basic realm");
+                for (String wrong : List.of("Bearer open", "Bearer", "Basic !", "open:sesame")) {
+                    assertThat(ask(locked, "GET " + path, "localhost", "Authorization: " + wrong + "\r\n"))
+                            .startsWith("HTTP/1.1 401");
+                }
+                for (String right : List.of("Bearer open:sesame", basic)) {
+                    assertThat(ask(locked, "GET " + path, "localhost", "Authorization: " + right + "\r\n"))
+                            .startsWith("HTTP/1.1 200")
+                            .doesNotContain("sesame");
+                }
+            }
+        }
     }
 
     @Test

@@ -33,11 +33,41 @@ final class LoggedApplicationsTest {
         LoggedApplications applications = new LoggedApplications(directory);
 
         assertThat(applications.list()).hasSize(2).noneMatch(Applications.Entry::isRunning);
-        assertThat(page(applications)).startsWith("200 ").contains("2 applications", "&lt;img");
+        assertThat(page(applications)).startsWith("200 ").contains("2 applications", "&lt;img", "1 failed job");
         String id = "local-" + SkewedRun.START;
         assertThat(page(applications, "applications", id)).contains("60 %", "failed", "stages/1/0");
         assertThat(page(applications, "applications", id, "stages", "1", "0")).contains("a task failed", "200 k");
         assertThat(page(applications, "applications", "other")).startsWith("404 ");
+    }
+
+    @Test
+    void aLogWithoutFailureDetailsShowsTheTaskErrorWithoutCredentials() throws IOException {
+        String stage =
+                "'Stage Info':{'Stage ID':0,'Stage Name':'count at A.java:1','Number of Tasks':1,'Submission Time':5";
+        String log = String.join(
+                "\n",
+                "{'Event':'SparkListenerApplicationStart','App ID':'old','Timestamp':1}",
+                "{'Event':'SparkListenerEnvironmentUpdate','Spark Properties':{'url':'ftp://ann:hunter2@host'}}",
+                "{'Event':'SparkListenerJobStart','Job ID':0,'Submission Time':5,'Stage IDs':[0]}",
+                "{'Event':'SparkListenerTaskEnd','Stage ID':0,'Task End Reason':{'Reason':'ExceptionFailure',"
+                        + "'Class Name':'a.Bad','Description':'a.Bad: ftp://ann:hunter2@host','Stack Trace':[{"
+                        + "'Declaring Class':'a.A','Method Name':'f','File Name':'A.java','Line Number':7}]},"
+                        + "'Task Info':{'Task ID':0,'Index':0,'Launch Time':5,'Finish Time':6,'Executor ID':'1'}}",
+                "{'Event':'SparkListenerStageCompleted'," + stage + ",'Completion Time':9,'Failure Reason':'gave up'}}",
+                "{'Event':'SparkListenerJobEnd','Job ID':0,'Completion Time':9,'Job Result':{'Result':'JobFailed',"
+                        + "'Exception':{'Message':'JOB_FAILED','Stack Trace':[]}}}\n");
+        Files.writeString(directory.resolve("old"), log.replace('\'', '"'));
+        LoggedApplications applications = new LoggedApplications(directory);
+
+        assertThat(page(applications))
+                .contains("Job 0 failed", ">a.Bad: ftp://ann:***", "a.A.f(A.java:7)", "gave up")
+                .doesNotContain("hunter2", "a.Bad: a.Bad");
+        assertThat(page(applications, "applications", "old", "settings"))
+                .contains("ftp://ann:***")
+                .doesNotContain("hunter2");
+        assertThat(page(applications, "applications", "old", "executors", "1", "threads"))
+                .contains("not available through the history server");
+        assertThat(page(applications, "metrics")).containsPattern("evenkeel_jobs_total\\{.*\"failed\"} 1\n");
     }
 
     @Test

@@ -22,8 +22,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("screenshots")
 final class PageScreenshotTest {
 
-    private static final Map<String, List<String>> PAGES =
-            Map.of("overview", List.of(), "stage", List.of("stages", "1", "0"), "executors", List.of("executors"));
+    private static final Map<String, List<String>> PAGES = Map.of(
+            "overview",
+            List.of(),
+            "job",
+            List.of("jobs", "0"),
+            "stage",
+            List.of("stages", "1", "0"),
+            "executors",
+            List.of("executors"));
 
     @TempDir
     private Path directory;

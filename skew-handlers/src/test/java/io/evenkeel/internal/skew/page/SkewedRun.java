@@ -2,6 +2,7 @@ package io.evenkeel.internal.skew.page;
 
 import io.evenkeel.config.Configuration;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.event.AccumulatorUpdate;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.event.HotKey;
 import io.evenkeel.event.OperatorDescription;
@@ -16,6 +17,7 @@ import io.evenkeel.id.ShuffleId;
 import io.evenkeel.id.StageAttempt;
 import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.internal.event.EventDetail;
 import io.evenkeel.internal.event.log.ApplicationFacts;
 import io.evenkeel.internal.event.log.EventLog;
 import io.evenkeel.internal.event.log.EventLogSettings;
@@ -38,6 +40,14 @@ final class SkewedRun {
 
     static final String NAME = "<img src=x onerror=alert(1)> & co";
     static final String KEY = "</script><b>hot</b>";
+    static final String COUNTER = "seen \"<b>\" \\ \n";
+    static final String TRACE = """
+        java.lang.Error: no <b>
+        \tat java.base/java.util.Optional.get(Optional.java:1)
+        Caused by: java.sql.SQLException: cannot reach jdbc:mysql://db/shop?password=hunter2
+        \tat io.evenkeel.internal.task.TaskRun.run(TaskRun.java:2)
+        \tat app//com.acme.Main.parse(Main.java:42)
+        """;
     static final long START = 1_700_000_000_000L;
 
     private static final ExecutorId EXECUTOR = new ExecutorId("driver");
@@ -59,7 +69,13 @@ final class SkewedRun {
                 NAME,
                 "local[2]",
                 START,
-                Map.of("spark.app.key", "visible", "spark.db.password", "hunter2"),
+                Map.of(
+                        "spark.app.key",
+                        "visible",
+                        "spark.db.password",
+                        "hunter2",
+                        "spark.db.url",
+                        "https://host/x?sig=hunter2"),
                 Map.of("user.name", "ann", "java.home", "/jdk"));
     }
 
@@ -123,7 +139,14 @@ final class SkewedRun {
             log.on(new EngineEvent.TaskStarted(task(REDUCERS, i), EXECUTOR, false));
             clock.addAndGet(100);
             if (i < TASKS - 1) {
-                log.on(new EngineEvent.TaskEnded(task(REDUCERS, i), EXECUTOR, Optional.empty(), read(10), List.of()));
+                log.on(
+                        new EngineEvent.TaskEnded(
+                                task(REDUCERS, i),
+                                EXECUTOR,
+                                Optional.empty(),
+                                read(10),
+                                List.of(new AccumulatorUpdate(0, COUNTER, 5))),
+                        new EventDetail.Success(7, List.of(new EventDetail.Update(1, "revenue", 0.5))));
             }
         }
         clock.addAndGet(60_000);
@@ -135,14 +158,17 @@ final class SkewedRun {
 
     /** Lets the last task fail, and the job with it. */
     SkewedRun fail() {
-        log.on(new EngineEvent.TaskEnded(
-                task(REDUCERS, TASKS - 1),
-                EXECUTOR,
-                Optional.of(new TaskProblem.Failed("java.lang.Error", "no <b>", "at x")),
-                read(200_000),
-                List.of()));
+        EventDetail failure = new EventDetail.Failure("job 0 failed: a task failed", TRACE, "Row[key=<b>row</b>]");
+        log.on(
+                new EngineEvent.TaskEnded(
+                        task(REDUCERS, TASKS - 1),
+                        EXECUTOR,
+                        Optional.of(new TaskProblem.Failed("java.lang.Error", "java.lang.Error: no <b>", TRACE)),
+                        read(200_000),
+                        List.of()),
+                failure);
         log.on(new EngineEvent.StageEnded(REDUCERS, FIRST, Optional.of("a task failed")));
-        log.on(new EngineEvent.JobEnded(new JobId(0), Optional.of(ErrorCode.JOB_FAILED), 1));
+        log.on(new EngineEvent.JobEnded(new JobId(0), Optional.of(ErrorCode.JOB_FAILED), 1), failure);
         return this;
     }
 
