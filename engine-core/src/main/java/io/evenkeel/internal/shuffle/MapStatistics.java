@@ -1,18 +1,47 @@
 package io.evenkeel.internal.shuffle;
 
+import io.evenkeel.internal.codec.ByteReader;
+import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.sketch.KeySketch;
 import java.io.Serializable;
+import java.util.Arrays;
 import java.util.Map;
 
 /**
- * What a map task counted while it wrote, for the driver alone: readers get the {@link MapStatus}. Immutable by
- * convention: the arrays are handed over, nobody writes to them any more.
+ * What a map task counted while it wrote. Only the driver needs it; readers get the {@link MapStatus}. Immutable by
+ * convention: nothing writes to the arrays.
  *
  * @param reducerBytes bytes on disk per reducer
  * @param reducerRecords records per reducer
- * @param keys which keys have many of the records; of no records if nobody looked
- * @param names those that may turn out to be hot, as texts, by their hash
+ * @param keys the most frequent keys; of no records if keys were not sketched
+ * @param names the keys that may turn out to be hot, as strings, by their hash
  */
 @SuppressWarnings("ArrayRecordComponent") // handed over once, at task end; copying a million longs would be waste
 public record MapStatistics(long[] reducerBytes, long[] reducerRecords, KeySketch keys, Map<Long, String> names)
-        implements Serializable {}
+        implements Serializable {
+
+    private Object writeReplace() {
+        ByteWriter out = new ByteWriter(2 * reducerBytes.length);
+        for (long bytes : reducerBytes) {
+            out.writeVarLong(bytes);
+        }
+        for (long records : reducerRecords) {
+            out.writeVarLong(records);
+        }
+        return new Serialized(reducerBytes.length, out.toByteArray(), keys, names);
+    }
+
+    /** The serialised form: both arrays as variable-length integers. */
+    private record Serialized(int reducers, byte[] counts, KeySketch keys, Map<Long, String> names)
+            implements Serializable {
+
+        private Object readResolve() {
+            ByteReader in = new ByteReader(counts);
+            long[] bytes = new long[reducers];
+            long[] records = new long[reducers];
+            Arrays.setAll(bytes, reducer -> in.readVarLong());
+            Arrays.setAll(records, reducer -> in.readVarLong());
+            return new MapStatistics(bytes, records, keys, names);
+        }
+    }
+}

@@ -2,33 +2,32 @@ package io.evenkeel.internal.shuffle;
 
 import java.io.Serializable;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
- * Bytes per reducer of one map output, in little space: which reducers get nothing exactly, the others' average, and
- * exactly those that stand out, so that a hot reducer is still seen as hot. Immutable.
+ * The compressed sizes of one map output, per reducer: exact for empty reducers and for outliers, so that a hot reducer
+ * still shows, and an average for all others. Immutable.
  */
 public final class ReducerSizes implements Serializable {
 
+    /** Bounds the memory that outliers take; the largest are retained. */
+    static final int MAX_OUTLIERS = 128;
+
     private final int reducers;
-    private final RoaringBitmap empty;
+
+    /** The empty reducers are in the smaller of these two sets; the other is null. */
+    private final @Nullable RoaringBitmap compressedEmpty;
+
+    private final @Nullable BitSet plainEmpty;
+    private final long total;
     private final long averageBytes;
     private final int[] largeReducers;
     private final long[] largeBytes;
 
-    private ReducerSizes(int reducers, RoaringBitmap empty, long averageBytes, int[] largeReducers, long[] largeBytes) {
-        this.reducers = reducers;
-        this.empty = empty;
-        this.averageBytes = averageBytes;
-        this.largeReducers = largeReducers;
-        this.largeBytes = largeBytes;
-    }
-
-    /**
-     * Keeps sizes exactly where they are at least {@code exactFromBytes} or five times the mean of those that are not
-     * empty.
-     */
-    public static ReducerSizes of(long[] bytes, long exactFromBytes) {
+    private ReducerSizes(long[] bytes, long exactFromBytes) {
         RoaringBitmap empty = new RoaringBitmap();
         long sum = 0;
         for (int reducer = 0; reducer < bytes.length; reducer++) {
@@ -38,25 +37,62 @@ public final class ReducerSizes implements Serializable {
             sum += bytes[reducer];
         }
         empty.runOptimize();
+        empty.trim();
+        boolean isCompressed = empty.getLongSizeInBytes() < bytes.length / Byte.SIZE;
+        this.reducers = bytes.length;
+        this.total = sum;
+        this.compressedEmpty = isCompressed ? empty : null;
+        this.plainEmpty = isCompressed ? null : plain(empty, bytes.length);
+
         int filled = bytes.length - empty.getCardinality();
-        long threshold = filled == 0 ? Long.MAX_VALUE : Math.min(exactFromBytes, 5 * Math.max(1, sum / filled));
-        int large = 0;
-        for (long size : bytes) {
-            large += size >= threshold ? 1 : 0;
-        }
-        int[] largeReducers = new int[large];
-        long[] largeBytes = new long[large];
+        long threshold = filled == 0 ? Long.MAX_VALUE : Math.min(exactFromBytes, outlierThreshold(bytes, sum / filled));
+        int large = countFrom(bytes, threshold);
+        this.largeReducers = new int[large];
+        this.largeBytes = new long[large];
         long rest = sum;
         int next = 0;
-        for (int reducer = 0; reducer < bytes.length; reducer++) {
+        for (int reducer = 0; next < large; reducer++) {
             if (bytes[reducer] >= threshold) {
                 largeReducers[next] = reducer;
                 largeBytes[next++] = bytes[reducer];
                 rest -= bytes[reducer];
             }
         }
-        long average = filled == large ? 0 : Math.max(1, rest / (filled - large));
-        return new ReducerSizes(bytes.length, empty, average, largeReducers, largeBytes);
+        this.averageBytes = filled == large ? 0 : Math.max(1, rest / (filled - large));
+    }
+
+    /**
+     * Compresses sizes. Those of at least {@code exactFromBytes} stay exact, as do the largest of those that reach five
+     * times the mean of the non-empty ones.
+     */
+    public static ReducerSizes of(long[] bytes, long exactFromBytes) {
+        return new ReducerSizes(bytes, exactFromBytes);
+    }
+
+    private static BitSet plain(RoaringBitmap set, int size) {
+        BitSet bits = new BitSet(size);
+        for (int member : set.toArray()) {
+            bits.set(member);
+        }
+        return bits;
+    }
+
+    private static long outlierThreshold(long[] bytes, long mean) {
+        long threshold = 5 * Math.max(1, mean);
+        if (countFrom(bytes, threshold) <= MAX_OUTLIERS) {
+            return threshold;
+        }
+        long[] outliers =
+                Arrays.stream(bytes).filter(size -> size >= threshold).sorted().toArray();
+        return outliers[outliers.length - MAX_OUTLIERS - 1] + 1;
+    }
+
+    private static int countFrom(long[] bytes, long threshold) {
+        int count = 0;
+        for (long size : bytes) {
+            count += size >= threshold ? 1 : 0;
+        }
+        return count;
     }
 
     public int reducers() {
@@ -64,15 +100,29 @@ public final class ReducerSizes implements Serializable {
     }
 
     public boolean isEmpty(int reducer) {
-        return empty.contains(reducer);
+        return plainEmpty != null
+                ? plainEmpty.get(reducer)
+                : Objects.requireNonNull(compressedEmpty).contains(reducer);
     }
 
-    /** The size, exact for empty and for large ones, else the average of the others. */
+    /** Returns the size: exact for empty and large reducers, otherwise the average of the others. */
     public long bytes(int reducer) {
-        if (empty.contains(reducer)) {
+        if (isEmpty(reducer)) {
             return 0;
         }
         int at = Arrays.binarySearch(largeReducers, reducer);
         return at >= 0 ? largeBytes[at] : averageBytes;
+    }
+
+    /** Returns the size of the reducers in {@code [first, end)}. */
+    public long bytes(int first, int end) {
+        if (first == 0 && end == reducers) {
+            return total;
+        }
+        long sum = 0;
+        for (int reducer = first; reducer < end; reducer++) {
+            sum += bytes(reducer);
+        }
+        return sum;
     }
 }

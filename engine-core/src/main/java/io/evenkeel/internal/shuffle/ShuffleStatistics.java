@@ -3,9 +3,7 @@ package io.evenkeel.internal.shuffle;
 import io.evenkeel.id.MapIndex;
 import io.evenkeel.internal.sketch.KeySketch;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the driver knows of one shuffle: how much each reducer gets, and which keys have much of it. Sums are exact as long
@@ -17,10 +15,10 @@ public final class ShuffleStatistics {
     private final long[] reducerBytes;
     private final long[] reducerRecords;
     private final Map<MapIndex, Output> outputs = new HashMap<>();
-    private @Nullable KeySketch keys;
+    private final MapSketches keys = new MapSketches();
 
     /** What is kept of one output. */
-    private record Output(ReducerSizes bytes, ReducerSizes records, KeySketch keys) {}
+    private record Output(ReducerSizes bytes, ReducerSizes records) {}
 
     /** @param reducers how many there are */
     public ShuffleStatistics(int reducers) {
@@ -30,8 +28,8 @@ public final class ShuffleStatistics {
 
     /** Counts an output that readers see from now on, in place of an earlier one of the same map. */
     public void add(MapStatus status, MapStatistics statistics) {
-        Output output = new Output(
-                status.sizes(), ReducerSizes.of(statistics.reducerRecords(), Long.MAX_VALUE), statistics.keys());
+        long exactFrom = reducers() <= ReducerSizes.MAX_OUTLIERS ? 1 : Long.MAX_VALUE;
+        Output output = new Output(status.sizes(), ReducerSizes.of(statistics.reducerRecords(), exactFrom));
         Output replaced = outputs.put(status.map(), output);
         for (int reducer = 0; reducer < reducerBytes.length; reducer++) {
             if (replaced != null) {
@@ -43,7 +41,7 @@ public final class ShuffleStatistics {
             reducerBytes[reducer] += statistics.reducerBytes()[reducer];
             reducerRecords[reducer] += statistics.reducerRecords()[reducer];
         }
-        keys = null;
+        keys.put(status.map(), statistics.keys());
     }
 
     public int reducers() {
@@ -67,13 +65,13 @@ public final class ShuffleStatistics {
 
     /** The keys with much of the records or bytes, of all outputs together. */
     public KeySketch keys() {
-        KeySketch merged = keys;
-        if (merged == null) {
-            List<KeySketch> sketches =
-                    outputs.values().stream().map(Output::keys).toList();
-            merged = KeySketch.merge(sketches);
-            keys = merged;
-        }
-        return merged;
+        return keys.all();
+    }
+
+    /** Returns about how many records each map wrote for the reducers in {@code [first, end)}. All maps must be counted. */
+    public long[] recordsByMap(int first, int end) {
+        long[] records = new long[maps()];
+        outputs.forEach((map, output) -> records[map.value()] = output.records().bytes(first, end));
+        return records;
     }
 }

@@ -79,6 +79,18 @@ public record KeySketch(long records, long bytes, long untrackedRecords, long un
         return new KeySketch(records, bytes, untrackedRecords, untrackedBytes, merged);
     }
 
+    /** Returns a sketch with only the most frequent keys. The bounds for untracked keys grow to cover the dropped ones. */
+    public KeySketch truncated(int maxEntries) {
+        int retained = Math.min(maxEntries, entries.size());
+        long maxRecords = untrackedRecords;
+        long maxBytes = untrackedBytes;
+        for (KeyEntry dropped : entries.subList(retained, entries.size())) {
+            maxRecords = Math.max(maxRecords, dropped.recordsAtMost());
+            maxBytes = Math.max(maxBytes, dropped.bytesAtMost());
+        }
+        return new KeySketch(records, bytes, maxRecords, maxBytes, entries.subList(0, retained));
+    }
+
     /** What several sketches say of one key. The upper bounds leave out what every sketch may have missed. */
     private static final class Sum {
 

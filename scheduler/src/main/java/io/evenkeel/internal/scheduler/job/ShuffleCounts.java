@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Gathers what map tasks counted, of the outputs that the scheduler accepted, and tells of hot keys when a shuffle is
@@ -25,6 +26,9 @@ import java.util.Optional;
 public final class ShuffleCounts {
 
     private static final int MOST_KEYS = 100;
+
+    /** Above this many names of one shuffle, those of the less frequent keys are dropped. */
+    private static final int MAX_NAMES = 50_000;
 
     private final EventBus events;
     private final SketchSettings settings;
@@ -53,11 +57,18 @@ public final class ShuffleCounts {
         MapStatistics statistics = ended.get(status.attempt());
         if (statistics != null) {
             writers.put(status.attempt().stage(), status.shuffle());
-            shuffles.computeIfAbsent(
-                            status.shuffle(), shuffle -> new ShuffleStatistics(statistics.reducerRecords().length))
-                    .add(status, statistics);
+            ShuffleStatistics sums = shuffles.computeIfAbsent(
+                    status.shuffle(), shuffle -> new ShuffleStatistics(statistics.reducerRecords().length));
+            sums.add(status, statistics);
             Map<Long, String> known = names.computeIfAbsent(status.shuffle(), shuffle -> new HashMap<>());
             statistics.names().forEach((hash, name) -> known.merge(hash, name, ShuffleCounts::first));
+            if (known.size() > MAX_NAMES) {
+                known.keySet()
+                        .retainAll(sums.keys().entries().stream()
+                                .limit(MAX_NAMES / 5)
+                                .map(KeyEntry::hash)
+                                .collect(Collectors.toSet()));
+            }
         }
     }
 
