@@ -25,6 +25,7 @@ public final class LauncherSettingGroup implements SettingGroup {
                 LauncherSettings.CLASS_PATH,
                 LauncherSettings.LIBRARY_PATH,
                 LauncherSettings.DEPLOY_MODE,
+                LauncherSettings.LIBRARY_URI,
                 LauncherSettings.EXECUTOR_INSTANCES,
                 LauncherSettings.EXECUTOR_MEMORY,
                 LauncherSettings.EXECUTOR_CORES,

@@ -94,6 +94,13 @@ public record LauncherSettings(ByteSize driverMemory, String driverJavaOptions, 
                     .ignoring("cluster", "the driver runs in the launcher's own process"))
             .withoutEffectInLocalMode();
 
+    public static final Setting<String> LIBRARY_URI = Setting.text(
+                    "evenkeel.submit.libraryUri",
+                    "",
+                    "URI of a directory",
+                    "A copy of the distribution's lib directory that all machines of a Spark cluster can read. The"
+                            + " engine's jars are taken from there instead of from the submitting machine.")
+            .withoutEffectInLocalMode();
     public static final Setting<Integer> EXECUTOR_INSTANCES = Setting.integer(
                     "evenkeel.executor.instances", 1, 1, 100_000, "How many executors a program asks for.")
             .withAliases("spark.executor.instances")

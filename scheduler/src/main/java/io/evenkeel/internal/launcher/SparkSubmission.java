@@ -208,10 +208,36 @@ final class SparkSubmission {
         own.putIfAbsent(
                 ConsoleSettings.CONSOLE.key(), environment.console().name().toLowerCase(Locale.ROOT));
         own.forEach((key, value) -> command.addAll(List.of(CommandGrammar.CONF, SPARK_FAMILY + key + "=" + value)));
-        jars.addAll(engineJars(home.resolve("jars")));
+        String libraryUri = own.getOrDefault(LauncherSettings.LIBRARY_URI.key(), "");
+        if (libraryUri.isEmpty() && isDriverOnStandaloneWorker()) {
+            environment.tell("warning: a standalone worker starts the driver and looks for the engine's jars at this"
+                    + " machine's paths. If they are not there, copy the directory 'lib' to a shared location and set "
+                    + LauncherSettings.LIBRARY_URI.key() + ".");
+        }
+        engineJars(home.resolve("jars")).forEach(jar -> jars.add(located(jar, libraryUri)));
         command.addAll(List.of(JARS, String.join(",", jars)));
         addProgram(command);
         return command;
+    }
+
+    /** YARN and Kubernetes upload local jars for a remote driver; a standalone cluster does not. */
+    private boolean isDriverOnStandaloneWorker() {
+        boolean isClusterMode = value("--deploy-mode").filter("cluster"::equals).isPresent()
+                || flags.stream()
+                        .anyMatch(flag -> flag.getValue().equals(Optional.of("spark.submit.deployMode=cluster")));
+        return isClusterMode && String.valueOf(master()).startsWith("spark://");
+    }
+
+    /** Returns where Spark is to get a jar. The distribution has its jars in {@code lib} and directly below it. */
+    private static String located(Path jar, String libraryUri) {
+        int names = jar.getNameCount();
+        for (int depth = 1; depth <= 2 && depth < names && !libraryUri.isEmpty(); depth++) {
+            if (jar.getName(names - depth - 1).toString().equals("lib")) {
+                String below = jar.subpath(names - depth, names).toString().replace(File.separatorChar, '/');
+                return libraryUri + (libraryUri.endsWith("/") ? "" : "/") + below;
+            }
+        }
+        return jar.toString();
     }
 
     private static boolean isOwn(Map.Entry<String, Optional<String>> flag) {
@@ -258,7 +284,7 @@ final class SparkSubmission {
      * The engine with its libraries, without those where Spark's will do. Of Hadoop's, and of the stores that it reaches, Spark has
      * what its cluster needs.
      */
-    private List<String> engineJars(Path sparkJars) {
+    private List<Path> engineJars(Path sparkJars) {
         Set<String> brought = new LinkedHashSet<>(OTHER_LOGS);
         try (DirectoryStream<Path> jars = Files.newDirectoryStream(sparkJars, "*.jar")) {
             jars.forEach(jar -> brought.add(library(jar)));
@@ -266,12 +292,12 @@ final class SparkSubmission {
             throw new LaunchException(ExitCode.WRONG_USAGE, "can't list " + sparkJars + ": " + e.getMessage(), e);
         }
         brought.removeIf(NEWER.asMatchPredicate());
-        List<String> own = new ArrayList<>();
+        List<Path> own = new ArrayList<>();
         for (String entry :
                 environment.properties().getProperty("java.class.path", "").split(File.pathSeparator)) {
             Path jar = Path.of(entry).toAbsolutePath();
             if (entry.endsWith(".jar") && !isSpare(jar) && brought.add(library(jar))) {
-                own.add(jar.toString());
+                own.add(jar);
             }
         }
         return own;

@@ -63,6 +63,15 @@ class SparkSubmissionTest {
     }
 
     @Test
+    void takesTheEngineFromASharedLocation() {
+        launcher.properties()
+                .setProperty("java.class.path", "/opt/lib/xz-1.12.jar" + File.pathSeparator + "/opt/lib/spark/a-1.jar");
+
+        assertThat(command("--conf", "evenkeel.submit.libraryUri=hdfs:///evenkeel"))
+                .containsSequence("--jars", "hdfs:///evenkeel/xz-1.12.jar,hdfs:///evenkeel/spark/a-1.jar");
+    }
+
+    @Test
     void theUserHasTheLastWordOnWhoseClassesCount() {
         assertThat(command("--conf", "spark.driver.userClassPathFirst=false"))
                 .containsSubsequence("spark.driver.userClassPathFirst=true", "spark.driver.userClassPathFirst=false");
