@@ -40,6 +40,18 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- As on a cluster, it runs on Spark's Hadoop. -->
+    <dependency>
+      <groupId>io.evenkeel</groupId>
+      <artifactId>evenkeel-io-hadoop</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.apache.spark</groupId>
       <artifactId>spark-core_${spark.scala}</artifactId>

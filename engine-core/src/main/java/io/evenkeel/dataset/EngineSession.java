@@ -131,29 +131,34 @@ public final class EngineSession implements AutoCloseable {
     /** The same with a say in how the text is read. */
     public TextReader text(String path) {
         SparkResultSettings.check(configuration, Use.READ_FILES, Use.READ_TEXT);
+        runner.refreshStoreSettings();
         return new TextReader(this, path);
     }
 
     /** CSV files, named as text files are; says then how they are read. */
     public CsvReader csv(String path) {
         SparkResultSettings.check(configuration, Use.READ_FILES);
+        runner.refreshStoreSettings();
         return new CsvReader(this, path);
     }
 
     /** Files with JSON objects, one on each line, named as text files are; says then how they are read. */
     public JsonReader json(String path) {
         SparkResultSettings.check(configuration, Use.READ_FILES);
+        runner.refreshStoreSettings();
         return new JsonReader(this, path);
     }
 
     /** Files as they are, named as text files are: whole, or as records of fixed length. */
     public BinaryReader binary(String path) {
         SparkResultSettings.check(configuration, Use.READ_FILES);
+        runner.refreshStoreSettings();
         return new BinaryReader(this, path);
     }
 
     /** The rows that {@link Dataset#saveAsObjectFile} wrote to a directory, partition by partition. */
     public <T> Dataset<T> objectFile(String directory) {
+        runner.refreshStoreSettings();
         return source(ObjectFiles.<T>read(directory), CallSites.of("objectFile"));
     }
 
@@ -164,6 +169,7 @@ public final class EngineSession implements AutoCloseable {
 
     /** The pairs that {@link KeyedDataset#saveBucketed} wrote to a directory, bucket by bucket. */
     public <K, V> KeyedDataset<K, V> readBucketed(String directory) {
+        runner.refreshStoreSettings();
         CallSite site = CallSites.of("readBucketed");
         return KeyedDataset.ofPairs(
                 this, source(CheckpointSource.ofDirectory(directory).asBuckets(), site).node);
@@ -455,6 +461,7 @@ public final class EngineSession implements AutoCloseable {
 
     /** How many partitions a source without a better reason gets. */
     public int defaultPartitions() {
+        runner.refreshStoreSettings(); // readers of other modules start here
         return settings.defaultParallelism() > 0 ? settings.defaultParallelism() : 2 * runner.slots();
     }
 

@@ -106,7 +106,7 @@ final class PackageTable {
                 + " event stats "
                 + BASE,
         "scheduler.spark: scheduler.job scheduler.task scheduler.dag broadcast task plan.adapt plan operator sketch"
-                + " read shuffle.format shuffle storage.block storage memory codec config event stats "
+                + " read file store combine shuffle.format shuffle storage.block storage memory codec config event stats "
                 + BASE,
         "launcher: command event.log event config " + BASE,
         "rpc: " + BASE,

@@ -36,6 +36,9 @@ public interface PlanRunner extends AutoCloseable {
      */
     default void requireProgram(CallSite callSite) {}
 
+    /** Picks up changes to the settings of remote stores; called before the driver lists input files. */
+    default void refreshStoreSettings() {}
+
     /** Has jobs that are started meanwhile, by this thread, share slots with others as a pool does. */
     default <T> T inPool(String name, Supplier<T> jobs) {
         return jobs.get();

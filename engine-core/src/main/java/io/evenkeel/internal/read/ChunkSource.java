@@ -1,6 +1,7 @@
 package io.evenkeel.internal.read;
 
 import io.evenkeel.id.ShuffleId;
+import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
 import io.evenkeel.stats.TaskCounters;
@@ -15,6 +16,12 @@ public interface ChunkSource {
      *
      * @param outputs what the task was told of the maps that wrote the shuffle
      * @param counters where reads are counted
+     * @param memory accounts for the buffers of the reader
      */
-    ChunkReader open(ShuffleId shuffle, ShufflePartitionSpec share, List<MapStatus> outputs, TaskCounters counters);
+    ChunkReader open(
+            ShuffleId shuffle,
+            ShufflePartitionSpec share,
+            List<MapStatus> outputs,
+            TaskCounters counters,
+            TaskMemory memory);
 }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.read;
 
 import io.evenkeel.id.ShuffleId;
+import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
 import io.evenkeel.internal.shuffle.ShuffleSettings;
@@ -23,7 +24,11 @@ public record MapOutputFiles(MapOutputAccess access, KnownIndexes indexes, Shuff
 
     @Override
     public ChunkReader open(
-            ShuffleId shuffle, ShufflePartitionSpec share, List<MapStatus> outputs, TaskCounters counters) {
+            ShuffleId shuffle,
+            ShufflePartitionSpec share,
+            List<MapStatus> outputs,
+            TaskCounters counters,
+            TaskMemory memory) {
         return new ShuffleBlockReader(shuffle, share, outputs, access, indexes, settings, counters);
     }
 }

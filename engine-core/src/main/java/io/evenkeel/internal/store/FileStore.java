@@ -2,6 +2,7 @@ package io.evenkeel.internal.store;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -29,4 +30,9 @@ public interface FileStore {
      * @param expected what it was when it was listed
      */
     RangedFile open(FileStatus expected) throws IOException;
+
+    /** Returns how many bytes of {@code [start, end)} of a file each host stores; empty if the store has no locality. */
+    default Map<String, Long> bytesByHost(FilePath file, long start, long end) throws IOException {
+        return Map.of();
+    }
 }

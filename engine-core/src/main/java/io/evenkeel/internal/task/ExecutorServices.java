@@ -118,8 +118,8 @@ public record ExecutorServices(
         }
     }
 
-    /** The same for a task that brings what it reads of shuffles. */
-    public ExecutorServices reading(ChunkSource brought) {
+    /** Returns the same services for a task that reads and writes shuffles through another engine. */
+    public ExecutorServices withShuffles(ChunkSource source, ShuffleWriterSelector selector) {
         return new ExecutorServices(
                 executor,
                 loader,
@@ -139,8 +139,8 @@ public record ExecutorServices(
                 raw,
                 sortSettings,
                 columnRules,
-                writers,
-                brought,
+                selector,
+                source,
                 commits);
     }
 }

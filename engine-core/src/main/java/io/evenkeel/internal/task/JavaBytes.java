@@ -34,8 +34,17 @@ public final class JavaBytes {
 
     /** The same; tells of the accumulators that the object holds. */
     public static byte[] write(Object value, Consumer<Accumulator> accumulators) {
+        return writeWatching(value, part -> {
+            if (part instanceof Accumulator accumulator) {
+                accumulators.accept(accumulator);
+            }
+        });
+    }
+
+    /** Writes an object, and passes it and each object that it refers to once to {@code parts}. */
+    public static byte[] writeWatching(Object value, Consumer<Object> parts) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ObjectOutputStream out = new WatchingOutput(bytes, accumulators)) {
+        try (ObjectOutputStream out = new WatchingOutput(bytes, parts)) {
             out.writeObject(value);
         } catch (IOException | RuntimeException | StackOverflowError e) {
             throw new EngineException(
@@ -73,19 +82,17 @@ public final class JavaBytes {
 
     private static final class WatchingOutput extends ObjectOutputStream {
 
-        private final Consumer<Accumulator> accumulators;
+        private final Consumer<Object> parts;
 
-        WatchingOutput(OutputStream out, Consumer<Accumulator> accumulators) throws IOException {
+        WatchingOutput(OutputStream out, Consumer<Object> parts) throws IOException {
             super(out);
-            this.accumulators = accumulators;
+            this.parts = parts;
             enableReplaceObject(true);
         }
 
         @Override
         protected Object replaceObject(Object value) {
-            if (value instanceof Accumulator accumulator) {
-                accumulators.accept(accumulator);
-            }
+            parts.accept(value);
             return value;
         }
     }

@@ -47,7 +47,7 @@ final class ReduceInputs {
         Set<RecordLayout> layouts = new LinkedHashSet<>();
         statuses.forEach(status -> layouts.addAll(status.layouts()));
         inputs.add(new Input(
-                () -> services.chunks().open(shuffle, share, statuses, context.counters()),
+                () -> services.chunks().open(shuffle, share, statuses, context.counters(), spills.memory()),
                 layouts,
                 () -> bytes(statuses, share)));
     }

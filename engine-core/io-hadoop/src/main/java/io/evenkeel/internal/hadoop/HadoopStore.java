@@ -31,6 +31,7 @@ public final class HadoopStore implements RemoteStore {
     private static final int TOUCH_ATTEMPTS = 3;
 
     private final FileSystems systems = new FileSystems();
+    private final BlockHosts hosts = new BlockHosts();
 
     /** For the service loader. */
     public HadoopStore() {}
@@ -93,6 +94,12 @@ public final class HadoopStore implements RemoteStore {
                         StreamedFile.await(system.openFile(FileSystems.path(system, path.uri()))
                                 .opt("fs.option.openfile.length", Long.toString(expected.size()))
                                 .build())));
+    }
+
+    @Override
+    public Map<String, Long> bytesByHost(FilePath file, long start, long end) throws IOException {
+        FileSystem system = systems.of(file);
+        return hosts.of(system, FileSystems.path(system, file.uri()), start, end);
     }
 
     @Override

@@ -26,9 +26,4 @@ public interface AdaptiveRules {
      * @param slots how many tasks run at a time
      */
     ReadPlan plan(ReadSite site, List<ShuffleVolume> volumes, int slots);
-
-    /** The same for tasks that have to fetch all of the reducers that they read a part of. */
-    default AdaptiveRules fetchingWholeReducers() {
-        return this;
-    }
 }

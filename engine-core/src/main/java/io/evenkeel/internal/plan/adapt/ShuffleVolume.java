@@ -2,19 +2,43 @@ package io.evenkeel.internal.plan.adapt;
 
 import io.evenkeel.internal.sketch.KeySketch;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
- * How much a complete shuffle holds. Exact, unless map outputs were lost and made again meanwhile: those that had gone
- * were subtracted by what their status says, which is exact for large shares only. Immutable by convention: nobody writes
- * to the arrays.
+ * The size of a complete shuffle. Exact unless map outputs were recomputed: lost ones are subtracted by their compressed
+ * sizes. Immutable by convention: nothing writes to the arrays.
  *
  * @param maps how many maps wrote it
  * @param bytes bytes on disk per reducer
  * @param records records per reducer
- * @param keys which keys have many of the records; of no records if nobody looked
+ * @param keys the most frequent keys; of no records if keys were not sketched
+ * @param mapRanges the limit on splitting if a part must be a range of whole map outputs; null if it can begin at any row
  */
 @SuppressWarnings("ArrayRecordComponent") // copied by the caller once, read by all rules
-public record ShuffleVolume(int maps, long[] bytes, long[] records, KeySketch keys) {
+public record ShuffleVolume(
+        int maps,
+        long[] bytes,
+        long[] records,
+        KeySketch keys,
+        @Nullable MapRanges mapRanges) {
+
+    /** Describes a shuffle that can be split at any row. */
+    public ShuffleVolume(int maps, long[] bytes, long[] records, KeySketch keys) {
+        this(maps, bytes, records, keys, null);
+    }
+
+    /** Limits the splitting of a shuffle whose parts are ranges of map outputs. */
+    @FunctionalInterface
+    public interface MapRanges {
+
+        /** Returns the number of parts of the reducers in {@code [first, end)} beyond which the largest does not shrink. */
+        int maxParts(int first, int end);
+    }
+
+    /** Returns into how many parts the reducers in {@code [first, end)} can usefully be split. */
+    public long maxParts(int first, int end) {
+        return mapRanges == null ? Arrays.stream(records, first, end).sum() : mapRanges.maxParts(first, end);
+    }
 
     public long totalBytes() {
         return Arrays.stream(bytes).sum();

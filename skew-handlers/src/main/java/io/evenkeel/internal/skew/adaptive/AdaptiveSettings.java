@@ -201,27 +201,4 @@ record AdaptiveSettings(
                 configuration.get(BROADCAST_MAX_SIZE),
                 configuration.get(LARGEST_FIRST));
     }
-
-    /** The same where only single reducers are cut, into so many parts at most. */
-    AdaptiveSettings ofSingleReducers(int parts) {
-        return new AdaptiveSettings(
-                enabled,
-                coalesce,
-                advisorySize,
-                split,
-                factor,
-                minSize,
-                minRecords,
-                Math.min(maxParts, parts),
-                maxReplication,
-                grid,
-                byKey,
-                byKeyMaxReplication,
-                sort,
-                twoStage,
-                twoStageMinShare,
-                false,
-                broadcastMaxSize,
-                largestFirst);
-    }
 }

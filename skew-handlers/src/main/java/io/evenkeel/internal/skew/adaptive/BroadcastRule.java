@@ -39,13 +39,13 @@ final class BroadcastRule {
     private Optional<ReadPlan> plan(ReadSite site, Loads loads, int slots, int small) {
         int large = 1 - small;
         ShuffleVolume side = loads.volume(small);
-        long rows = loads.volume(large).totalRecords();
         if (!site.splittable().contains(large)
                 || side.totalBytes() > settings.broadcastMaxSize().bytes()) {
             return Optional.empty();
         }
         double wanted = Math.ceil(loads.total() / loads.level(slots));
-        int parts = (int) Math.max(1, Math.min(Math.min(wanted, settings.maxParts()), (double) rows));
+        long possible = Math.min(settings.maxParts(), loads.volume(large).maxParts(0, site.reducers()));
+        int parts = (int) Math.max(1, Math.min(wanted, (double) possible));
         double again = (parts - 1.0) * side.totalBytes();
         if (parts < 2 || again > settings.maxReplication() * loads.totalBytes()) {
             return Optional.empty();

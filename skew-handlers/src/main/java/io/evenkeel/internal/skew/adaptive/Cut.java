@@ -31,7 +31,7 @@ record Cut(List<Integer> parts, double perTask, double again) {
             }
         }
         if (candidates.size() == 2 && loads.inputs() == 2 && settings.grid()) {
-            for (int right = 2; right <= MAX_GRID_SIDE && right <= loads.read(1, reducer); right++) {
+            for (int right = 2; right <= MAX_GRID_SIDE && right <= loads.maxParts(1, reducer); right++) {
                 grid(loads, reducer, right, level, settings.maxParts()).ifPresent(candidates::add);
             }
         }
@@ -52,7 +52,7 @@ record Cut(List<Integer> parts, double perTask, double again) {
         double own = (double) loads.read(input, reducer) + loads.made(reducer);
         double others = (double) loads.read(reducer) - loads.read(input, reducer);
         double room = Math.max(Math.max(level - others, others), level / 4);
-        int number = bounded(own / room, Math.min(maxParts, loads.read(input, reducer)));
+        int number = bounded(own / room, Math.min(maxParts, loads.maxParts(input, reducer)));
         List<Integer> parts = new ArrayList<>(Collections.nCopies(loads.inputs(), 1));
         parts.set(input, number);
         double otherBytes = (double) loads.bytes(reducer) - loads.bytes(input, reducer);
@@ -67,7 +67,7 @@ record Cut(List<Integer> parts, double perTask, double again) {
             return Optional.empty();
         }
         double made = loads.made(reducer);
-        int left = bounded((leftRows + made / right) / room, Math.min(maxParts / right, (long) leftRows));
+        int left = bounded((leftRows + made / right) / room, Math.min(maxParts / right, loads.maxParts(0, reducer)));
         double perTask = leftRows / left + rightRows / right + made / left / right;
         double again = (left - 1.0) * loads.bytes(1, reducer) + (right - 1.0) * loads.bytes(0, reducer);
         return Optional.of(new Cut(List.of(left, right), perTask, again));

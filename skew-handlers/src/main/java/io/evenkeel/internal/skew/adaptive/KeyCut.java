@@ -123,8 +123,8 @@ record KeyCut(Cut cut, List<KeySample.Whole> keys) {
         }
         double wanted = Math.ceil((own + made / others) / room);
         int most = settings.maxParts() / others;
-        int parts = (int) Math.max(1, Math.min(Math.min(wanted, own), most));
-        if (parts * others < 2) {
+        int parts = (int) Math.max(1, Math.min(Math.min(wanted, (double) loads.maxParts(input, reducer)), most));
+        if (parts * others < 2 || (others > 1 && others > loads.maxParts(1 - input, reducer))) {
             return Optional.empty();
         }
         double perTask = Math.max(rest, own / parts + other / others + made / parts / others);

@@ -12,7 +12,8 @@ import java.util.Map;
 
 /**
  * What each reducer has to do, in records: those it reads, and those that a join makes. What a join makes is known of keys
- * that are hot on both sides; it is taken to be no less than a row for each row of the side that is kept, or of the larger one. Immutable.
+ * that are hot on both sides; it is taken to be no less than a row for each row of the side that is kept, or of the larger one.
+ * Confined to one thread.
  */
 final class Loads {
 
@@ -21,6 +22,7 @@ final class Loads {
     private final double[] all;
     private final double median;
     private final double total;
+    private final Map<List<Integer>, Long> maxParts = new HashMap<>();
 
     Loads(ReadSite site, List<ShuffleVolume> volumes) {
         this.volumes = volumes;
@@ -138,6 +140,12 @@ final class Loads {
         double bytes = volumes.stream().mapToLong(ShuffleVolume::totalBytes).sum();
         double read = volumes.stream().mapToLong(ShuffleVolume::totalRecords).sum();
         return read == 0 ? bytes : bytes * Math.max(1, (total - read) / read);
+    }
+
+    /** Returns into how many parts one input of a reducer can usefully be split. */
+    long maxParts(int input, int reducer) {
+        return maxParts.computeIfAbsent(
+                List.of(input, reducer), key -> volumes.get(input).maxParts(reducer, reducer + 1));
     }
 
     ShuffleVolume volume(int input) {

@@ -24,11 +24,11 @@ final class SkewRules implements AdaptiveRules {
 
     private static final int TRIES = 100;
 
-    /** So many are allowed however few slots there are at the moment: more may come. */
-    private static final int FEWEST_PARTS = 4;
-
     /** By how much the level is raised when too much would be read again. */
     private static final double STEP = 1.1;
+
+    /** Where parts are map ranges, the share of all bytes that splits by key may fetch a second time. */
+    private static final double MAX_REFETCHED = 0.25;
 
     private final AdaptiveSettings settings;
 
@@ -39,13 +39,6 @@ final class SkewRules implements AdaptiveRules {
     @Override
     public boolean combinesAhead() {
         return settings.twoStage();
-    }
-
-    /** A part of all reducers would be the whole shuffle for each task, and more parts than run at a time only fetch more. */
-    @Override
-    public AdaptiveRules fetchingWholeReducers() {
-        return (site, volumes, slots) ->
-                new SkewRules(settings.ofSingleReducers(Math.max(FEWEST_PARTS, slots))).plan(site, volumes, slots);
     }
 
     @Override
@@ -118,6 +111,9 @@ final class SkewRules implements AdaptiveRules {
                         && !cutAlready.contains(reducer)
                         && !mayBeCut(site, loads, reducer, first))
                 .toArray();
+        if (loads.volume(0).mapRanges() != null && refetchesTooMuch(loads, candidates)) {
+            return Map.of();
+        }
         for (int tries = 0; tries < TRIES; tries++) {
             Map<Integer, KeyCut> cuts = new TreeMap<>();
             for (int reducer : candidates) {
@@ -135,6 +131,20 @@ final class SkewRules implements AdaptiveRules {
             level *= STEP;
         }
         return Map.of();
+    }
+
+    /**
+     * The task for the remaining keys fetches the whole reducer again. That pays if the reducer is small, or if the join
+     * produces far more rows than it reads.
+     */
+    private static boolean refetchesTooMuch(Loads loads, int[] reducers) {
+        long refetched = IntStream.of(reducers)
+                .filter(reducer -> loads.made(reducer) <= 2 * loads.read(reducer))
+                .mapToLong(loads::bytes)
+                .sum();
+        return refetched
+                > MAX_REFETCHED
+                        * (loads.volume(0).totalBytes() + loads.volume(1).totalBytes());
     }
 
     /** Whether a cut of all rows of a reducer is legal and makes its tasks smaller, though it may be read too much again. */

@@ -28,7 +28,8 @@ final class TwoStageRule {
             if (loads.isHot(reducer, settings)) {
                 long records = loads.read(reducer);
                 long ofHotKeys = loads.ofHotKeys(reducer);
-                int parts = (int) Math.min(Math.ceil(records / level), settings.maxParts());
+                long possible = Math.min(settings.maxParts(), loads.maxParts(0, reducer));
+                int parts = (int) Math.min(Math.ceil(records / level), (double) possible);
                 boolean isWorthwhile = parts > 1 && ofHotKeys >= settings.twoStageMinShare() * records;
                 outcomes.add(new RuleOutcome(
                         "two-stage",

@@ -281,14 +281,16 @@ final class SkewRulesTest {
     }
 
     @Test
-    void tasksThatFetchWholeReducersShareTheHotOneAlone() {
+    void mapRangesLimitTheNumberOfParts() {
         SkewRules rules = new SkewRules(AdaptiveSettings.from(Configuration.empty()));
-        List<ShuffleVolume> volumes = List.of(volume(100_000, 4_000_000), volume(10, 10));
+        ShuffleVolume hot = volume(100_000, 4_000_000);
+        ShuffleVolume ofThreeMaps = new ShuffleVolume(3, hot.bytes(), hot.records(), hot.keys(), (first, end) -> 3);
+        ShuffleVolume other = volume(100_000, 100_000);
 
-        ReadPlan plan = rules.fetchingWholeReducers().plan(site(INNER, 2), volumes, 6);
-
-        assertThat(applied(rules.plan(site(INNER, 2), volumes, 6))).containsExactly("broadcast");
-        assertThat(applied(plan)).contains("split").doesNotContain("broadcast");
-        assertThat(partsOfHot(plan)).containsExactly(6, 1);
+        assertThat(partsOfHot(rules.plan(site(INNER, 2), List.of(hot, other), 6))
+                        .get(0))
+                .isGreaterThan(3);
+        assertThat(partsOfHot(rules.plan(site(INNER, 2), List.of(ofThreeMaps, other), 6)))
+                .containsExactly(3, 1);
     }
 }

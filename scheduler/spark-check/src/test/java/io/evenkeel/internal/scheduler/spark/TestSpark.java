@@ -2,6 +2,7 @@ package io.evenkeel.internal.scheduler.spark;
 
 import io.evenkeel.config.Configuration;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.SessionBuilder;
 import io.evenkeel.internal.config.JobMaster;
 import io.evenkeel.internal.event.EventBus;
 import io.evenkeel.internal.plan.NaiveRunner;
@@ -51,21 +52,39 @@ final class TestSpark {
                 .build();
     }
 
-    private static EngineSession session(SparkConf spark) {
-        spark.setAppName("test")
+    /** Starts a context that the caller closes. */
+    static JavaSparkContext context(SparkConf spark) {
+        return new JavaSparkContext(spark.setAppName("test")
                 .set("spark.ui.enabled", "false")
                 .set("spark.driver.host", "127.0.0.1")
-                .set("spark.driver.bindAddress", "127.0.0.1");
+                .set("spark.driver.bindAddress", "127.0.0.1"));
+    }
+
+    /** Returns a builder of sessions that leave the context open. */
+    static SessionBuilder sessionOn(JavaSparkContext context) {
+        return builder(context, false);
+    }
+
+    /** Lowers the thresholds of the skew rules, so that they apply to small random plans. */
+    static SessionBuilder withEagerSkewRules(SessionBuilder builder) {
+        return builder.config("evenkeel.adaptive.split.minRecords", "20")
+                .config("evenkeel.adaptive.split.factor", "1.5");
+    }
+
+    private static EngineSession session(SparkConf spark) {
+        return builder(context(spark), true).build();
+    }
+
+    private static SessionBuilder builder(JavaSparkContext context, boolean ownsContext) {
         return EngineSession.builder()
                 .config("evenkeel.console", "none")
                 .config("evenkeel.join.keyFilter.minOtherFiles", "0b")
                 .config(PARALLELISM, "3")
-                .runners(on(new JavaSparkContext(spark)))
-                .build();
+                .runners(on(context, ownsContext));
     }
 
     /** Runs jobs there, whatever the master. */
-    private static PlanRunnerFactory on(JavaSparkContext context) {
+    private static PlanRunnerFactory on(JavaSparkContext context, boolean ownsContext) {
         return new PlanRunnerFactory() {
             @Override
             public boolean supports(JobMaster master) {
@@ -74,7 +93,7 @@ final class TestSpark {
 
             @Override
             public PlanRunner open(JobMaster master, Configuration configuration, EventBus events, ClassLoader loader) {
-                return new SparkRunner(context, true, configuration, events, loader);
+                return new SparkRunner(context, ownsContext, configuration, events, loader);
             }
         };
     }

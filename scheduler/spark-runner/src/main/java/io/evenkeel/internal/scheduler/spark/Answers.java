@@ -2,39 +2,37 @@ package io.evenkeel.internal.scheduler.spark;
 
 import java.io.Serializable;
 import java.util.function.ObjIntConsumer;
-import scala.Tuple2;
 import scala.collection.Iterator;
 import scala.runtime.AbstractFunction1;
 import scala.runtime.AbstractFunction2;
 import scala.runtime.BoxedUnit;
 
-/** The functions that Spark wants for a job that answers task by task. */
+/** The Scala functions of a Spark job that delivers its results task by task. */
 final class Answers {
 
     private Answers() {}
 
-    /** Takes the answer out of what a task gives. */
-    static final class Taken extends AbstractFunction1<Iterator<Tuple2<Integer, byte[]>>, byte[]>
-            implements Serializable {
+    /** Returns the only element of a result task. */
+    static final class OnlyElement extends AbstractFunction1<Iterator<byte[]>, byte[]> implements Serializable {
 
         @Override
-        public byte[] apply(Iterator<Tuple2<Integer, byte[]>> answers) {
-            return answers.next()._2();
+        public byte[] apply(Iterator<byte[]> results) {
+            return results.next();
         }
     }
 
-    /** Hands the answer of a task on, at the driver. */
-    static final class Given extends AbstractFunction2<Object, byte[], BoxedUnit> {
+    /** Passes a task's result and index on, at the driver. */
+    static final class Handler extends AbstractFunction2<Object, byte[], BoxedUnit> {
 
-        private final ObjIntConsumer<byte[]> answers;
+        private final ObjIntConsumer<byte[]> results;
 
-        Given(ObjIntConsumer<byte[]> answers) {
-            this.answers = answers;
+        Handler(ObjIntConsumer<byte[]> results) {
+            this.results = results;
         }
 
         @Override
-        public BoxedUnit apply(Object task, byte[] answer) {
-            answers.accept(answer, (Integer) task);
+        public BoxedUnit apply(Object task, byte[] result) {
+            results.accept(result, (Integer) task);
             return BoxedUnit.UNIT;
         }
     }

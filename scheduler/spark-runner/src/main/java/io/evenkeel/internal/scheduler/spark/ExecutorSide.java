@@ -1,12 +1,13 @@
 package io.evenkeel.internal.scheduler.spark;
 
+import io.evenkeel.config.ByteSize;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.memory.MemorySettings;
-import io.evenkeel.internal.scheduler.job.Providers;
+import io.evenkeel.internal.shuffle.ShuffleSettings;
 import io.evenkeel.internal.storage.BlockFiles;
 import io.evenkeel.internal.storage.EncryptedFiles;
 import io.evenkeel.internal.storage.KeptOpenFiles;
@@ -19,9 +20,13 @@ import io.evenkeel.internal.task.ExecutorSize;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkEnv;
@@ -37,56 +42,77 @@ final class ExecutorSide implements Closeable {
 
     private static final Map<Long, ExecutorSide> SESSIONS = new ConcurrentHashMap<>();
 
+    /** In a driver, its latest closed sessions. Executors learn of them from the tasks of later sessions. */
+    private static final Queue<Long> CLOSED = new ConcurrentLinkedQueue<>();
+
+    private static final int MAX_CLOSED = 256;
+
     private final ExecutorServices services;
-    private final SessionBroadcasts broadcasts;
+    private final SessionBroadcasts broadcasts = new SessionBroadcasts();
     private final KeptOpenFiles files;
     private final ExecutorSize size;
     private final Map<TaskAttemptId, RunningTask> running = new ConcurrentHashMap<>();
+    private final AtomicLong nextStore = new AtomicLong();
+    private final StoreProperties stores = new StoreProperties();
+
+    /** The version of the session whose store settings apply; guarded by this object's lock. */
+    private long version = -1;
 
     private ExecutorSide(SessionSide session) {
-        session.stores().forEach(System::setProperty);
         Configuration configuration = configuration(session.configuration());
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         BlockFiles local = EncryptedFiles.with(EncryptedFiles.newKey(configuration), new LocalBlockFiles());
         this.files = new KeptOpenFiles(local);
-        this.broadcasts = new SessionBroadcasts(session);
         SparkEnv spark = SparkEnv.get();
-        this.size = SparkMemory.sizeOf(spark.conf());
+        int slots = Cores.slotsOfExecutor(spark.conf(), System.getProperty("sun.java.command", ""));
+        this.size = new ExecutorSize(1, slots, new ByteSize(Runtime.getRuntime().maxMemory()));
         this.services = ExecutorServices.start(
                 new ExecutorId(spark.executorId()),
                 size,
                 configuration,
                 loader,
                 new CodecRegistry(loader, CodecSettings.from(configuration)),
-                Providers.writers(configuration),
+                FrameWriterFactory.withoutOutput(ShuffleSettings.from(configuration)),
                 local,
                 files,
                 new ExecutorLinks(
-                        (shuffle, share, outputs, counters) -> {
-                            throw new IllegalStateException("each task brings what it reads of " + shuffle);
+                        (shuffle, share, outputs, counters, memory) -> {
+                            throw new IllegalStateException("only a task can read " + shuffle);
                         },
                         BlockTransfer.keepingNothing(),
                         broadcasts,
                         attempt -> running(attempt).mayCommit()));
     }
 
-    /** Local directories and memory are Spark's to give. */
+    /** Local directories, memory and encryption follow Spark's settings. */
     private static Configuration configuration(Configuration settings) {
         SparkConf spark = SparkEnv.get().conf();
         String roots = Arrays.stream(
                         SparkEnv.get().blockManager().diskBlockManager().localDirs())
                 .map(Object::toString)
                 .collect(Collectors.joining(","));
+        boolean encrypts = SparkEnv.get().serializerManager().encryptionEnabled();
         return settings.with(LocalDirectories.ROOTS.key(), roots)
+                .with(EncryptedFiles.ENABLED.key(), Boolean.toString(encrypts))
                 .with(MemorySettings.FRACTION.key(), Double.toString(SparkMemory.fraction(spark)))
                 .with(MemorySettings.STORAGE_FRACTION.key(), "0");
     }
 
     /** The session's part in this JVM; made if there is none. */
     static ExecutorSide open(SessionSide session) {
+        session.closedSessions().forEach(ExecutorSide::discard);
         ExecutorSide side = SESSIONS.computeIfAbsent(session.session(), unknown -> new ExecutorSide(session));
-        side.broadcasts.learn(session, side.services.broadcasts());
+        side.update(session);
         return side;
+    }
+
+    private synchronized void update(SessionSide session) {
+        broadcasts.merge(session, services.broadcasts());
+        boolean isDriver = services.executor().value().equals("driver");
+        if (session.version() > version && !isDriver) {
+            version = session.version();
+            stores.apply(session.stores());
+        }
     }
 
     /** The part of a session whose task runs here. */
@@ -94,8 +120,20 @@ final class ExecutorSide implements Closeable {
         return Objects.requireNonNull(SESSIONS.get(session), "no task of this session runs here");
     }
 
-    /** The session is over; of effect where driver and executor are one JVM. */
+    /** Records at the driver that a session is closed. */
     static void close(long session) {
+        CLOSED.add(session);
+        if (CLOSED.size() > MAX_CLOSED) {
+            CLOSED.poll();
+        }
+        discard(session);
+    }
+
+    static List<Long> closedSessions() {
+        return List.copyOf(CLOSED);
+    }
+
+    private static void discard(long session) {
         ExecutorSide side = SESSIONS.remove(session);
         if (side != null) {
             side.close();
@@ -106,9 +144,15 @@ final class ExecutorSide implements Closeable {
         return services;
     }
 
-    /** How many tasks run here at a time. */
-    int slots() {
-        return size.slots();
+    /** Returns one slot's share of the engine's memory. */
+    long taskBytes() {
+        return services.memory().executionBytes() / size.slots();
+    }
+
+    /** Creates a store that spills to the local directories; the caller closes it. */
+    FrameStore newStore(long bytesInMemory) {
+        return new FrameStore(
+                services.directories(), services.files(), "frames-" + nextStore.getAndIncrement(), bytesInMemory);
     }
 
     void begin(TaskAttemptId attempt, RunningTask task) {
@@ -125,6 +169,7 @@ final class ExecutorSide implements Closeable {
 
     @Override
     public void close() {
+        stores.apply(Map.of());
         services.broadcasts().close();
         services.blocks().close();
         try {

@@ -1,147 +1,183 @@
 package io.evenkeel.internal.scheduler.spark;
 
 import io.evenkeel.error.FetchFailedException;
+import io.evenkeel.id.MapIndex;
 import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.internal.codec.RecordLayout;
+import io.evenkeel.internal.combine.Unspillable;
+import io.evenkeel.internal.memory.MemoryLease;
+import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.read.Chunk;
 import io.evenkeel.internal.read.ChunkReader;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
-import io.evenkeel.internal.shuffle.format.ChunkDecoder;
-import io.evenkeel.internal.shuffle.format.ChunkEntry;
-import io.evenkeel.internal.shuffle.format.CorruptDataException;
 import io.evenkeel.stats.TaskCounters;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the chunks of frames that a task has received, in the order that it is given. Confined to the task's thread. */
+/**
+ * Streams a share of a shuffle out of Spark's reader in the order of maps, one {@link FetchWindow} after another. Later
+ * windows are prefetched up to Spark's limit for bytes in flight. Nothing is written to disk unless a window turns out larger
+ * than the memory that the reader was granted.
+ *
+ * <p>Confined to the task's thread.
+ */
 final class FrameReader implements ChunkReader {
 
-    private final FrameStore frames;
-    private final List<ReceivedShuffles.Place> places;
-    private final ShufflePartitionSpec share;
+    private static final long MAX_WINDOW_BYTES = 32 << 20;
+    private static final long MIN_WINDOW_BYTES = 256 << 10;
+    private static final int MAX_OPEN_WINDOWS = 8;
+
+    private record Fetch(FetchWindow window, Iterator<Frame> frames) {}
+
+    /**
+     * What a reader uses of its task.
+     *
+     * @param maxBytes how much memory it may take
+     * @param stores creates a store that holds a given number of bytes in memory
+     */
+    record Resources(TaskMemory memory, long maxBytes, LongFunction<FrameStore> stores, TaskCounters counters) {}
+
+    private final SparkBlocks blocks;
+    private final BlockRange range;
+    private final long estimatedBytes;
+    private final Map<Long, RecordLayout> layouts;
     private final MapStatus status;
-    private final TaskCounters counters;
-    private final ChunkDecoder decoder = new ChunkDecoder();
+    private final Resources resources;
+    private final MemoryLease memory;
+    private final Deque<FetchWindow> planned = new ArrayDeque<>();
+    private final Deque<Fetch> prefetched = new ArrayDeque<>();
+    private long windowBytes;
+    private boolean isStarted;
+    private @Nullable OrderedFrames current;
 
-    /** The rows that are asked for, counted over all frames. */
-    private final long from;
-
-    private final long to;
-    private long before;
-    private int nextPlace;
-    private int nextChunk;
-    private byte[] bytes = new byte[0];
-    private byte[] compressed = new byte[0];
-    private byte[] raw = new byte[0];
-    private @Nullable ShuffleFrame frame;
-
+    /** @param status names the shuffle in failures */
     FrameReader(
-            FrameStore frames,
-            List<ReceivedShuffles.Place> places,
-            ShufflePartitionSpec share,
-            MapStatus status,
-            TaskCounters counters) {
-        this.frames = frames;
-        this.places = places;
-        this.share = share;
+            SparkBlocks blocks, ShuffleInput input, ShufflePartitionSpec share, MapStatus status, Resources resources) {
+        this.blocks = blocks;
+        this.range = input.blocks(share);
+        this.estimatedBytes = input.bytes(share);
+        this.layouts = input.layouts().byFingerprint();
         this.status = status;
-        this.counters = counters;
-        long rows = places.stream().mapToLong(ReceivedShuffles.Place::records).sum();
-        this.from = share.from(rows);
-        this.to = share.to(rows);
+        this.resources = resources;
+        this.memory = resources.memory().lease(new Unspillable("frames from Spark's shuffle"));
     }
 
     @Override
     public @Nullable Chunk next() {
-        while (before < to) {
-            ShuffleFrame open = frame;
-            if (open == null || nextChunk == open.chunks().size()) {
-                if (!openNext()) {
-                    return null;
-                }
-                continue;
-            }
-            ChunkEntry entry = open.chunks().get(nextChunk++);
-            long first = Math.max(0, from - before);
-            long end = Math.min(entry.records(), to - before);
-            before += entry.records();
-            if (first < end) {
-                return chunk(open, entry, (int) first, (int) end);
-            }
-        }
-        return null;
-    }
-
-    /** Opens the next frame of which rows are asked for; false if there is none. */
-    private boolean openNext() {
-        while (nextPlace < places.size()) {
-            ReceivedShuffles.Place place = places.get(nextPlace++);
-            if (before + place.records() <= from) {
-                before += place.records();
-                continue;
-            }
-            try {
-                bytes = frames.get(place.number());
-            } catch (IOException e) {
-                throw failed("what it had received can't be read again: " + e, e);
-            }
-            frame = ShuffleFrame.read(bytes);
-            nextChunk = 0;
-            return true;
-        }
-        return false;
-    }
-
-    private Chunk chunk(ShuffleFrame open, ChunkEntry entry, int first, int end) {
-        compressed = sized(compressed, entry.length());
-        System.arraycopy(bytes, (int) entry.offset(), compressed, 0, entry.length());
-        int at;
         try {
-            at = decoder.check(entry, compressed);
-            if (at < 0) {
-                raw = sized(raw, entry.rawLength());
-                decoder.decompress(open.compression(), entry, compressed, raw);
+            if (!isStarted) {
+                start();
             }
-        } catch (CorruptDataException e) {
-            throw failed(String.valueOf(e.getMessage()), e);
+            while (current != null || openNextWindow()) {
+                Frame frame = Objects.requireNonNull(current).next();
+                if (frame != null) {
+                    return chunk(frame);
+                }
+                closeWindow();
+            }
+            close();
+            return null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        counters.addShuffleRead(end - first, entry.length());
-        return new Chunk(
-                open.map(),
-                open.layouts().get(entry.layout()),
-                at < 0 ? raw : compressed,
-                Math.max(0, at),
-                entry.rawLength(),
-                entry.records(),
-                first,
-                end);
     }
 
-    private static byte[] sized(byte[] buffer, int length) {
-        return buffer.length >= length ? buffer : new byte[length];
+    /** Windows aim at half of the memory, because Spark's sizes are approximate and compression varies. */
+    private void start() throws IOException {
+        isStarted = true;
+        if (range.firstMap() == range.endMap()) {
+            return;
+        }
+        long limit = Math.min(resources.maxBytes(), MAX_WINDOW_BYTES);
+        windowBytes = Math.max(MIN_WINDOW_BYTES, memory.growUpTo(Math.min(limit, 2 * estimatedBytes)));
+        if (estimatedBytes <= windowBytes / 2) {
+            planned.add(new FetchWindow(range, estimatedBytes));
+            return;
+        }
+        List<FetchWindow.Block> sizes = blocks.sizes(range);
+        long storedBytes = sizes.stream().mapToLong(FetchWindow.Block::bytes).sum();
+        double compression = Math.min(1, (double) storedBytes / estimatedBytes);
+        planned.addAll(FetchWindow.plan(range, sizes, (long) (compression * windowBytes / 2)));
+    }
+
+    private boolean openNextWindow() {
+        long room = blocks.maxBytesInFlight()
+                - prefetched.stream().mapToLong(fetch -> fetch.window().bytes()).sum();
+        while (!planned.isEmpty()
+                && (prefetched.isEmpty()
+                        || (prefetched.size() < MAX_OPEN_WINDOWS
+                                && planned.getFirst().bytes() <= room))) {
+            FetchWindow window = planned.removeFirst();
+            prefetched.add(new Fetch(window, blocks.fetch(window.blocks())));
+            room -= window.bytes();
+        }
+        Fetch next = prefetched.poll();
+        if (next != null) {
+            current = new OrderedFrames(
+                    next.window().blocks(), next.frames(), resources.stores().apply(windowBytes));
+        }
+        return next != null;
+    }
+
+    private Chunk chunk(Frame frame) {
+        RecordLayout layout = layouts.get(frame.layout());
+        if (layout == null) {
+            throw blocks.retryStage(
+                    frame.reducer(), "map " + frame.map() + " was recomputed and encodes its rows differently now");
+        }
+        resources.counters().addShuffleRead(frame.records(), frame.length());
+        return new Chunk(
+                new MapIndex(frame.map()),
+                layout,
+                frame.bytes(),
+                0,
+                frame.length(),
+                frame.records(),
+                0,
+                frame.records());
     }
 
     @Override
     public FetchFailedException failure(Chunk damaged, String problem, @Nullable Throwable cause) {
-        return failed(problem, cause);
-    }
-
-    private FetchFailedException failed(String problem, @Nullable Throwable cause) {
         return new FetchFailedException(
                 status.shuffle(),
-                status.map(),
+                damaged.map(),
                 status.attempt(),
                 status.executor(),
-                new PartitionIndex(share.first()),
+                new PartitionIndex(range.firstReducer()),
                 problem,
                 cause);
     }
 
+    private void closeWindow() throws IOException {
+        OrderedFrames closing = current;
+        current = null;
+        if (closing != null) {
+            closing.close();
+        }
+    }
+
+    /** Spark releases the blocks of abandoned fetches when the task ends. */
     @Override
     public void close() {
-        nextPlace = places.size();
-        before = to;
-        decoder.close();
+        isStarted = true;
+        planned.clear();
+        prefetched.clear();
+        memory.close();
+        blocks.publishMetrics();
+        try {
+            closeWindow();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

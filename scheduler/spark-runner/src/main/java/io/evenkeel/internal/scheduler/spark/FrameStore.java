@@ -7,27 +7,29 @@ import io.evenkeel.internal.storage.ReadableFile;
 import io.evenkeel.internal.storage.WritableFile;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Byte arrays by their numbers: the first ones stay in memory, up to a limit, and all behind them lie in a file. Confined to the
- * task's thread. Closing deletes the file and is idempotent.
+ * Numbered byte arrays: the first ones stay in memory, up to a limit, and the rest spill to a file. Used by one thread at a
+ * time. Closing deletes the file and is idempotent.
  */
 final class FrameStore implements Closeable {
 
     /** Where a frame lies: in memory, or in the file. */
     @SuppressWarnings("ArrayRecordComponent") // handed over once
-    private record Frame(byte @Nullable [] bytes, long offset, int length) {}
+    private record Entry(byte @Nullable [] bytes, long offset, int length) {}
 
     private final LocalDirectories directories;
     private final BlockFiles files;
     private final String name;
     private final long mostInMemory;
-    private final List<Frame> frames = new ArrayList<>();
+    private final List<Entry> frames = new ArrayList<>();
     private long inMemory;
     private @Nullable Path path;
     private @Nullable WritableFile written;
@@ -50,7 +52,7 @@ final class FrameStore implements Closeable {
     void add(byte[] frame) throws IOException {
         if (written == null && inMemory + frame.length <= mostInMemory) {
             inMemory += frame.length;
-            frames.add(new Frame(frame, 0, frame.length));
+            frames.add(new Entry(frame, 0, frame.length));
             return;
         }
         WritableFile file = written;
@@ -60,7 +62,7 @@ final class FrameStore implements Closeable {
             path = created;
             written = file;
         }
-        frames.add(new Frame(null, file.position(), frame.length));
+        frames.add(new Entry(null, file.position(), frame.length));
         file.write(frame, 0, frame.length);
     }
 
@@ -70,13 +72,38 @@ final class FrameStore implements Closeable {
 
     /** A frame by its number. */
     byte[] get(int number) throws IOException {
-        Frame frame = frames.get(number);
+        Entry frame = frames.get(number);
         if (frame.bytes() != null) {
             return frame.bytes();
         }
         byte[] bytes = new byte[frame.length()];
         opened().readFully(frame.offset(), bytes, 0, bytes.length);
         return bytes;
+    }
+
+    /** Returns all frames in their order, and closes the store after the last. */
+    Iterator<byte[]> drain() {
+        return new Iterator<>() {
+            private int next;
+
+            @Override
+            public boolean hasNext() {
+                return next < size();
+            }
+
+            @Override
+            public byte[] next() {
+                try {
+                    byte[] frame = get(next++);
+                    if (next == size()) {
+                        close();
+                    }
+                    return frame;
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+        };
     }
 
     private ReadableFile opened() throws IOException {

@@ -3,74 +3,65 @@ package io.evenkeel.internal.scheduler.spark;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.internal.storage.block.RowChunk;
 import io.evenkeel.internal.storage.block.RowChunks;
-import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import scala.Tuple2;
 
 /**
- * The partitions of persisted datasets that a task reads. A single one that is read once is taken from Spark as it is read;
- * several may be read in any order and more than once, so they are taken first. Confined to the task's thread.
+ * The cached partitions that a task reads. A single partition that is read once streams from Spark. Several may be read in any
+ * order and repeatedly, so they are copied first.
+ *
+ * <p>All are requested before the task starts: Spark recomputes a missing one on the spot, and that must not wait for memory
+ * which the reading task holds. Used by one thread at a time.
  */
-final class KeptInputs implements Closeable {
+final class KeptInputs {
 
-    private record Place(NodeId dataset, int partition) {}
+    private record Key(NodeId dataset, int partition) {}
 
-    private final Iterator<Tuple2<Integer, byte[]>> frames;
-    private final boolean isReadOnce;
     private final FrameStore store;
-    private final Map<Place, List<Integer>> stored = new LinkedHashMap<>();
-
-    /** What came behind the last frame of shuffles; null if there is nothing. */
-    private byte @Nullable [] first;
+    private final Map<Key, List<Integer>> stored = new HashMap<>();
+    private final @Nullable Iterator<byte[]> streamed;
 
     /**
-     * Takes what is read more than once, or in any order.
+     * Requests the partitions.
      *
-     * @param first the first frame of persisted rows; null if there is none
-     * @param frames those behind it
-     * @param isReadOnce whether the task reads one partition, once
+     * @param isReadOnce whether the task reads each partition at most once
+     * @param store holds the copies; the caller closes it
      */
-    KeptInputs(byte @Nullable [] first, Iterator<Tuple2<Integer, byte[]>> frames, boolean isReadOnce, FrameStore store)
-            throws IOException {
-        this.first = first;
-        this.frames = frames;
-        this.isReadOnce = isReadOnce;
+    KeptInputs(List<Supplier<Iterator<byte[]>>> partitions, boolean isReadOnce, FrameStore store) throws IOException {
         this.store = store;
-        if (!isReadOnce) {
-            for (byte[] frame = next(); frame != null; frame = next()) {
-                KeptFrame kept = KeptFrame.read(frame);
-                stored.computeIfAbsent(new Place(kept.dataset(), kept.partition()), place -> new ArrayList<>())
-                        .add(store.size());
-                store.add(frame);
+        this.streamed = isReadOnce && partitions.size() == 1 ? partitions.get(0).get() : null;
+        if (streamed == null) {
+            for (Supplier<Iterator<byte[]>> partition : partitions) {
+                copy(partition.get());
             }
         }
     }
 
-    private byte @Nullable [] next() {
-        byte[] frame = first;
-        first = null;
-        return frame != null ? frame : frames.hasNext() ? frames.next()._2() : null;
+    private void copy(Iterator<byte[]> frames) throws IOException {
+        while (frames.hasNext()) {
+            byte[] frame = frames.next();
+            KeptFrame kept = KeptFrame.read(frame);
+            stored.computeIfAbsent(new Key(kept.dataset(), kept.partition()), key -> new ArrayList<>())
+                    .add(store.size());
+            store.add(frame);
+        }
     }
 
-    /** The rows of a partition. */
+    /** Opens the rows of a partition. */
     RowChunks open(NodeId dataset, int partition) {
-        if (isReadOnce) {
-            return new Chunks(this::next);
+        Iterator<byte[]> frames = streamed;
+        if (frames != null) {
+            return new Chunks(() -> frames.hasNext() ? frames.next() : null);
         }
         Iterator<Integer> numbers =
-                stored.getOrDefault(new Place(dataset, partition), List.of()).iterator();
+                stored.getOrDefault(new Key(dataset, partition), List.of()).iterator();
         return new Chunks(() -> numbers.hasNext() ? store.get(numbers.next()) : null);
-    }
-
-    @Override
-    public void close() throws IOException {
-        store.close();
     }
 
     private interface Frames {

@@ -10,35 +10,34 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import org.apache.spark.api.java.JavaRDD;
 import org.jspecify.annotations.Nullable;
-import scala.Tuple2;
 
 /**
  * What jobs of a session share, each made by the first that needs it, while others wait for it. What could not be made is tried
  * again by the next job. Thread-safe: a concurrent map.
  *
- * @param <K> names it
+ * @param <K> the key
+ * @param <V> the shared value
  */
-final class Pending<K> {
+final class Pending<K, V> {
 
-    private final Map<K, CompletableFuture<JavaRDD<Tuple2<Integer, byte[]>>>> made = new ConcurrentHashMap<>();
+    private final Map<K, CompletableFuture<V>> made = new ConcurrentHashMap<>();
 
     /** Whether the caller is the one who makes it, and has to say {@link #made} or {@link #failed}. */
     boolean begin(K name) {
         return made.putIfAbsent(name, new CompletableFuture<>()) == null;
     }
 
-    void made(K name, JavaRDD<Tuple2<Integer, byte[]>> rdd) {
-        CompletableFuture<JavaRDD<Tuple2<Integer, byte[]>>> future = made.get(name);
+    void made(K name, V value) {
+        CompletableFuture<V> future = made.get(name);
         if (future != null) {
-            future.complete(rdd);
+            future.complete(value);
         }
     }
 
     /** It could not be made; of no effect where it was. */
     void failed(K name) {
-        CompletableFuture<JavaRDD<Tuple2<Integer, byte[]>>> future = made.get(name);
+        CompletableFuture<V> future = made.get(name);
         if (future != null && !future.isDone()) {
             made.remove(name, future);
             future.cancel(false);
@@ -56,7 +55,7 @@ final class Pending<K> {
 
     /** Waits for it; false if who was to make it has failed. */
     boolean await(K name) {
-        CompletableFuture<JavaRDD<Tuple2<Integer, byte[]>>> future = made.get(name);
+        CompletableFuture<V> future = made.get(name);
         if (future == null) {
             return false;
         }
@@ -72,9 +71,8 @@ final class Pending<K> {
     }
 
     /** What was made; waits for it. */
-    JavaRDD<Tuple2<Integer, byte[]>> get(K name) {
-        CompletableFuture<JavaRDD<Tuple2<Integer, byte[]>>> future =
-                Objects.requireNonNull(made.get(name), () -> name + " is not known");
+    V get(K name) {
+        CompletableFuture<V> future = Objects.requireNonNull(made.get(name), () -> name + " is not known");
         try {
             return future.join();
         } catch (CancellationException e) {
@@ -84,17 +82,16 @@ final class Pending<K> {
     }
 
     /** What was made; empty as long as it is not. */
-    Optional<JavaRDD<Tuple2<Integer, byte[]>>> made(K name) {
+    Optional<V> made(K name) {
         return now(made.get(name));
     }
 
     /** Forgets it; gives what was made, if it was. */
-    Optional<JavaRDD<Tuple2<Integer, byte[]>>> remove(K name) {
+    Optional<V> remove(K name) {
         return now(made.remove(name));
     }
 
-    private static Optional<JavaRDD<Tuple2<Integer, byte[]>>> now(
-            @Nullable CompletableFuture<JavaRDD<Tuple2<Integer, byte[]>>> future) {
+    private static <V> Optional<V> now(@Nullable CompletableFuture<V> future) {
         return future == null || !future.isDone() || future.isCompletedExceptionally()
                 ? Optional.empty()
                 : Optional.of(future.join());

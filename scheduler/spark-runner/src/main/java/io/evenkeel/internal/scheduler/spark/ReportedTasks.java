@@ -24,10 +24,8 @@ import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.ShuffleStatistics;
 import io.evenkeel.internal.sketch.SketchSettings;
 import io.evenkeel.internal.task.AddedAmounts;
-import io.evenkeel.internal.task.JavaBytes;
 import io.evenkeel.stats.Accumulator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,7 +36,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.function.IntSupplier;
+import org.apache.spark.shuffle.ShuffleHandle;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -47,6 +47,9 @@ import org.slf4j.LoggerFactory;
  */
 final class ReportedTasks implements AutoCloseable {
 
+    private static final int MAX_QUEUED_REPORTS = 256;
+
+    private final Semaphore queueRoom = new Semaphore(MAX_QUEUED_REPORTS);
     private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
         Thread made = new Thread(task, "evenkeel-driver");
         made.setDaemon(true);
@@ -65,8 +68,7 @@ final class ReportedTasks implements AutoCloseable {
     private final ShuffleCounts counts;
     private final ReadPlanner planner;
     private final Map<JobId, RunningJob> jobs = new HashMap<>();
-    private final Map<ShuffleId, ShuffleMapStage> writers = new HashMap<>();
-    private final Set<ShuffleId> whole = new HashSet<>();
+    private final Map<ShuffleId, WrittenShuffle> shuffles = new HashMap<>();
 
     /** @param slots says how many tasks run at a time */
     ReportedTasks(
@@ -85,8 +87,7 @@ final class ReportedTasks implements AutoCloseable {
         this.readings = readings;
         this.accumulations = new Accumulations(stages);
         this.counts = new ShuffleCounts(events, sketches);
-        this.planner = new ReadPlanner(
-                RepeatableCuts.of(rules.fetchingWholeReducers()), this::volume, slots, readings::decided);
+        this.planner = new ReadPlanner(rules, this::volume, slots, readings::decided);
     }
 
     private <T> T ask(Callable<T> question) {
@@ -114,18 +115,31 @@ final class ReportedTasks implements AutoCloseable {
         ask(() -> jobs.remove(job.id()));
     }
 
-    /** A report came; returns at once. */
+    /** Queues a report. Blocks Spark's scheduler while too many are waiting, which bounds their memory. */
     void take(byte[] report) {
-        if (thread.isShutdown()) {
-            return; // a task of a job that was cancelled when the session was closed
-        }
-        thread.execute(() -> {
+        queueRoom.acquireUninterruptibly();
+        boolean isQueued = post(() -> {
             try {
-                count((TaskReport) JavaBytes.read(report, loader));
+                count(TaskReport.fromBytes(report, loader));
             } catch (RuntimeException e) {
-                LoggerFactory.getLogger(ReportedTasks.class).error("What a task reported can't be counted", e);
+                LoggerFactory.getLogger(ReportedTasks.class).error("Cannot process the report of a task", e);
+            } finally {
+                queueRoom.release();
             }
         });
+        if (!isQueued) {
+            queueRoom.release();
+        }
+    }
+
+    /** Queues work; returns false if the session is closed. */
+    private boolean post(Runnable work) {
+        try {
+            thread.execute(work);
+            return true;
+        } catch (RejectedExecutionException e) {
+            return false;
+        }
     }
 
     private void count(TaskReport report) {
@@ -139,7 +153,9 @@ final class ReportedTasks implements AutoCloseable {
         accumulations.forget(report.attempt());
         MapStatus status = report.status();
         MapStatistics statistics = report.statistics();
-        if (status != null && statistics != null && writers.containsKey(status.shuffle())) {
+        WrittenShuffle shuffle = status == null ? null : shuffles.get(status.shuffle());
+        if (status != null && statistics != null && shuffle != null) {
+            shuffle.layouts().addAll(status.layouts());
             counts.ended(report.attempt(), statistics);
             counts.accepted(status);
             counts.forget(report.attempt());
@@ -156,35 +172,56 @@ final class ReportedTasks implements AutoCloseable {
                 stages.detail(report.attempt().stage(), added, report.rows()));
     }
 
-    /** Decides what the tasks of a stage read whose inputs are written. */
+    /** Decides what the tasks of a stage read. Its inputs must be written. */
     StageReads decide(StageSpec spec) {
         return ask(() -> {
+            StageReads reads = planner.decide(spec);
             if (spec instanceof ShuffleMapStage map) {
-                writers.put(map.output(), map);
+                shuffles.computeIfAbsent(
+                        map.output(), id -> new WrittenShuffle(map, reads.tasks(), new KnownLayouts(this::await)));
             }
-            return planner.decide(spec);
+            return reads;
         });
     }
 
-    private ShuffleVolume volume(ShuffleId shuffle) {
-        ShuffleMapStage writer = Objects.requireNonNull(writers.get(shuffle), shuffle::toString);
-        ShuffleStatistics written = counts.find(shuffle).orElseGet(() -> new ShuffleStatistics(writer.reducers()));
-        return new ShuffleVolume(written.maps(), written.reducerBytes(), written.reducerRecords(), written.keys());
+    private WrittenShuffle shuffle(ShuffleId id) {
+        return Objects.requireNonNull(shuffles.get(id), id::toString);
     }
 
-    /** All tasks of a stage that writes a shuffle have reported. Idempotent. */
-    void written(ShuffleId shuffle) {
+    private ShuffleStatistics statistics(ShuffleId id) {
+        return counts.find(id)
+                .orElseGet(() -> new ShuffleStatistics(shuffle(id).writer().reducers()));
+    }
+
+    private ShuffleVolume volume(ShuffleId id) {
+        ShuffleStatistics written = statistics(id);
+        return new ShuffleVolume(
+                written.maps(),
+                written.reducerBytes(),
+                written.reducerRecords(),
+                written.keys(),
+                (first, end) -> MapRanges.maxParts(written.recordsByMap(first, end)));
+    }
+
+    /** Describes a written shuffle for the tasks that read it. */
+    ShuffleInput input(ShuffleId id, ShuffleHandle handle, Set<ShuffleInput.Split> splits) {
+        return ask(() -> shuffle(id).input(handle, statistics(id), splits));
+    }
+
+    /** Records that all map tasks of a shuffle have finished. Idempotent. */
+    void written(ShuffleId id) {
         ask(() -> {
-            ShuffleMapStage writer = writers.get(shuffle);
-            if (writer != null && whole.add(shuffle)) {
-                counts.written(writer.id());
+            WrittenShuffle shuffle = shuffles.get(id);
+            if (shuffle != null && !shuffle.isComplete()) {
+                shuffle.complete(statistics(id));
+                counts.written(shuffle.writer().id());
             }
-            return shuffle;
+            return id;
         });
     }
 
-    boolean isWritten(ShuffleId shuffle) {
-        return ask(() -> whole.contains(shuffle));
+    boolean isWritten(ShuffleId id) {
+        return ask(() -> shuffles.containsKey(id) && shuffle(id).isComplete());
     }
 
     /** Returns when everything that has come is counted. */
@@ -194,11 +231,13 @@ final class ReportedTasks implements AutoCloseable {
 
     /** Nobody reads a shuffle any more. */
     void release(ShuffleId shuffle) {
-        thread.execute(() -> {
+        post(() -> {
             counts.released(shuffle);
             planner.forget(shuffle);
-            writers.remove(shuffle);
-            whole.remove(shuffle);
+            WrittenShuffle released = shuffles.remove(shuffle);
+            if (released != null) {
+                accumulations.stageEnded(released.writer().id());
+            }
             readings.forget(shuffle);
         });
     }

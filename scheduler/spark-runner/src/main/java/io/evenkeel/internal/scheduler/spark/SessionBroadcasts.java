@@ -7,40 +7,39 @@ import io.evenkeel.internal.broadcast.BroadcastValue;
 import io.evenkeel.internal.broadcast.DriverBroadcasts;
 import io.evenkeel.internal.broadcast.ExecutorBroadcasts;
 import io.evenkeel.internal.id.BroadcastId;
+import io.evenkeel.internal.task.JavaBytes;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.spark.broadcast.Broadcast;
 
-/**
- * Broadcast values as an executor gets them from Spark. Thread-safe: the latest task says what can be read.
- */
+/** The broadcasts of a session in an executor: the union of what all its tasks have brought. Thread-safe: concurrent maps. */
 final class SessionBroadcasts implements BroadcastSource {
 
-    private volatile SessionSide latest;
+    private final Map<BroadcastId, Broadcast<byte[]>> known = new ConcurrentHashMap<>();
+    private final Map<BroadcastId, String> destroyed = new ConcurrentHashMap<>();
 
-    SessionBroadcasts(SessionSide first) {
-        this.latest = first;
-    }
-
-    /** A task came: copies of what was destroyed meanwhile are dropped. */
-    void learn(SessionSide news, ExecutorBroadcasts copies) {
-        SessionSide known = latest;
-        latest = news;
-        if (news.destroyed().size() > known.destroyed().size()) {
-            for (BroadcastId id : news.destroyed().keySet()) {
-                if (!known.destroyed().containsKey(id)) {
-                    copies.drop(id);
-                }
+    /** Adds a task's broadcasts, and drops the copies of those that were destroyed meanwhile. */
+    synchronized void merge(SessionSide session, ExecutorBroadcasts copies) {
+        session.destroyed().forEach((id, site) -> {
+            if (destroyed.putIfAbsent(id, site) == null) {
+                known.remove(id);
+                copies.drop(id);
             }
-        }
+        });
+        session.broadcasts().forEach((id, value) -> {
+            if (!destroyed.containsKey(id)) {
+                known.putIfAbsent(id, value);
+            }
+        });
     }
 
     @Override
     public BroadcastValue fetch(BroadcastId id, String createdAt) {
-        SessionSide side = latest;
-        Broadcast<BroadcastValue> found = side.broadcasts().get(id);
+        Broadcast<byte[]> found = known.get(id);
         if (found != null) {
-            return found.value();
+            return (BroadcastValue) JavaBytes.read(found.value(), SessionBroadcasts.class.getClassLoader());
         }
-        String destroyedAt = side.destroyed().get(id);
+        String destroyedAt = destroyed.get(id);
         throw destroyedAt != null
                 ? DriverBroadcasts.destroyed(createdAt, destroyedAt)
                 : new EngineException(

@@ -25,10 +25,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.spark.api.java.JavaPairRDD;
-import org.apache.spark.api.java.JavaRDD;
+import java.util.stream.Stream;
+import org.apache.spark.rdd.RDD;
 import org.jspecify.annotations.Nullable;
-import scala.Tuple2;
 import scala.reflect.ClassTag$;
 
 /**
@@ -40,6 +39,9 @@ final class SparkJob implements Runnable {
     /** A dataset that Spark is to keep, and what makes its rows. */
     record Kept(CacheNode node, PlannedJob rows) {}
 
+    /** Lets Spark fetch adjacent reducers of a map as one block, as it does for Spark SQL. */
+    private static final String BATCH_FETCH = "__fetch_continuous_blocks_in_batch_enabled";
+
     private final SparkSide spark;
     private final EventBus events;
     private final RunningJob job;
@@ -47,6 +49,9 @@ final class SparkJob implements Runnable {
     private final PlannedJob planned;
     private final String group;
     private volatile @Nullable String cancelReason;
+
+    /** The job's thread while it may be interrupted; guarded by this object's lock. */
+    private @Nullable Thread interruptible;
 
     SparkJob(SparkSide spark, EventBus events, RunningJob job, List<Kept> kept, PlannedJob planned) {
         this.spark = spark;
@@ -57,10 +62,17 @@ final class SparkJob implements Runnable {
         this.group = "evenkeel-" + spark.session() + "-" + job.id().value();
     }
 
-    /** Ends it soon. */
-    void cancel(String reason) {
+    /** Ends the job soon. Its own thread cancels Spark's jobs, so that none can be submitted after the cancellation. */
+    synchronized void cancel(String reason) {
         cancelReason = reason;
-        spark.context().cancelJobGroup(group);
+        if (interruptible != null) {
+            interruptible.interrupt();
+        }
+    }
+
+    private synchronized void setInterruptible(boolean isInterruptible) {
+        interruptible = isInterruptible ? Thread.currentThread() : null;
+        boolean unused = Thread.interrupted();
     }
 
     private void checkCancelled() {
@@ -78,8 +90,12 @@ final class SparkJob implements Runnable {
         try {
             spark.context().setJobGroup(group, job.description(), true);
             spark.context().setCallSite(job.description());
+            spark.context().setLocalProperty(BATCH_FETCH, "true");
             spark.reported().begin(job);
             announce();
+            setInterruptible(true);
+            checkCancelled();
+            spark.paths().check(stages());
             for (Kept dataset : kept) {
                 keep(dataset);
             }
@@ -91,9 +107,13 @@ final class SparkJob implements Runnable {
             detail = detail(failure);
             end = new RunningJob.Failed(failure);
         } finally {
+            setInterruptible(false);
             kept.forEach(dataset -> spark.kept().failed(dataset.node().id()));
         }
         try {
+            if (cancelReason != null && !spark.context().sc().isStopped()) {
+                spark.context().cancelJobGroup(group);
+            }
             spark.reported().await();
             spark.reported().end(job);
         } catch (RuntimeException e) {
@@ -113,6 +133,12 @@ final class SparkJob implements Runnable {
                 String.valueOf(failure.getMessage()), Thrown.of(failure).stackTrace(), null);
     }
 
+    private List<PlannedStage> stages() {
+        return Stream.concat(kept.stream().map(Kept::rows), Stream.of(planned))
+                .flatMap(part -> part.stages().stream())
+                .toList();
+    }
+
     private void announce() {
         List<StageDescription> stages = new ArrayList<>();
         kept.forEach(dataset -> stages.addAll(dataset.rows().describe()));
@@ -127,8 +153,8 @@ final class SparkJob implements Runnable {
         write(dataset.rows());
         PlannedStage stage = result(dataset.rows());
         StageReads reads = spark.reported().decide(stage.spec());
-        JavaRDD<Tuple2<Integer, byte[]>> rows = spark.rdds()
-                .of(job.id(), stage, reads, StageRdds.all(stage.spec().tasks()), true)
+        RDD<byte[]> rows = spark.rdds()
+                .rowsToCache(job.id(), stage, reads)
                 .persist(StorageLevels.of(dataset.node().level()));
         spark.kept().made(dataset.node().id(), rows);
     }
@@ -193,10 +219,7 @@ final class SparkJob implements Runnable {
             ShuffleMapStage map = (ShuffleMapStage) stage.spec();
             StageReads reads = spark.reported().decide(map);
             started(stage, reads.tasks());
-            JavaRDD<Tuple2<Integer, byte[]>> rows = spark.rdds().of(job.id(), stage, reads, reads.order(), false);
-            JavaPairRDD<Integer, byte[]> divided =
-                    JavaPairRDD.fromJavaRDD(rows).partitionBy(new ReducerNumbers(map.reducers()));
-            spark.shuffles().made(map.output(), JavaRDD.fromRDD(divided.rdd(), rows.classTag()));
+            spark.shuffles().made(map.output(), spark.rdds().shuffle(job.id(), stage, reads, map.reducers()));
         }
         spark.rdds().write(ready.stream().map(SparkJob::output).toList());
         spark.reported().await();
@@ -225,13 +248,13 @@ final class SparkJob implements Runnable {
             return;
         }
         started(stage, order.size());
-        JavaRDD<Tuple2<Integer, byte[]>> answers = spark.rdds().of(job.id(), stage, reads, order, false);
+        RDD<byte[]> answers = spark.rdds().results(job.id(), stage, reads, order);
         spark.context()
                 .sc()
-                .<Tuple2<Integer, byte[]>, byte[]>runJob(
-                        answers.rdd(),
-                        new Answers.Taken(),
-                        new Answers.Given((bytes, task) -> job.answer(
+                .<byte[], byte[]>runJob(
+                        answers,
+                        new Answers.OnlyElement(),
+                        new Answers.Handler((bytes, task) -> job.answer(
                                 order.get(task), (EncodedRows) JavaBytes.read(bytes, SparkJob.class.getClassLoader()))),
                         ClassTag$.MODULE$.apply(byte[].class));
         ended(stage);
@@ -250,6 +273,14 @@ final class SparkJob implements Runnable {
             } else if (cause instanceof EngineException known) {
                 return known;
             }
+        }
+        if (String.valueOf(thrown.getMessage()).contains("indeterminate")) { // Spark has no error class for this
+            return new EngineException(
+                    ErrorCode.JOB_FAILED,
+                    name + " failed: shuffle output was lost after some results were complete, and it cannot be"
+                            + " recomputed consistently because its input is indeterminate, as the rows of a query are."
+                            + " Run the job again, or call checkpoint() on that input.",
+                    thrown);
         }
         return new EngineException(ErrorCode.JOB_FAILED, name + " failed on Spark: " + Thrown.textOf(thrown), thrown);
     }

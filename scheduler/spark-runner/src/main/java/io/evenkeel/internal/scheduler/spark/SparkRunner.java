@@ -16,7 +16,6 @@ import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.config.ApplicationSettings;
 import io.evenkeel.internal.config.JobMaster;
-import io.evenkeel.internal.config.ResolvedConfiguration;
 import io.evenkeel.internal.event.EventBus;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.operator.PartitionAction;
@@ -27,6 +26,7 @@ import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.PlanRunner;
 import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
+import io.evenkeel.internal.plan.adapt.AdaptiveRules;
 import io.evenkeel.internal.scheduler.dag.KeptElsewhere;
 import io.evenkeel.internal.scheduler.dag.PlannedJob;
 import io.evenkeel.internal.scheduler.dag.PlannedStage;
@@ -38,8 +38,11 @@ import io.evenkeel.internal.scheduler.job.Providers;
 import io.evenkeel.internal.scheduler.job.RunningJob;
 import io.evenkeel.internal.scheduler.job.StageBytes;
 import io.evenkeel.internal.scheduler.job.StageExplanation;
+import io.evenkeel.internal.shuffle.ShuffleSettings;
 import io.evenkeel.internal.shuffle.ShuffleWriterSelector;
 import io.evenkeel.internal.sketch.SketchSettings;
+import io.evenkeel.internal.storage.EncryptedFiles;
+import io.evenkeel.internal.task.JavaBytes;
 import io.evenkeel.internal.task.Step;
 import io.evenkeel.storage.StorageLevel;
 import java.lang.ref.Reference;
@@ -53,14 +56,17 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.spark.ShuffleDependency;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkContext;
 import org.apache.spark.SparkEnv;
 import org.apache.spark.TaskContext;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
+import org.apache.spark.rdd.RDD;
 import org.apache.spark.storage.RDDInfo;
 import org.jspecify.annotations.Nullable;
 
@@ -85,16 +91,20 @@ public final class SparkRunner implements PlanRunner {
     private final DecidedReads readings;
     private final ShuffleWriterSelector selector;
     private final SparkSide spark;
+    private final HadoopSettings hadoop;
+    private final int requestedSlots;
+    private final boolean combinesAhead;
 
     /** Held by Spark weakly. */
     private final TaskReports reports;
 
-    private final Map<BroadcastId, Broadcast<BroadcastValue>> broadcasts = new ConcurrentHashMap<>();
+    private final Map<BroadcastId, Broadcast<byte[]>> broadcasts = new ConcurrentHashMap<>();
     private final Map<BroadcastId, String> destroyed = new ConcurrentHashMap<>();
     private final Set<NodeId> unpersisted = ConcurrentHashMap.newKeySet();
     private final Map<NodeId, StageId> keptBy = new ConcurrentHashMap<>();
     private final Map<JobId, SparkJob> running = new ConcurrentHashMap<>();
     private final AtomicInteger nextJob = new AtomicInteger();
+    private final AtomicLong nextVersion = new AtomicLong();
 
     /** @param ownsContext whether the context ends with the runner; else it is the program's own */
     SparkRunner(
@@ -103,29 +113,30 @@ public final class SparkRunner implements PlanRunner {
             Configuration configuration,
             EventBus events,
             ClassLoader loader) {
+        SparkConf settings = context.getConf();
+        SparkLimits.check(context.version(), settings, configuration);
         this.context = context;
+        this.requestedSlots = settings.contains("spark.default.parallelism")
+                ? 1
+                : Cores.requestedSlots(settings, () -> StandaloneWorkers.cores(context.master()));
+        this.hadoop = new HadoopSettings(context);
         this.ownsContext = ownsContext;
         this.configuration = configuration;
         this.events = events;
         this.codecs = new CodecRegistry(loader, CodecSettings.from(configuration));
-        this.selector = Providers.writers(configuration);
+        this.selector = FrameWriterFactory.withoutOutput(ShuffleSettings.from(configuration));
         this.readings = new DecidedReads(events);
-        this.planner = new StagePlanner(codecs, false, this::source);
+        AdaptiveRules rules = Providers.rules(configuration);
+        this.combinesAhead = rules.combinesAhead();
+        this.planner = new StagePlanner(codecs, combinesAhead, this::source);
         ReportedTasks reported = new ReportedTasks(
-                events,
-                stages,
-                codecs,
-                loader,
-                SketchSettings.from(configuration),
-                Providers.rules(configuration),
-                readings,
-                this::slots);
+                events, stages, codecs, loader, SketchSettings.from(configuration), rules, readings, this::slots);
         this.reports = new TaskReports(reported::take);
         context.sc().register(reports);
-        Pending<ShuffleId> shuffles = new Pending<>();
-        Pending<NodeId> kept = new Pending<>();
-        StageRdds rdds = new StageRdds(context, stages, this::side, reports, shuffles::get, kept::get);
-        this.spark = new SparkSide(session, context, reported, rdds, shuffles, kept);
+        Pending<ShuffleId, ShuffleDependency<Integer, Frame, Frame>> shuffles = new Pending<>();
+        Pending<NodeId, RDD<byte[]>> kept = new Pending<>();
+        StageRdds rdds = new StageRdds(context, stages, this::side, reports, reported, shuffles::get, kept::get);
+        this.spark = new SparkSide(session, context, reported, rdds, new LocalPathCheck(context), shuffles, kept);
         events.publish(new EngineEvent.ExecutorAdded(new ExecutorId("spark"), slots(), 0));
     }
 
@@ -138,18 +149,23 @@ public final class SparkRunner implements PlanRunner {
                 .setIfMissing("spark.app.name", configuration.get(ApplicationSettings.NAME));
         if (isFirst) {
             ExecutorOptions.addTo(spark);
+            if (configuration.get(EncryptedFiles.ENABLED)) {
+                spark.set(SparkLimits.ENCRYPTION, "true");
+            }
         }
         JavaSparkContext context = JavaSparkContext.fromSparkContext(SparkContext.getOrCreate(spark));
         return new SparkRunner(context, isFirst, configuration, events, applicationLoader);
     }
 
-    private SessionSide side() {
+    private synchronized SessionSide side() {
         return new SessionSide(
                 session,
+                nextVersion.getAndIncrement(),
                 new HashMap<>(configuration.values()),
-                new HashMap<>(ResolvedConfiguration.storesOfThisJvm()),
+                new HashMap<>(hadoop.refresh()),
                 new HashMap<>(broadcasts),
-                new HashMap<>(destroyed));
+                new HashMap<>(destroyed),
+                ExecutorSide.closedSessions());
     }
 
     /** A persisted dataset as stages read it where Spark keeps it. */
@@ -237,6 +253,12 @@ public final class SparkRunner implements PlanRunner {
                             + " gave (for large values by broadcast), or join the datasets.");
         }
         events.refuseListeners(callSite.toString());
+        hadoop.refresh(); // an action prepares its output directory before it runs
+    }
+
+    @Override
+    public void refreshStoreSettings() {
+        hadoop.refresh();
     }
 
     /** The pools are Spark's. A job's thread inherits the name from the one that starts it. */
@@ -323,12 +345,14 @@ public final class SparkRunner implements PlanRunner {
 
     @Override
     public void broadcast(BroadcastId id, @Nullable Object value) {
-        broadcasts.put(id, context.broadcast(BroadcastValue.of(value, codecs, BroadcastSettings.from(configuration))));
+        // As bytes, which every spark.serializer accepts.
+        BroadcastValue encoded = BroadcastValue.of(value, codecs, BroadcastSettings.from(configuration));
+        broadcasts.put(id, context.broadcast(JavaBytes.write(encoded)));
     }
 
     @Override
     public void unpersistBroadcast(BroadcastId id) {
-        Broadcast<BroadcastValue> value = broadcasts.get(id);
+        Broadcast<byte[]> value = broadcasts.get(id);
         if (value != null) {
             value.unpersist(false);
         }
@@ -337,7 +361,7 @@ public final class SparkRunner implements PlanRunner {
     @Override
     public void destroyBroadcast(BroadcastId id, String destroyedAt) {
         destroyed.put(id, destroyedAt);
-        Broadcast<BroadcastValue> value = broadcasts.remove(id);
+        Broadcast<byte[]> value = broadcasts.remove(id);
         if (value != null) {
             value.unpersist(false); // tasks that run may still fetch it; Spark forgets it when nobody has it
         }
@@ -345,12 +369,12 @@ public final class SparkRunner implements PlanRunner {
 
     @Override
     public String explainStages(PlanNode plan, Function<PlanNode, String> remarks) {
-        return StageExplanation.of(plan, remarks, codecs, false, selector, readings, this);
+        return StageExplanation.of(plan, remarks, codecs, combinesAhead, selector, readings, this);
     }
 
     @Override
     public int slots() {
-        return context.defaultParallelism();
+        return Math.max(requestedSlots, context.defaultParallelism());
     }
 
     @Override
@@ -358,6 +382,7 @@ public final class SparkRunner implements PlanRunner {
         cancelJobs("the session was closed");
         spark.reported().close();
         ExecutorSide.close(session);
+        hadoop.close();
         if (ownsContext) {
             context.close();
         } else {

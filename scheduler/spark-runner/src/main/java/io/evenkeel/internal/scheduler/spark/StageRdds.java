@@ -5,183 +5,199 @@ import io.evenkeel.id.NodeId;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.ShuffleId;
 import io.evenkeel.id.StageId;
+import io.evenkeel.internal.file.FilePiece;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.adapt.TaskReadSpec;
 import io.evenkeel.internal.scheduler.dag.PlannedStage;
 import io.evenkeel.internal.scheduler.job.StageBytes;
 import io.evenkeel.internal.scheduler.task.StageReads;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
-import io.evenkeel.internal.task.StageProgram;
+import io.evenkeel.internal.task.JavaBytes;
 import io.evenkeel.internal.task.Step;
+import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.apache.spark.api.java.JavaRDD;
+import org.apache.spark.ShuffleDependency;
 import org.apache.spark.api.java.JavaSparkContext;
+import org.apache.spark.rdd.RDD;
+import org.apache.spark.shuffle.ShuffleWriteProcessor;
 import org.jspecify.annotations.Nullable;
+import scala.Option;
 import scala.Tuple2;
+import scala.reflect.ClassTag$;
 
 /**
- * Makes what Spark computes of stages: an RDD with a partition for each task, over all that the tasks read. Immutable.
+ * Builds the RDDs and shuffle dependencies of stages. Immutable.
  *
- * @param session what tasks are to know of it at the moment
- * @param reports brings the reports of tasks
- * @param shuffles what was written for each shuffle
- * @param kept the persisted datasets that Spark keeps
+ * @param session returns the current state of the session
+ * @param reports carries the reports of tasks to the driver
+ * @param shuffles returns the dependency of a shuffle
+ * @param cached returns the RDD of a cached dataset
  */
 record StageRdds(
         JavaSparkContext context,
         StageBytes stages,
         Supplier<SessionSide> session,
         TaskReports reports,
-        Function<ShuffleId, JavaRDD<Tuple2<Integer, byte[]>>> shuffles,
-        Function<NodeId, JavaRDD<Tuple2<Integer, byte[]>>> kept) {
+        ReportedTasks reported,
+        Function<ShuffleId, ShuffleDependency<Integer, Frame, Frame>> shuffles,
+        Function<NodeId, RDD<byte[]>> cached) {
 
-    /** What tasks read, put side by side: the number of each one's first partition. */
-    private final class Inputs {
-
-        private final List<JavaRDD<Tuple2<Integer, byte[]>>> rdds = new ArrayList<>();
-        private final Map<ShuffleId, Integer> firstOf = new LinkedHashMap<>();
-        private final Map<NodeId, Integer> firstOfKept = new LinkedHashMap<>();
-        private int partitions;
-
-        int add(JavaRDD<Tuple2<Integer, byte[]>> rdd) {
-            int first = partitions;
-            rdds.add(rdd);
-            partitions += rdd.getNumPartitions();
-            return first;
-        }
-
-        int of(ShuffleId shuffle, int reducer) {
-            return firstOf.computeIfAbsent(shuffle, unknown -> add(shuffles.apply(shuffle))) + reducer;
-        }
-
-        int of(NodeId dataset, int partition) {
-            return firstOfKept.computeIfAbsent(dataset, unknown -> add(kept.apply(dataset))) + partition;
-        }
-
-        @SuppressWarnings({"unchecked", "rawtypes"}) // an array of a generic type
-        JavaRDD<Tuple2<Integer, byte[]>> together() {
-            return rdds.size() == 1 ? rdds.get(0) : context.union(rdds.toArray(new JavaRDD[0]));
-        }
+    /** Returns the shuffle that a map stage writes. Its tasks are in their own order, because readers rely on map indexes. */
+    ShuffleDependency<Integer, Frame, Frame> shuffle(JobId job, PlannedStage stage, StageReads reads, int reducers) {
+        RDD<Tuple2<Integer, Frame>> frames =
+                new Builder(stage, reads, all(reads.tasks())).build(job, Tuple2.class, task -> task::frames);
+        return new ShuffleDependency<>(
+                frames,
+                new ReducerNumbers(reducers),
+                new FrameSerializer(),
+                Option.empty(),
+                Option.empty(),
+                false,
+                new ShuffleWriteProcessor(),
+                ClassTag$.MODULE$.apply(Integer.class),
+                ClassTag$.MODULE$.apply(Frame.class),
+                ClassTag$.MODULE$.apply(Frame.class));
     }
 
-    /**
-     * The rows that a stage makes.
-     *
-     * @param reads what its tasks read of shuffles
-     * @param order the tasks that are wanted, in the order in which to start them
-     * @param keeps whether they are a persisted dataset
-     */
-    JavaRDD<Tuple2<Integer, byte[]>> of(
-            JobId job, PlannedStage stage, StageReads reads, List<PartitionIndex> order, boolean keeps) {
-        StageId id = stage.spec().id();
-        StageProgram program = stage.program();
-        int tasks = order.size();
-        if (tasks == 0) {
-            return context.emptyRDD();
-        }
-        int[] partitions = order.stream().mapToInt(PartitionIndex::value).toArray();
-        TaskReadSpec[] slices = reads.isAdapted() ? new TaskReadSpec[tasks] : null;
-        IdentityHashMap<byte[], Integer> programs = new IdentityHashMap<>();
-        List<byte[]> distinct = new ArrayList<>();
-        int[] programOf = new int[tasks];
-        List<Tuple2<Integer, byte[]>> splits = new ArrayList<>();
-        boolean hasSplits = false;
-        for (int task = 0; task < tasks; task++) {
-            int planned = partitions[task];
-            if (slices != null) {
-                slices[task] = reads.slice(order.get(task)).orElseThrow();
-                planned = slices[task].partition();
-            }
-            programOf[task] = programs.computeIfAbsent(stages.program(id, planned), bytes -> {
-                distinct.add(bytes);
-                return distinct.size() - 1;
-            });
-            byte[] split = stages.split(id, planned).get();
-            hasSplits |= split != null;
-            splits.add(new Tuple2<>(StageTask.SPLIT, split == null ? new byte[0] : split));
-        }
-        Inputs inputs = new Inputs();
-        int firstSplit = hasSplits ? inputs.add(context.parallelize(splits, Math.max(1, tasks))) : -1;
-        int[][] groups = new int[tasks][];
-        for (int task = 0; task < tasks; task++) {
-            TaskReadSpec slice = slices == null ? null : slices[task];
-            List<Integer> group = new ArrayList<>();
-            if (hasSplits) {
-                group.add(firstSplit + task);
-            }
-            addReads(program, slice == null ? partitions[task] : slice.partition(), slice, inputs, group);
-            groups[task] = group.stream().mapToInt(Integer::intValue).toArray();
-        }
-        HashMap<ShuffleId, Integer> reducers = new HashMap<>();
-        inputs.firstOf
-                .keySet()
-                .forEach(
-                        shuffle -> reducers.put(shuffle, shuffles.apply(shuffle).getNumPartitions()));
-        StageTask run = new StageTask(
-                session.get(),
-                job,
-                id,
-                distinct.toArray(byte[][]::new),
-                programOf,
-                partitions,
-                slices,
-                reducers,
-                program.steps().stream().noneMatch(step -> step instanceof Step.MergeStep),
-                keeps,
-                stages.stackBytes(id),
-                reports);
-        boolean readsSplitsAlone = hasSplits && inputs.rdds.size() == 1;
-        JavaRDD<Tuple2<Integer, byte[]>> read =
-                readsSplitsAlone ? inputs.together() : TaskGroups.of(inputs.together(), groups);
-        JavaRDD<Tuple2<Integer, byte[]>> made =
-                read.mapPartitionsWithIndex(run, false).setName(stage.spec().name());
-        return stage.spec().determinism() == Determinism.INDETERMINATE ? Unrepeatable.of(made) : made;
+    /** Returns the serialised results of the given tasks, one partition each. */
+    RDD<byte[]> results(JobId job, PlannedStage stage, StageReads reads, List<PartitionIndex> tasks) {
+        return new Builder(stage, reads, tasks).build(job, byte[].class, task -> task::result);
     }
 
-    /** What one task reads of shuffles, and behind that of persisted datasets. */
-    private static void addReads(
-            StageProgram program, int partition, @Nullable TaskReadSpec slice, Inputs inputs, List<Integer> group) {
-        List<Integer> keptPartitions = new ArrayList<>();
-        for (Step.Place place : program.reads(partition)) {
-            Step step = program.steps().get(place.step());
-            if (step instanceof Step.ReduceStep reduce) {
-                for (int input = 0; input < reduce.shuffles().size(); input++) {
-                    ShufflePartitionSpec share = slice == null || slice.shares().isEmpty()
-                            ? ShufflePartitionSpec.of(place.partition())
-                            : slice.shares().get(input);
-                    for (int reducer = share.first(); reducer < share.end(); reducer++) {
-                        group.add(inputs.of(reduce.shuffles().get(input), reducer));
-                    }
-                }
-            } else if (step instanceof Step.SourceStep read && read.source() instanceof KeptSource source) {
-                keptPartitions.add(inputs.of(source.dataset(), place.partition()));
-            }
-        }
-        group.addAll(keptPartitions);
+    /** Returns the encoded rows of a dataset that Spark is to cache. */
+    RDD<byte[]> rowsToCache(JobId job, PlannedStage stage, StageReads reads) {
+        return new Builder(stage, reads, all(stage.spec().tasks())).build(job, byte[].class, task -> task::rowsToCache);
     }
 
-    /** Has Spark write shuffles, side by side, and keep what it wrote for the jobs to come: by a job that reads nothing of them. */
+    /** Makes Spark write shuffles concurrently, by a job with one task that depends on them and reads nothing. */
     void write(List<ShuffleId> wanted) {
-        int[][] nothing = {{}};
-        List<JavaRDD<Tuple2<Integer, byte[]>>> unread = new ArrayList<>();
-        wanted.forEach(shuffle -> unread.add(TaskGroups.of(shuffles.apply(shuffle), nothing)));
-        if (!unread.isEmpty()) {
-            @SuppressWarnings({"unchecked", "rawtypes"}) // an array of a generic type
-            JavaRDD<Tuple2<Integer, byte[]>> all = context.union(unread.toArray(new JavaRDD[0]));
-            all.count();
+        List<ShuffleDependency<Integer, Frame, Frame>> dependencies = wanted.stream()
+                .map(shuffles)
+                .filter(shuffle -> shuffle.rdd().getNumPartitions() > 0)
+                .toList();
+        if (!dependencies.isEmpty()) {
+            StagePartition only = new StagePartition(0, new PartitionIndex(0), 0, null, null, List.of(), List.of());
+            new StageRdd<Object>(
+                            context,
+                            Object.class,
+                            List.of(only),
+                            new StageRdd.Inputs(dependencies, List.of()),
+                            (partition, inputs, task) -> Collections.emptyIterator(),
+                            false)
+                    .count();
         }
     }
 
-    /** All tasks in their order, for a stage whose reads are as planned. */
+    /** Returns the tasks of a stage in their own order. */
     static List<PartitionIndex> all(int tasks) {
         return IntStream.range(0, tasks).mapToObj(PartitionIndex::new).toList();
+    }
+
+    /** Collects the partitions of one RDD and everything that they read. */
+    private final class Builder {
+
+        private final PlannedStage stage;
+        private final List<StagePartition> partitions = new ArrayList<>();
+        private final List<byte[]> programs = new ArrayList<>();
+        private final IdentityHashMap<byte[], Integer> programNumbers = new IdentityHashMap<>();
+        private final Map<ShuffleId, Set<ShuffleInput.Split>> splits = new LinkedHashMap<>();
+        private final List<RDD<byte[]>> cachedInputs = new ArrayList<>();
+        private final Map<NodeId, Integer> cachedNumbers = new HashMap<>();
+
+        Builder(PlannedStage stage, StageReads reads, List<PartitionIndex> tasks) {
+            this.stage = stage;
+            tasks.forEach(task -> add(task, reads.slice(task).orElse(null)));
+        }
+
+        private void add(PartitionIndex task, @Nullable TaskReadSpec slice) {
+            int planned = slice == null ? task.value() : slice.partition();
+            int program =
+                    programNumbers.computeIfAbsent(stages.program(stage.spec().id(), planned), bytes -> {
+                        programs.add(bytes);
+                        return programs.size() - 1;
+                    });
+            List<StagePartition.Cached> cachedReads = new ArrayList<>();
+            for (Step.Place place : stage.program().reads(planned)) {
+                Step step = stage.program().steps().get(place.step());
+                if (step instanceof Step.ReduceStep reduce) {
+                    addShuffles(reduce.shuffles(), slice == null ? List.of() : slice.shares());
+                } else if (step instanceof Step.SourceStep read && read.source() instanceof KeptSource source) {
+                    cachedReads.add(cachedPartition(source.dataset(), place.partition()));
+                }
+            }
+            List<FilePiece> pieces = new ArrayList<>();
+            Serializable split = stage.program().split(planned);
+            byte[] splitBytes = split == null
+                    ? null
+                    : JavaBytes.writeWatching(split, part -> {
+                        if (part instanceof FilePiece piece) {
+                            pieces.add(piece);
+                        }
+                    });
+            partitions.add(new StagePartition(
+                    partitions.size(),
+                    task,
+                    program,
+                    splitBytes,
+                    slice,
+                    cachedReads.stream().distinct().toList(),
+                    InputLocations.hosts(pieces)));
+        }
+
+        private void addShuffles(List<ShuffleId> inputs, List<ShufflePartitionSpec> shares) {
+            for (int input = 0; input < inputs.size(); input++) {
+                Set<ShuffleInput.Split> ofShuffle = splits.computeIfAbsent(inputs.get(input), id -> new HashSet<>());
+                if (input < shares.size() && !shares.get(input).isWhole()) {
+                    ofShuffle.add(ShuffleInput.Split.of(shares.get(input)));
+                }
+            }
+        }
+
+        private StagePartition.Cached cachedPartition(NodeId dataset, int partition) {
+            int input = cachedNumbers.computeIfAbsent(dataset, id -> {
+                cachedInputs.add(cached.apply(id));
+                return cachedInputs.size() - 1;
+            });
+            return new StagePartition.Cached(input, cachedInputs.get(input).partitions()[partition]);
+        }
+
+        <T> RDD<T> build(JobId job, Class<? super T> elements, Function<StageTask, StageRdd.Computation<T>> output) {
+            List<ShuffleDependency<Integer, Frame, Frame>> dependencies = new ArrayList<>();
+            HashMap<ShuffleId, ShuffleInput> inputs = new HashMap<>();
+            splits.forEach((shuffle, ofShuffle) -> {
+                ShuffleDependency<Integer, Frame, Frame> dependency = shuffles.apply(shuffle);
+                dependencies.add(dependency);
+                inputs.put(shuffle, reported.input(shuffle, dependency.shuffleHandle(), ofShuffle));
+            });
+            StageId id = stage.spec().id();
+            StageTask task = new StageTask(
+                    session.get(),
+                    job,
+                    id,
+                    programs.toArray(byte[][]::new),
+                    inputs,
+                    stage.program().steps().stream().noneMatch(step -> step instanceof Step.MergeStep),
+                    stages.stackBytes(id),
+                    reports);
+            return new StageRdd<>(
+                            context,
+                            elements,
+                            partitions,
+                            new StageRdd.Inputs(dependencies, cachedInputs),
+                            output.apply(task),
+                            stage.spec().determinism() == Determinism.INDETERMINATE)
+                    .setName(stage.spec().name());
+        }
     }
 }

@@ -1,47 +1,28 @@
 package io.evenkeel.internal.scheduler.spark;
 
-import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
-import io.evenkeel.id.AttemptNumber;
 import io.evenkeel.id.JobId;
-import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.ShuffleId;
-import io.evenkeel.id.StageAttempt;
 import io.evenkeel.id.StageId;
-import io.evenkeel.id.TaskAttemptId;
-import io.evenkeel.internal.plan.adapt.TaskReadSpec;
-import io.evenkeel.internal.task.AddedAmounts;
-import io.evenkeel.internal.task.ExecutorServices;
 import io.evenkeel.internal.task.JavaBytes;
-import io.evenkeel.internal.task.TaskDescription;
 import io.evenkeel.internal.task.TaskOutcome;
-import io.evenkeel.internal.task.TaskRun;
-import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.Serializable;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.function.Supplier;
 import org.apache.spark.TaskContext;
-import org.apache.spark.api.java.function.Function2;
-import org.apache.spark.util.TaskCompletionListener;
-import org.jspecify.annotations.Nullable;
 import scala.Tuple2;
 
 /**
- * What Spark runs for a stage: each call is one task of the engine's, from what Spark brings to what it takes on. Immutable by
- * convention.
+ * What all tasks of a stage share, and the three kinds of output that they return to Spark. Immutable by convention.
  *
- * <p>What it is given are pairs of a number and bytes: first the split of its sources, if it has any, then frames of shuffles,
- * then those of persisted datasets.
- *
- * @param programs what tasks do; several where a stage unites so much that each task gets its part
- * @param programOf which of them a task gets, by its number
- * @param partitions which partition of the stage a task is, by its number; null if these are the same
- * @param slices what a task reads of shuffles, by its number; null for its partition as it was planned
- * @param reducers how many reducers each shuffle has that is read
- * @param keptIsReadOnce whether a task reads at most one persisted partition, once
- * @param keeps whether the rows are a persisted dataset, for Spark to keep
+ * @param programs the serialised programs; several if the stage is so large a union that each task gets only its part
+ * @param shuffles the shuffles that tasks read
+ * @param readsCachedOnce whether a task reads each cached partition at most once
+ * @param stackBytes the stack size that tasks need; 0 for the default
  */
 @SuppressWarnings("ArrayRecordComponent") // sent once
 record StageTask(
@@ -49,163 +30,56 @@ record StageTask(
         JobId job,
         StageId stage,
         byte[][] programs,
-        int[] programOf,
-        int @Nullable [] partitions,
-        TaskReadSpec @Nullable [] slices,
-        HashMap<ShuffleId, Integer> reducers,
-        boolean keptIsReadOnce,
-        boolean keeps,
+        HashMap<ShuffleId, ShuffleInput> shuffles,
+        boolean readsCachedOnce,
         long stackBytes,
         TaskReports reports)
-        implements Function2<Integer, Iterator<Tuple2<Integer, byte[]>>, Iterator<Tuple2<Integer, byte[]>>> {
+        implements Serializable {
 
-    /** Instead of a reducer's number, what comes is the split of a task's sources. */
-    static final int SPLIT = -1;
+    /** Returns the frames of a map task, keyed by reducer, while the task produces them. */
+    Iterator<Tuple2<Integer, Frame>> frames(
+            StagePartition partition, List<Supplier<Iterator<byte[]>>> cached, TaskContext spark) throws IOException {
+        TaskAttempt attempt = TaskAttempt.start(this, partition, cached, spark);
+        return new Iterator<>() {
+            private Iterator<Frame> batch = Collections.emptyIterator();
+            private boolean hasEnded;
 
-    /** Instead of a reducer's number, what comes are rows of a persisted dataset. */
-    static final int KEPT = -2;
-
-    /** How many bytes a task keeps in memory of what Spark brings, of each kind. */
-    private static final long FRAMES_IN_MEMORY = 4 << 20;
-
-    @Override
-    public Iterator<Tuple2<Integer, byte[]>> call(Integer number, Iterator<Tuple2<Integer, byte[]>> frames)
-            throws Exception {
-        TaskContext spark = TaskContext.get();
-        ExecutorSide side = ExecutorSide.open(session);
-        ExecutorServices services = side.services();
-        int partition = partitions == null ? number : partitions[number];
-        TaskAttemptId attempt = new TaskAttemptId(
-                stage,
-                new StageAttempt(spark.stageAttemptNumber()),
-                new PartitionIndex(partition),
-                new AttemptNumber((int) (spark.taskAttemptId() & Integer.MAX_VALUE)));
-        ReceivedShuffles shuffles =
-                new ReceivedShuffles(services, attempt, store(services, attempt, "shuffles"), reducers);
-        closeBehind(spark, shuffles);
-        byte[] split = null;
-        byte[] kept = null;
-        while (kept == null && frames.hasNext()) {
-            Tuple2<Integer, byte[]> frame = frames.next();
-            switch (frame._1()) {
-                case SPLIT -> split = frame._2().length == 0 ? null : frame._2();
-                case KEPT -> kept = frame._2();
-                default -> shuffles.add(frame._2());
+            @Override
+            public boolean hasNext() {
+                if (!batch.hasNext() && !hasEnded) {
+                    batch = attempt.nextFrames().iterator();
+                    hasEnded = !batch.hasNext();
+                    if (hasEnded) {
+                        attempt.finish();
+                    }
+                }
+                return batch.hasNext();
             }
-        }
-        KeptInputs inputs = new KeptInputs(kept, frames, keptIsReadOnce, store(services, attempt, "kept"));
-        closeBehind(spark, inputs);
-        FrameStore output = store(services, attempt, "made");
-        closeBehind(spark, output);
-        side.begin(attempt, new RunningTask(spark, inputs, output, services.codecs()));
-        try {
-            byte[] ownSplit = split;
-            TaskRun task = new TaskRun(
-                    new TaskDescription(
-                            job,
-                            attempt,
-                            programs[programOf[number]],
-                            () -> ownSplit,
-                            slices == null ? null : slices[number],
-                            shuffles.statuses(),
-                            stackBytes),
-                    services.reading(shuffles));
-            SparkMemory.take(spark, services.memory().executionBytes() / side.slots());
-            return handOn(task.run(), attempt, services, output, spark);
-        } finally {
-            side.end(attempt);
-        }
-    }
 
-    private static FrameStore store(ExecutorServices services, TaskAttemptId attempt, String what) {
-        return new FrameStore(
-                services.directories(), services.files(), what + "-" + attempt.fileToken(), FRAMES_IN_MEMORY);
-    }
-
-    private static void closeBehind(TaskContext spark, Closeable closeable) {
-        TaskCompletionListener end = ended -> {
-            try {
-                closeable.close();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+            @Override
+            public Tuple2<Integer, Frame> next() {
+                if (!hasNext()) {
+                    throw new NoSuchElementException();
+                }
+                Frame frame = batch.next();
+                return new Tuple2<>(frame.reducer(), frame);
             }
         };
-        spark.addTaskCompletionListener(end);
     }
 
-    private Iterator<Tuple2<Integer, byte[]>> handOn(
-            TaskOutcome outcome, TaskAttemptId attempt, ExecutorServices services, FrameStore output, TaskContext spark)
+    /** Runs a result task and returns its serialised result as the only element. */
+    Iterator<byte[]> result(StagePartition partition, List<Supplier<Iterator<byte[]>>> cached, TaskContext spark)
             throws IOException {
-        if (outcome instanceof TaskOutcome.Mapped mapped) {
-            WrittenFrames written = new WrittenFrames(mapped.status(), services);
-            closeBehind(spark, written);
-            report(new TaskReport(
-                    job,
-                    attempt,
-                    services.executor(),
-                    mapped.status(),
-                    mapped.statistics(),
-                    AddedAmounts.encode(mapped.added(), services.codecs()),
-                    mapped.metrics(),
-                    mapped.rows()));
-            return written;
-        } else if (outcome instanceof TaskOutcome.Answered answered) {
-            report(new TaskReport(
-                    job,
-                    attempt,
-                    services.executor(),
-                    null,
-                    null,
-                    AddedAmounts.encode(answered.added(), services.codecs()),
-                    answered.metrics(),
-                    answered.rows()));
-            return keeps
-                    ? new Made(output)
-                    : List.of(new Tuple2<>(attempt.partition().value(), JavaBytes.write(answered.answer())))
-                            .iterator();
-        }
-        throw failure((TaskOutcome.Failed) outcome);
+        TaskOutcome outcome = TaskAttempt.start(this, partition, cached, spark).finish();
+        return List.of(JavaBytes.write(((TaskOutcome.Answered) outcome).answer()))
+                .iterator();
     }
 
-    private void report(TaskReport report) {
-        reports.add(JavaBytes.write(report));
-    }
-
-    private static TaskFailedException failure(TaskOutcome.Failed failed) {
-        Throwable thrown = failed.thrown().thrown();
-        ErrorCode code = thrown instanceof EngineException known ? known.code() : ErrorCode.JOB_FAILED;
-        String message = thrown instanceof EngineException
-                ? failed.thrown().message()
-                : failed.thrown().text();
-        return new TaskFailedException(
-                code,
-                message,
-                failed.recordAtHand(),
-                failed.thrown().printable().getStackTrace());
-    }
-
-    /** The rows of a dataset that Spark is to keep. */
-    private static final class Made implements Iterator<Tuple2<Integer, byte[]>> {
-
-        private final FrameStore frames;
-        private int next;
-
-        Made(FrameStore frames) {
-            this.frames = frames;
-        }
-
-        @Override
-        public boolean hasNext() {
-            return next < frames.size();
-        }
-
-        @Override
-        public Tuple2<Integer, byte[]> next() {
-            try {
-                return new Tuple2<>(KEPT, frames.get(next++));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+    /** Computes a partition of a cached dataset completely, which frees its memory, and returns the encoded rows. */
+    Iterator<byte[]> rowsToCache(StagePartition partition, List<Supplier<Iterator<byte[]>>> cached, TaskContext spark)
+            throws IOException {
+        TaskAttempt attempt = TaskAttempt.start(this, partition, cached, spark);
+        attempt.finish();
+        return attempt.rowsToCache().drain();
     }
 }

@@ -7,10 +7,22 @@ import io.evenkeel.internal.codec.EncodedRows;
 import io.evenkeel.internal.id.AccumulatorId;
 import io.evenkeel.internal.shuffle.MapStatistics;
 import io.evenkeel.internal.shuffle.MapStatus;
+import io.evenkeel.internal.task.AddedAmounts;
+import io.evenkeel.internal.task.ExecutorServices;
+import io.evenkeel.internal.task.JavaBytes;
 import io.evenkeel.internal.task.RowCounts;
+import io.evenkeel.internal.task.TaskOutcome;
 import io.evenkeel.stats.TaskMetrics;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.Serializable;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,4 +41,49 @@ record TaskReport(
         HashMap<AccumulatorId, EncodedRows> added,
         TaskMetrics metrics,
         RowCounts rows)
-        implements Serializable {}
+        implements Serializable {
+
+    /** Describes a task that has succeeded. */
+    static TaskReport of(JobId job, TaskAttemptId attempt, TaskOutcome outcome, ExecutorServices services) {
+        if (outcome instanceof TaskOutcome.Mapped mapped) {
+            return new TaskReport(
+                    job,
+                    attempt,
+                    services.executor(),
+                    mapped.status(),
+                    mapped.statistics(),
+                    AddedAmounts.encode(mapped.added(), services.codecs()),
+                    mapped.metrics(),
+                    mapped.rows());
+        }
+        TaskOutcome.Answered answered = (TaskOutcome.Answered) outcome;
+        return new TaskReport(
+                job,
+                attempt,
+                services.executor(),
+                null,
+                null,
+                AddedAmounts.encode(answered.added(), services.codecs()),
+                answered.metrics(),
+                answered.rows());
+    }
+
+    /** Returns the report serialised and compressed. */
+    byte[] toBytes() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream out = new DeflaterOutputStream(bytes)) {
+            out.write(JavaBytes.write(this));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    static TaskReport fromBytes(byte[] bytes, ClassLoader loader) {
+        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(bytes))) {
+            return (TaskReport) JavaBytes.read(in.readAllBytes(), loader);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

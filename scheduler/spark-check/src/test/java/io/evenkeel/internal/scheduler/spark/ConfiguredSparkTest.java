@@ -1,0 +1,235 @@
+package io.evenkeel.internal.scheduler.spark;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.broadcast.Broadcast;
+import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.internal.scheduler.fuzz.RandomPlan;
+import io.evenkeel.record.Pair;
+import io.evenkeel.storage.StorageLevel;
+import io.evenkeel.testing.Seeds;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.spark.SparkConf;
+import org.apache.spark.SparkEnv;
+import org.apache.spark.api.java.JavaSparkContext;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs jobs with Kryo, I/O encryption, Spark's sorting shuffle writer and about 7 MB of memory for each task. */
+class ConfiguredSparkTest {
+
+    private static final String SECRET = "CARD-4111-";
+
+    private static JavaSparkContext context;
+    private static EngineSession session;
+
+    @BeforeAll
+    static void start() {
+        context = TestSpark.context(new SparkConf(false)
+                .setMaster("local[2]")
+                .set("spark.serializer", "org.apache.spark.serializer.KryoSerializer")
+                .set("spark.kryo.registrationRequired", "true")
+                .set("spark.io.encryption.enabled", "true")
+                .set("spark.shuffle.sort.bypassMergeThreshold", "4")
+                .set("spark.memory.fraction", "0.05"));
+        session = TestSpark.sessionOn(context).build();
+    }
+
+    @AfterAll
+    static void stop() {
+        session.close();
+        context.close();
+    }
+
+    @Test
+    void fewSkewedPlans() {
+        runPlans("fewSkewedPlans", 10);
+    }
+
+    @Test
+    @Tag("slow")
+    void manySkewedPlans() {
+        runPlans("manySkewedPlans", 300);
+    }
+
+    private static void runPlans(String test, int plans) {
+        try (EngineSession spark = TestSpark.withEagerSkewRules(TestSpark.sessionOn(context))
+                        .build();
+                EngineSession naive = TestSpark.naive()) {
+            Seeds.each("ConfiguredSparkTest#" + test, plans, seed -> {
+                KeyedDataset<Object, Long> actual = RandomPlan.of(spark, seed);
+                assertThat(RandomPlan.counted(actual.collect()))
+                        .as(actual::explain)
+                        .isEqualTo(RandomPlan.counted(RandomPlan.of(naive, seed).collect()));
+            });
+        }
+    }
+
+    @Test
+    void aRecomputedCachedPartitionDoesNotHideANewerBroadcast() {
+        Dataset<byte[]> rows = session.of(List.of(0))
+                .<byte[]>mapMulti((zero, out) -> IntStream.range(0, 400).forEach(row -> out.accept(new byte[100_000])))
+                .persist(StorageLevel.MEMORY_ONLY);
+        assertThat(rows.count()).isEqualTo(400);
+        assertThat(context.sc().getRDDStorageInfo())
+                .as("too large to be cached")
+                .isEmpty();
+
+        Broadcast<Integer> least = session.broadcast(10);
+
+        assertThat(rows.filter(row -> row.length > least.value()).count()).isEqualTo(400);
+        rows.unpersist();
+    }
+
+    @Test
+    void spillsAreEncrypted() {
+        List<Boolean> filesInClear = session.range(0, 100_000)
+                .map(row -> SECRET
+                        + new UUID(row * 0x9E3779B97F4A7C15L, row).toString().repeat(3))
+                .sortBy(row -> row)
+                .withPartitions(1)
+                .mapPartitions(rows -> {
+                    rows.next();
+                    return filesOfTheEngine().stream()
+                            .map(content -> content.contains(SECRET))
+                            .iterator();
+                })
+                .collect();
+
+        assertThat(filesInClear).isNotEmpty().containsOnly(false);
+    }
+
+    /** Returns the contents of the engine's files in Spark's local directories. */
+    private static List<String> filesOfTheEngine() throws IOException {
+        List<String> contents = new ArrayList<>();
+        for (Path directory : directoriesOfTheEngine()) {
+            try (Stream<Path> files = Files.walk(directory)) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    if (Files.size(file) > 1000) {
+                        contents.add(Files.readString(file, StandardCharsets.ISO_8859_1));
+                    }
+                }
+            }
+        }
+        return contents;
+    }
+
+    private static List<Path> directoriesOfTheEngine() throws IOException {
+        Path root =
+                SparkEnv.get().blockManager().diskBlockManager().localDirs()[0].toPath();
+        try (Stream<Path> entries = Files.list(root)) {
+            return entries.filter(entry -> entry.getFileName().toString().startsWith("evenkeel"))
+                    .toList();
+        }
+    }
+
+    /** Each reducer gets several times what its reader may hold, from small and from large blocks. */
+    @Test
+    void rowsStreamInTheOrderOfMapsWithoutFilesOfTheEngine() {
+        List<String> problems = session.range(0, 40)
+                .repartition(8)
+                .mapPartitionsWithIndex((map, rows) -> LongStream.range(0, map % 4 == 1 ? 400_000 : 30_000)
+                        .mapToObj(row -> new Pair<>(row % 5, ((long) map << 32) + row))
+                        .iterator())
+                .keyBy(Pair::key)
+                .mapValues(Pair::value)
+                .partitionByHash()
+                .withPartitions(5)
+                .values()
+                .mapPartitions(rows -> {
+                    List<String> found = new ArrayList<>();
+                    long count = 0;
+                    for (long last = -1; rows.hasNext(); count++) {
+                        long row = rows.next();
+                        if (row <= last
+                                || (count % 50_000 == 0 && !filesOfTheEngine().isEmpty())) {
+                            found.add("out of order or spilled at " + row);
+                        }
+                        last = row;
+                    }
+                    found.add(String.valueOf(count));
+                    return found.iterator();
+                })
+                .collect();
+
+        assertThat(problems).allMatch(line -> line.matches("\\d+"));
+        assertThat(problems.stream().mapToLong(Long::parseLong).sum()).isEqualTo(2 * 400_000 + 6 * 30_000);
+    }
+
+    @Test
+    void partsOfAHotPartitionFetchOnlyTheirShare() throws Exception {
+        try (EngineSession wide = TestSpark.withEagerSkewRules(TestSpark.sessionOn(context))
+                .config("evenkeel.default.parallelism", "16")
+                .config("evenkeel.adaptive.broadcast.enabled", "false")
+                .build()) {
+            KeyedDataset<Long, String> left = wide.range(0, 100_000)
+                    .keyBy(row -> row % 10 == 0 ? row : 0L)
+                    .mapValues(row -> Long.toHexString(row * 0x9E3779B97F4A7C15L));
+            Dataset<Long> joined = left.join(wide.range(0, 10_000).keyBy(row -> 10 * row))
+                    .values()
+                    .map(pair -> pair.key().isEmpty() ? -1 : pair.value());
+
+            SparkMeter meter = SparkMeter.during(
+                    context.sc(), () -> assertThat(joined.reduce(Long::sum)).contains(9_999L * 10_000 / 2));
+
+            assertThat(joined.explain()).containsPattern("is read in 1\\d parts");
+            assertThat(meter.fetched()).isBetween(meter.written(), (long) (1.3 * meter.written()));
+        }
+    }
+
+    @Test
+    void reportsOfAWideShuffleAreSmall() throws Exception {
+        SparkMeter meter = SparkMeter.during(
+                context.sc(),
+                () -> session.range(0, 3_000)
+                        .coalesce(1)
+                        .keyBy(row -> row)
+                        .partitionByHash()
+                        .withPartitions(10_000)
+                        .take(1));
+
+        assertThat(meter.largestResult()).isLessThan(20_000);
+    }
+
+    @Test
+    void tasksPreferTheHostsOfTheirBlocks(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(directory.resolve("lines.txt"), "a\nb\n");
+        context.hadoopConfiguration().set("fs.located.impl", LocatedFileSystem.class.getName());
+
+        SparkMeter meter = SparkMeter.during(
+                context.sc(),
+                () -> assertThat(session.textFile("located://" + file).collect())
+                        .containsExactly("a", "b"));
+
+        assertThat(meter.preferredHosts()).containsOnly(LocatedFileSystem.HOST);
+    }
+
+    @Test
+    void theHadoopConfigurationOfTheContextAppliesWhileASessionIsOpen() {
+        String property = "spark.hadoop.fs.test.option";
+        try (EngineSession other = TestSpark.sessionOn(context).build()) {
+            context.hadoopConfiguration().set("fs.test.option", "set later");
+            other.text("any");
+
+            assertThat(System.getProperty(property)).isEqualTo("set later");
+            assertThat(System.getProperty("spark.hadoop.fs.trash.interval")).isNull();
+        } finally {
+            context.hadoopConfiguration().unset("fs.test.option");
+        }
+        assertThat(System.getProperty(property)).isNull();
+    }
+}

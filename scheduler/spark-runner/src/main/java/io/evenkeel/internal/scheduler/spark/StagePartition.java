@@ -1,0 +1,34 @@
+package io.evenkeel.internal.scheduler.spark;
+
+import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.internal.plan.adapt.TaskReadSpec;
+import java.io.Serializable;
+import java.util.List;
+import org.apache.spark.Partition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One task of a stage, as a partition of its RDD. Spark sends it with that task alone. Immutable by convention.
+ *
+ * @param index its number in the RDD
+ * @param task its number in the stage
+ * @param program which of the stage's programs it runs
+ * @param split the serialised split of its sources; null if it reads none
+ * @param slice what it reads of shuffles; null for its partition as planned
+ * @param cached the cached partitions that it reads
+ * @param hosts the hosts that store its input
+ */
+@SuppressWarnings("ArrayRecordComponent") // sent once
+record StagePartition(
+        int index,
+        PartitionIndex task,
+        int program,
+        byte @Nullable [] split,
+        @Nullable TaskReadSpec slice,
+        List<Cached> cached,
+        List<String> hosts)
+        implements Partition {
+
+    /** A partition of the cached RDD with the given number among the stage's cached inputs. */
+    record Cached(int input, Partition partition) implements Serializable {}
+}

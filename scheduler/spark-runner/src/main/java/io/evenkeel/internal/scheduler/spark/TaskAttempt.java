@@ -1,0 +1,178 @@
+package io.evenkeel.internal.scheduler.spark;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
+import io.evenkeel.id.AttemptNumber;
+import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.id.ShuffleId;
+import io.evenkeel.id.StageAttempt;
+import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.internal.memory.TaskMemory;
+import io.evenkeel.internal.read.ChunkReader;
+import io.evenkeel.internal.shuffle.MapStatus;
+import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
+import io.evenkeel.internal.shuffle.ShuffleWriterSelector;
+import io.evenkeel.internal.task.ExecutorServices;
+import io.evenkeel.internal.task.TaskDescription;
+import io.evenkeel.internal.task.TaskOutcome;
+import io.evenkeel.internal.task.TaskRun;
+import io.evenkeel.stats.TaskCounters;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.apache.spark.TaskContext;
+import org.apache.spark.executor.CommitDeniedException;
+import org.apache.spark.util.TaskCompletionListener;
+import org.apache.spark.util.TaskFailureListener;
+
+/**
+ * One engine task inside a task of Spark. It is stopped and cleaned up when Spark's task ends, at the latest. Confined to
+ * Spark's task thread, except for the shuffle readers that the engine's thread opens.
+ */
+final class TaskAttempt {
+
+    /** The part of a task's memory that each shuffle reader and the writer may take for buffers. */
+    private static final int BUFFER_FRACTION = 8;
+
+    private static final long CACHED_BYTES_IN_MEMORY = 4 << 20;
+
+    private final StageTask stage;
+    private final TaskContext spark;
+    private final ExecutorSide side;
+    private final TaskAttemptId id;
+    private final TaskThread thread;
+    private final SparkMemory memory;
+    private final FrameStore cachedInput;
+    private final FrameStore rowsToCache;
+
+    private TaskAttempt(StageTask stage, PartitionIndex task, TaskContext spark) {
+        this.stage = stage;
+        this.spark = spark;
+        this.side = ExecutorSide.open(stage.session());
+        this.id = new TaskAttemptId(
+                stage.stage(), new StageAttempt(spark.stageAttemptNumber()), task, new AttemptNumber((int)
+                        (spark.taskAttemptId() & Integer.MAX_VALUE)));
+        this.thread = new TaskThread(spark);
+        this.memory = new SparkMemory(spark);
+        this.cachedInput = side.newStore(CACHED_BYTES_IN_MEMORY);
+        this.rowsToCache = side.newStore(CACHED_BYTES_IN_MEMORY);
+    }
+
+    static TaskAttempt start(
+            StageTask stage, StagePartition partition, List<Supplier<Iterator<byte[]>>> cached, TaskContext spark)
+            throws IOException {
+        TaskAttempt attempt = new TaskAttempt(stage, partition.task(), spark);
+        // Failure listeners run before the completion listeners with which Spark releases what the task is reading.
+        TaskFailureListener onFailure = (task, failure) -> attempt.stop();
+        TaskCompletionListener onCompletion = task -> attempt.close();
+        spark.addTaskFailureListener(onFailure);
+        spark.addTaskCompletionListener(onCompletion);
+        attempt.run(partition, new KeptInputs(cached, stage.readsCachedOnce(), attempt.cachedInput));
+        return attempt;
+    }
+
+    private void run(StagePartition partition, KeptInputs cached) {
+        ExecutorServices services = side.services();
+        Map<ShuffleId, List<MapStatus>> statuses = new HashMap<>();
+        stage.shuffles()
+                .forEach((shuffle, input) ->
+                        statuses.put(shuffle, List.of(input.asOneMap(shuffle, id, services.executor()))));
+        TaskDescription description = new TaskDescription(
+                stage.job(),
+                id,
+                stage.programs()[partition.program()],
+                partition::split,
+                partition.slice(),
+                statuses,
+                0);
+        ShuffleWriterSelector writer =
+                new FrameWriterFactory(bufferBytes(), thread::emit).selector(services.shuffleSettings());
+        memory.acquireMemory(side.taskBytes());
+        side.begin(id, new RunningTask(spark, cached, rowsToCache, services.codecs()));
+        thread.start(new TaskRun(description, services.withShuffles(this::openReader, writer)), stage.stackBytes());
+    }
+
+    private long bufferBytes() {
+        return side.taskBytes() / BUFFER_FRACTION;
+    }
+
+    private ChunkReader openReader(
+            ShuffleId shuffle,
+            ShufflePartitionSpec share,
+            List<MapStatus> statuses,
+            TaskCounters counters,
+            TaskMemory taskMemory) {
+        ShuffleInput input = Objects.requireNonNull(stage.shuffles().get(shuffle), shuffle::toString);
+        return new FrameReader(
+                new SparkBlocks(spark, input.handle()),
+                input,
+                share,
+                statuses.get(0),
+                new FrameReader.Resources(taskMemory, bufferBytes(), side::newStore, counters));
+    }
+
+    /** Waits for the next frames of a map task; returns an empty list after the last. */
+    List<Frame> nextFrames() {
+        return thread.take();
+    }
+
+    FrameStore rowsToCache() {
+        return rowsToCache;
+    }
+
+    /** Waits for the end of the task, which must have no frames left, and reports it to the driver or throws its failure. */
+    TaskOutcome finish() {
+        if (!thread.take().isEmpty()) {
+            throw new IllegalStateException(id + " has frames that Spark did not take");
+        }
+        TaskOutcome outcome = thread.outcome();
+        stop();
+        if (spark.fetchFailed().isDefined()) { // even if a function has caught it
+            throw Undeclared.thrown(spark.fetchFailed().get());
+        }
+        if (outcome instanceof TaskOutcome.Failed failed) {
+            throw failure(failed);
+        }
+        stage.reports()
+                .add(TaskReport.of(stage.job(), id, outcome, side.services()).toBytes());
+        return outcome;
+    }
+
+    private RuntimeException failure(TaskOutcome.Failed failed) {
+        Throwable thrown = failed.thrown().thrown();
+        ErrorCode code = thrown instanceof EngineException known ? known.code() : ErrorCode.JOB_FAILED;
+        String message = thrown instanceof EngineException
+                ? failed.thrown().message()
+                : failed.thrown().text();
+        if (code == ErrorCode.COMMIT_DENIED) { // Spark does not count this against spark.task.maxFailures
+            return Undeclared.thrown(
+                    new CommitDeniedException(message, spark.stageId(), spark.partitionId(), spark.attemptNumber()));
+        }
+        return new TaskFailedException(
+                code,
+                message,
+                failed.recordAtHand(),
+                failed.thrown().printable().getStackTrace());
+    }
+
+    private void stop() {
+        thread.stop();
+        side.end(id);
+        memory.freeMemory(memory.getUsed());
+    }
+
+    private void close() {
+        stop();
+        try (cachedInput;
+                rowsToCache) {
+            // closes both
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.evenkeel.internal.scheduler.spark;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.scheduler.dag.ShuffleMapStage;
+import io.evenkeel.internal.shuffle.ReducerSizes;
+import io.evenkeel.internal.shuffle.ShuffleStatistics;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.apache.spark.shuffle.ShuffleHandle;
+
+/** What the driver knows about one shuffle beyond its statistics. Confined to the thread of {@link ReportedTasks}. */
+final class WrittenShuffle {
+
+    private final ShuffleMapStage writer;
+    private final int maps;
+    private final KnownLayouts layouts;
+
+    /** Never recomputed: the parts of a reducer must fit together even if they run in different jobs. */
+    private final Map<ShuffleInput.Split, int[]> boundaries = new HashMap<>();
+
+    private boolean isComplete;
+
+    WrittenShuffle(ShuffleMapStage writer, int maps, KnownLayouts layouts) {
+        this.writer = writer;
+        this.maps = maps;
+        this.layouts = layouts;
+    }
+
+    ShuffleMapStage writer() {
+        return writer;
+    }
+
+    KnownLayouts layouts() {
+        return layouts;
+    }
+
+    boolean isComplete() {
+        return isComplete;
+    }
+
+    /** Marks the shuffle as written. Readers depend on the reports of all maps, so a missing one is an error. */
+    void complete(ShuffleStatistics statistics) {
+        if (statistics.maps() != maps) {
+            throw new EngineException(
+                    ErrorCode.INTERNAL,
+                    "only " + statistics.maps() + " of the " + maps + " map tasks of " + writer.id()
+                            + " have reported to the driver");
+        }
+        isComplete = true;
+    }
+
+    ShuffleInput input(ShuffleHandle handle, ShuffleStatistics statistics, Set<ShuffleInput.Split> splits) {
+        HashMap<ShuffleInput.Split, int[]> used = new HashMap<>();
+        for (ShuffleInput.Split split : splits) {
+            used.put(
+                    split,
+                    boundaries.computeIfAbsent(
+                            split,
+                            key -> MapRanges.boundaries(statistics.recordsByMap(key.first(), key.end()), key.parts())));
+        }
+        return new ShuffleInput(handle, maps, ReducerSizes.of(statistics.reducerBytes(), 1), layouts, used);
+    }
+}
