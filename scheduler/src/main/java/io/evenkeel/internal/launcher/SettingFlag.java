@@ -81,7 +81,7 @@ enum SettingFlag {
             "",
             EventLogSettings.REDACT_KEYS,
             "Write hashes in place of hot keys, if an event log is written."),
-    UI("--ui", "", LivePageSettings.ENABLED, "Let browsers of this machine watch the program; its address is told.");
+    UI("--ui", "", LivePageSettings.ENABLED, "Start the web UI and print its address.");
 
     private final String flag;
     private final String label;

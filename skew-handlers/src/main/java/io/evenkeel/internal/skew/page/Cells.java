@@ -37,7 +37,10 @@ final class Cells {
 
     /** Returns "size / records". Generated and cached rows have no size. */
     static String sizeAndRecords(long bytes, long records) {
-        return bytes == 0 && records == 0 ? "" : (bytes == 0 ? "–" : Words.bytes(bytes)) + " / " + Words.count(records);
+        if (bytes == 0) {
+            return records == 0 ? "" : Words.count(records) + (records == 1 ? " record" : " records");
+        }
+        return Words.bytes(bytes) + " / " + Words.count(records);
     }
 
     /** Writes a status such as {@code FAILED} as a coloured badge. */

@@ -56,9 +56,11 @@ record Failure(String reason, UiError error, @Nullable StageLog stage) {
             // A task that failed earlier, and was retried, is not the cause.
             return new Failure(reason, new UiError(reason, "", ""), found.stage());
         }
-        boolean onlyJobHasTrace =
-                found.error().stackTrace().isEmpty() && !own.stackTrace().isEmpty();
-        return new Failure(reason, onlyJobHasTrace ? own : found.error(), found.stage());
+        if (!own.stackTrace().isEmpty() && !log.engineVersion().isEmpty()) {
+            // This engine records the attempt that ended the job, which need not be the last one to fail.
+            return new Failure(reason, new UiError(own.stackTrace(), own.stackTrace(), own.inputRow()), found.stage());
+        }
+        return new Failure(reason, found.error(), found.stage());
     }
 
     /** Returns the exception in one line. */

@@ -6,6 +6,7 @@ import io.evenkeel.internal.skew.diagnosis.report.Html;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 
 /** The header and the tabs around the content of every page. Stateless. */
 final class PageFrame {
@@ -45,6 +46,17 @@ final class PageFrame {
         Html html = begin(application, tab, false);
         content.accept(html);
         return end(html);
+    }
+
+    /** Adds links to the other tabs to the report, which is a complete page with its own style. */
+    static String withTabs(Links links, String report) {
+        Html html = new Html().raw("<body>\n<nav><p>");
+        for (Tab tab : TABS.subList(0, TABS.size() - 1)) {
+            Links.write(html, links.tab(tab.path()), tab.title()).raw(" · ");
+        }
+        return report.replaceFirst(
+                "<body>",
+                Matcher.quoteReplacement(html.raw("Diagnosis</p></nav>").toString()));
     }
 
     private static Html begin(ShownApplication application, String tab, boolean refreshes) {

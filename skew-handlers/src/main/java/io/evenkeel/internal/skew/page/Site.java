@@ -72,7 +72,9 @@ final class Site implements Function<Request, Answer> {
             case "settings" -> Answer.page(TablePages.environment(application));
             case "metrics" -> Metrics.of(application, new Exposition());
             case "report" ->
-                Answer.pageAlone(HtmlReport.of(new Report(List.of(application.verdict()), List.of(), false)));
+                Answer.pageAlone(PageFrame.withTabs(
+                        application.links(),
+                        HtmlReport.of(new Report(List.of(application.verdict()), List.of(), false))));
             default -> Answer.notFound("Page not found.");
         };
     }

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The page of one stage attempt: its failure, metrics, operators, accumulators and tasks. Stateless. */
 final class StagePage {
@@ -101,23 +102,24 @@ final class StagePage {
         html.raw("</p>\n");
     }
 
-    /** Writes each distinct error once, with the attempts that had it. */
+    /** Writes each distinct message once, with the attempts that had it and the stack trace of the first. */
     private static void taskErrors(Html html, List<UiDetails.TaskError> errors) {
-        Map<UiError, List<String>> attempts = new LinkedHashMap<>();
-        errors.forEach(each -> attempts.computeIfAbsent(each.error(), error -> new ArrayList<>())
-                .add(each.index() + "." + each.attempt()));
-        attempts.forEach((error, tasks) -> {
-            html.raw("<details class=\"attempts\">")
-                    .element(
-                            "summary",
-                            (tasks.size() == 1 ? "Task " : "Tasks ") + String.join(", ", tasks) + " failed: "
-                                    + Failure.summary(error))
-                    .raw("<dl>");
-            Failure.fact(html, "Input row", error.inputRow());
+        Map<String, List<UiDetails.TaskError>> byMessage = errors.stream()
+                .collect(Collectors.groupingBy(
+                        each -> Failure.summary(each.error()), LinkedHashMap::new, Collectors.toList()));
+        html.raw(errors.isEmpty() ? "" : "<h3>Task Errors</h3>\n");
+        byMessage.forEach((message, attempts) -> {
+            html.raw("<details class=\"attempts\">").element("summary", message).raw("<dl>");
+            for (UiDetails.TaskError attempt : attempts) {
+                String row = attempt.error().inputRow();
+                html.element("dt", "Task " + attempt.index() + ", attempt " + attempt.attempt())
+                        .element("dd", row.isEmpty() ? "" : "Input row: " + row);
+            }
             html.raw("</dl>\n");
+            UiError first = attempts.get(0).error();
             StackTraces.write(
                     html,
-                    (error.stackTrace().isEmpty() ? error.message() : error.stackTrace())
+                    (first.stackTrace().isEmpty() ? first.message() : first.stackTrace())
                             .lines()
                             .toList());
             html.raw("</details>\n");
@@ -129,8 +131,8 @@ final class StagePage {
             return;
         }
         html.element("h3", "Operators");
-        Table table = new Table(
-                html, Table.word("Dataset ID"), Table.text("Name"), Table.text("Call Site"), Table.word("Cached"));
+        Table table =
+                new Table(html, Table.word("ID"), Table.text("Name"), Table.text("Call Site"), Table.word("Cached"));
         stage.rdds().stream()
                 .sorted(Comparator.comparingInt(RddInfo::id))
                 .forEach(rdd -> table.cells(

@@ -33,7 +33,7 @@ final class TablePages {
                     Table.word("Address"),
                     Table.text("Status"),
                     Table.number("Cores"),
-                    Table.number("Memory"),
+                    Table.number(log.engineVersion().isEmpty() ? "Storage Memory" : "Execution Memory"),
                     Table.number("Active Tasks"),
                     Table.number("Failed Tasks"),
                     Table.number("Complete Tasks"),

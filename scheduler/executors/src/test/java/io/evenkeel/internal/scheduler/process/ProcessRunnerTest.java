@@ -10,11 +10,16 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.storage.StorageLevel;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -28,7 +33,10 @@ class ProcessRunnerTest {
 
     @BeforeAll
     static void start() {
-        session = EngineSession.builder().master("local-cluster[2,1,256]").build();
+        session = EngineSession.builder()
+                .master("local-cluster[2,1,256]")
+                .config("evenkeel.ui.enabled", "true")
+                .build();
     }
 
     @AfterAll
@@ -45,6 +53,24 @@ class ProcessRunnerTest {
         Set<Long> pids = new TreeSet<>(
                 session.range(0, 100).repartition(8).map(row -> pid()).collect());
         assertThat(pids).hasSizeBetween(1, 2).doesNotContain(pid());
+    }
+
+    @Test
+    void theWebUiShowsTheThreadOfATaskInAnotherProcess() throws IOException {
+        URI ui = session.livePage().orElseThrow();
+        Awaitility.await().until(() -> get(ui).contains("/applications/local-"));
+        URI executors = ui.resolve(get(ui).replaceFirst("(?s).*?(/applications/local-[0-9]+/).*", "$1executors/"));
+        // The task asks for the dumps itself, so it is running when they are taken.
+        List<String> dumps = session.range(0, 1)
+                .map(row -> get(executors.resolve("0/threads")) + get(executors.resolve("1/threads")))
+                .collect();
+        assertThat(dumps.get(0)).containsPattern("Task [0-9]+.0 in stage").contains("ProcessRunnerTest.get(");
+    }
+
+    private static String get(URI address) throws IOException {
+        try (InputStream in = address.toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     @Test
