@@ -9,9 +9,11 @@ import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Pair;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Serializable;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -106,7 +108,8 @@ public final class WholeFileSource implements FileSource<Pair<String, byte[]>> {
     private byte[] read(FilePiece piece) {
         piece.requireUnchanged();
         requireFits(piece, piece.size());
-        ByteArrayOutputStream all = new ByteArrayOutputStream((int) piece.size());
+        List<byte[]> chunks = new ArrayList<>(); // a growing array would need the heap before the limit is reached
+        long size = 0;
         byte[] buffer = new byte[BUFFER_BYTES];
         try (ByteFeed bytes = unpacks
                 ? piece.open(0, BUFFER_BYTES)
@@ -114,14 +117,17 @@ public final class WholeFileSource implements FileSource<Pair<String, byte[]>> {
             for (int read = bytes.read(buffer, 0, buffer.length);
                     read >= 0;
                     read = bytes.read(buffer, 0, buffer.length)) {
-                requireFits(piece, (long) all.size() + read);
-                all.write(buffer, 0, read);
+                size += read;
+                requireFits(piece, size);
+                chunks.add(Arrays.copyOf(buffer, read));
             }
         } catch (IOException e) {
-            throw piece.failed(all.size(), e);
+            throw piece.failed(size, e);
         }
         piece.requireUnchanged();
-        return all.toByteArray();
+        ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(size));
+        chunks.forEach(all::put);
+        return all.array();
     }
 
     private static void requireFits(FilePiece piece, long bytes) {
