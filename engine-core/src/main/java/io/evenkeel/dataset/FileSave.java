@@ -14,6 +14,7 @@ import io.evenkeel.internal.file.RowPath;
 import io.evenkeel.internal.file.TableUpdate;
 import io.evenkeel.internal.file.WrittenPart;
 import io.evenkeel.internal.operator.PartitionAction;
+import io.evenkeel.internal.optimizer.DecimalLineage;
 import io.evenkeel.internal.packing.StoredFile;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
@@ -64,8 +65,9 @@ record FileSave<T>(
      *
      * @param fields the names of the values of rows that are lists or arrays
      */
-    void run(RowFormat<T> format, List<String> fields, CallSite site) {
-        checkSparkSettings(format);
+    void run(RowFormat<T> given, List<String> fields, CallSite site) {
+        checkSparkSettings(given);
+        RowFormat<T> format = given.withDecimalTypes(() -> DecimalLineage.of(rows.node));
         RowPath<T> path = new RowPath<>(partitionColumns, fields);
         MovingPositions positions = MovingPositions.of(rows.node);
         JobOutput output = prepare(format, positions);

@@ -4,6 +4,7 @@ import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 import org.apache.parquet.io.api.Binary;
 
 /** How the physical values of a column become values of Java. They throw what they like at one that can't. Immutable. */
@@ -23,6 +24,18 @@ sealed interface Decoding {
             return binary.value().apply((Binary) physical);
         }
         return physical;
+    }
+
+    /** Applies a function to the values of integer and binary columns. */
+    static Decoding mapped(Decoding decoding, UnaryOperator<Object> change) {
+        if (decoding instanceof OfInt ints) {
+            return new OfInt(value -> change.apply(ints.value().apply(value)));
+        } else if (decoding instanceof OfLong longs) {
+            return new OfLong(value -> change.apply(longs.value().apply(value)));
+        } else if (decoding instanceof OfBinary bytes) {
+            return new OfBinary(value -> change.apply(bytes.value().apply(value)));
+        }
+        return decoding;
     }
 
     /** Of 32-bit numbers. */

@@ -20,6 +20,9 @@ record FileMetadata(Map<String, String> entries) {
 
     private static final String SPARK_VERSION = "org.apache.spark.version";
 
+    /** Spark 3 rejects dates before 1582 and timestamps before 1900 unless a file names a version that has today's calendar. */
+    static final Map<String, String> PROLEPTIC_CALENDAR = Map.of(SPARK_VERSION, "3.1.0");
+
     /** Adjusts the values of all columns below a reading. */
     GroupReading applyTo(GroupReading group) {
         return new GroupReading(group.projection(), applyTo(group.columns()), group.maker(), applyTo(group.parts()));
@@ -73,15 +76,7 @@ record FileMetadata(Map<String, String> entries) {
     }
 
     private static ScalarReading mapped(ScalarReading reading, UnaryOperator<Object> change) {
-        Decoding decoding = reading.decoding();
-        if (decoding instanceof Decoding.OfInt ints) {
-            decoding = new Decoding.OfInt(value -> change.apply(ints.value().apply(value)));
-        } else if (decoding instanceof Decoding.OfLong longs) {
-            decoding = new Decoding.OfLong(value -> change.apply(longs.value().apply(value)));
-        } else if (decoding instanceof Decoding.OfBinary bytes) {
-            decoding = new Decoding.OfBinary(value -> change.apply(bytes.value().apply(value)));
-        }
-        return new ScalarReading(reading.projection(), decoding, reading.place());
+        return new ScalarReading(reading.projection(), Decoding.mapped(reading.decoding(), change), reading.place());
     }
 
     /** Whether the statistics of these columns bound the values that are read: they do not where values are rebased. */

@@ -4,6 +4,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.PathColumn;
+import io.evenkeel.internal.record.DecimalTypes;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.text.Outcomes;
 import io.evenkeel.internal.text.Values;
@@ -48,6 +49,11 @@ record FilteredShape<R>(RowShape<R> shape, Condition condition) implements RowSh
         } catch (IllegalArgumentException e) {
             return true; // It has several, which is reported if the file is read.
         }
+    }
+
+    @Override
+    public DecimalTypes decimalTypes() {
+        return shape.decimalTypes();
     }
 
     /** The condition for the rows of one file. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -34,6 +35,12 @@ final class LegacyCalendar {
             boolean isSteady = legacy.getOffset(time.toEpochMilli())
                     == legacy.getOffset(time.plus(Duration.ofDays(1)).toEpochMilli());
             return (isSteady ? earlier.withLaterOffsetAtOverlap() : earlier).toInstant();
+        }
+        if (value instanceof OffsetDateTime time) {
+            return ((Instant) rebase(time.toInstant(), zone)).atOffset(ZoneOffset.UTC);
+        }
+        if (value instanceof ZonedDateTime time) {
+            return ((Instant) rebase(time.toInstant(), zone)).atZone(ZoneOffset.UTC);
         }
         if (value instanceof LocalDateTime time) {
             return LocalDateTime.ofInstant((Instant) rebase(time.toInstant(ZoneOffset.UTC), zone), ZoneOffset.UTC);

@@ -5,11 +5,13 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.file.RowFormat;
 import io.evenkeel.internal.file.RowWriter;
 import io.evenkeel.internal.record.DataFormat;
+import io.evenkeel.internal.record.DecimalTypes;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Records as Parquet files. Immutable.
@@ -17,24 +19,26 @@ import java.util.List;
  * @param type the class of the rows
  * @param rowGroupBytes about how much a row group holds
  * @param leftOut columns that are not written
+ * @param decimals the types that decimals keep from their source
  */
 record ParquetFormat<R>(
         Class<R> type,
         ParquetCompression compression,
         long rowGroupBytes,
         List<String> leftOut,
-        boolean sparkCompatible)
+        boolean sparkCompatible,
+        DecimalTypes decimals)
         implements RowFormat<R> {
 
     /** Writes all columns. */
     ParquetFormat(Class<R> type, ParquetCompression compression, long rowGroupBytes) {
-        this(type, compression, rowGroupBytes, List.of(), false);
+        this(type, compression, rowGroupBytes, List.of(), false, DecimalTypes.NONE);
     }
 
     /** Refuses what is no record, and components that Parquet has no columns for. */
     ParquetFormat {
         DataFormat.PARQUET.requireWritable(type, leftOut);
-        columnsOf(type, leftOut, new WriteTypes(sparkCompatible));
+        columnsOf(type, leftOut, new WriteTypes(sparkCompatible, decimals));
     }
 
     private static RecordWriting columnsOf(Class<?> type, List<String> leftOut, WriteTypes types) {
@@ -46,13 +50,22 @@ record ParquetFormat<R>(
     }
 
     @Override
+    public RowFormat<R> withDecimalTypes(Supplier<DecimalTypes> types) {
+        WriteTypes columns = new WriteTypes(sparkCompatible, decimals);
+        columnsOf(type, leftOut, columns);
+        return columns.hasUndeclaredDecimals()
+                ? new ParquetFormat<>(type, compression, rowGroupBytes, leftOut, sparkCompatible, types.get())
+                : this;
+    }
+
+    @Override
     public String suffix() {
         return ".parquet";
     }
 
     @Override
     public RowWriter<R> open(OutputStream target, TaskContext context) throws IOException {
-        WriteTypes types = new WriteTypes(sparkCompatible);
+        WriteTypes types = new WriteTypes(sparkCompatible, decimals);
         return ParquetRowWriter.open(columnsOf(type, leftOut, types), types, compression, rowGroupBytes, target);
     }
 }

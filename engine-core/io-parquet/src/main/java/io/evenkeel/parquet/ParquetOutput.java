@@ -5,6 +5,7 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.SaveMode;
+import io.evenkeel.internal.record.DecimalTypes;
 import java.util.List;
 
 /** Says how Parquet files are written; ends with {@link #saveRecords}. Immutable: each call gives a new one. */
@@ -97,8 +98,8 @@ public final class ParquetOutput<R> {
      * @throws EngineException if the class has a component that Parquet has no column for, or the job fails
      */
     public void saveRecords(Class<R> type) {
-        ParquetFormat<R> format =
-                new ParquetFormat<>(type, compression, rowGroup.bytes(), partitionColumns, sparkCompatible);
+        ParquetFormat<R> format = new ParquetFormat<>(
+                type, compression, rowGroup.bytes(), partitionColumns, sparkCompatible, DecimalTypes.NONE);
         rows.saveFiles(directory, format, partitionColumns, mode);
     }
 }

@@ -6,6 +6,7 @@ import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.FilePiece;
 import io.evenkeel.internal.file.FileSource;
 import io.evenkeel.internal.packing.StoredFile;
+import io.evenkeel.internal.record.DecimalTypes;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.text.WantedFiles;
@@ -113,6 +114,11 @@ final class ParquetSource<R> implements FileSource<R> {
                         && RowClass.of(records.type()).isPlainRecord()
                 ? Optional.of(records.type())
                 : Optional.empty();
+    }
+
+    @Override
+    public DecimalTypes decimalTypes() {
+        return shape.decimalTypes();
     }
 
     @Override

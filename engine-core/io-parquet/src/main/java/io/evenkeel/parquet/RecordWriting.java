@@ -21,7 +21,7 @@ record RecordWriting(GroupType column, List<ColumnWriting> columns, List<Propert
                         property.type(),
                         property.column(),
                         ColumnReading.below(place, property.column()),
-                        types.declaring(property.decimal().orElse(null))))
+                        types.of(type, property)))
                 .toList();
         if (columns.isEmpty()) {
             throw new BadValueException(

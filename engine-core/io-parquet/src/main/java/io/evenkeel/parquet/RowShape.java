@@ -3,6 +3,7 @@ package io.evenkeel.parquet;
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.PathColumn;
 import io.evenkeel.internal.record.DataFormat;
+import io.evenkeel.internal.record.DecimalTypes;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.text.ConditionRewrites;
@@ -27,8 +28,17 @@ sealed interface RowShape<R> extends Serializable permits RowShape.OfRecords, Ch
         return condition;
     }
 
-    /** Rows as records of a class. */
-    record OfRecords<R>(Class<R> type) implements RowShape<R> {
+    /** The types of the columns that decimals are read from. */
+    default DecimalTypes decimalTypes() {
+        return DecimalTypes.NONE;
+    }
+
+    /** Rows as instances of a row class. */
+    record OfRecords<R>(Class<R> type, DecimalTypes decimalTypes) implements RowShape<R> {
+
+        OfRecords(Class<R> type) {
+            this(type, DecimalTypes.NONE);
+        }
 
         /** Refuses what is no record. */
         public OfRecords {

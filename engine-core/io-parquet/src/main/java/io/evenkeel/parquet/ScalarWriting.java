@@ -1,5 +1,6 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.internal.record.DecimalType;
 import io.evenkeel.internal.record.ScalarText;
 import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.internal.record.ValueType;
@@ -161,13 +162,14 @@ record ScalarWriting(PrimitiveType column, BiConsumer<Object, RecordConsumer> wr
         Decimal declared = types.declared();
         if (declared != null) {
             int precision = declared.precision();
-            if (precision < 1 || precision > DECIMAL_DIGITS || declared.scale() < 0 || declared.scale() > precision) {
+            if (!new DecimalType(precision, declared.scale()).isValid()) {
                 throw new BadValueException(
                         place, "@Decimal needs a precision from 1 to 38 and a scale from 0 to the precision");
             }
             return decimals(precision, declared.scale());
         }
-        Shape wide = decimals(DECIMAL_DIGITS, DECIMAL_SCALE);
+        DecimalType type = types.inherited().orElse(new DecimalType(DECIMAL_DIGITS, DECIMAL_SCALE));
+        Shape wide = decimals(type.precision(), type.scale());
         Set<Integer> scales = types.scalesOf(place);
         return new Shape(
                 wide.physical(),
@@ -202,11 +204,14 @@ record ScalarWriting(PrimitiveType column, BiConsumer<Object, RecordConsumer> wr
         try {
             scaled = decimal.setScale(scale);
         } catch (ArithmeticException e) {
-            throw new IllegalArgumentException("it has more than " + scale + " digits behind the point; round it", e);
+            throw new IllegalArgumentException(
+                    "it has more than " + scale
+                            + " digits behind the point; round it, or declare another type with @Decimal",
+                    e);
         }
         if (scaled.precision() > precision) {
-            throw new IllegalArgumentException(
-                    "it has more than " + (precision - scale) + " digits before the point; write it as text");
+            throw new IllegalArgumentException("it has more than " + (precision - scale)
+                    + " digits before the point; declare another type with @Decimal");
         }
         return scaled.unscaledValue();
     }

@@ -2,6 +2,7 @@ package io.evenkeel.parquet;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.record.ValueType;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,18 +35,20 @@ final class SchemaChecks {
         }
     }
 
-    /** Rejects a property that no file has a column for, which is more likely a typing error than an added column. */
+    /** Rejects a property that no file has a column for, which is more likely a typing error than an added column. Returns the shape with the decimal types of the files. */
     static <R> RowShape<R> checked(RowShape.OfRecords<R> shape, Footers files) {
-        requireColumns(shape.type(), files);
-        return shape;
+        StoredDecimals decimals = new StoredDecimals();
+        requireColumns(shape.type(), files, decimals);
+        return new RowShape.OfRecords<>(shape.type(), decimals.result());
     }
 
-    private static void requireColumns(Class<?> type, Footers files) {
+    private static void requireColumns(Class<?> type, Footers files, StoredDecimals decimals) {
         if (files.read().isEmpty()) {
             return;
         }
         Coverage coverage = new Coverage();
-        files.read().forEach(file -> coverage.add(type, file));
+        files.read()
+                .forEach(file -> decimals.add(new ValueType.Row(type, Map.of()), coverage.add(type, file), List.of()));
         if (!coverage.missing.isEmpty()) {
             for (Footer file : files.skipped()) {
                 try {
@@ -65,11 +68,12 @@ final class SchemaChecks {
         private final Set<String> found = new HashSet<>();
         private final Map<String, String> missing = new LinkedHashMap<>();
 
-        void add(Class<?> type, Footer file) {
-            add(
-                    ParquetSource.reading(file.file(), file.columns(), file.metadata(), new RowShape.OfRecords<>(type)),
-                    "",
-                    file);
+        /** Returns how the file is read. */
+        GroupReading add(Class<?> type, Footer file) {
+            GroupReading reading =
+                    ParquetSource.reading(file.file(), file.columns(), file.metadata(), new RowShape.OfRecords<>(type));
+            add(reading, "", file);
+            return reading;
         }
 
         private void add(ColumnReading reading, String path, Footer file) {

@@ -1,12 +1,16 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.internal.text.ValueOrder;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import org.apache.parquet.io.api.Binary;
@@ -32,6 +36,11 @@ final class TimeDecodings {
             return meaning instanceof DateLogicalTypeAnnotation
                     ? Optional.of(new Decoding.OfInt(LocalDate::ofEpochDay))
                     : Optional.empty();
+        }
+        if (wanted == OffsetDateTime.class || wanted == ZonedDateTime.class) {
+            return of(Instant.class, physical, meaning)
+                    .map(instants -> Decoding.mapped(
+                            instants, time -> Objects.requireNonNull(ValueOrder.converted(time, wanted))));
         }
         if (wanted == LocalTime.class && meaning instanceof TimeLogicalTypeAnnotation time) {
             long nanos = nanos(time.getUnit());

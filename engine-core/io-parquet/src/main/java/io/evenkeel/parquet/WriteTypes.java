@@ -1,9 +1,14 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.internal.record.DecimalType;
+import io.evenkeel.internal.record.DecimalTypes;
+import io.evenkeel.internal.record.Property;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.record.Decimal;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -12,21 +17,41 @@ import org.jspecify.annotations.Nullable;
 final class WriteTypes {
     private final boolean sparkCompatible;
     private final @Nullable Decimal declared;
+    private final DecimalTypes inherited;
     private final Map<String, Set<Integer>> scales;
 
-    WriteTypes(boolean sparkCompatible) {
-        this(sparkCompatible, null, new HashMap<>());
+    WriteTypes(boolean sparkCompatible, DecimalTypes inherited) {
+        this(sparkCompatible, null, inherited, new HashMap<>());
     }
 
-    private WriteTypes(boolean sparkCompatible, @Nullable Decimal declared, Map<String, Set<Integer>> scales) {
+    private WriteTypes(
+            boolean sparkCompatible,
+            @Nullable Decimal declared,
+            DecimalTypes inherited,
+            Map<String, Set<Integer>> scales) {
         this.sparkCompatible = sparkCompatible;
         this.declared = declared;
+        this.inherited = inherited;
         this.scales = scales;
     }
 
-    /** The choices for a property with this annotation. */
-    WriteTypes declaring(@Nullable Decimal decimal) {
-        return new WriteTypes(sparkCompatible, decimal, scales);
+    /** The choices for a property. */
+    WriteTypes of(RowClass owner, Property property) {
+        DecimalTypes part = inherited.part(DecimalTypes.step(owner, property));
+        return new WriteTypes(
+                sparkCompatible,
+                property.decimal().orElse(null),
+                part.isEmpty() || property.hasPlainAccessors() ? part : DecimalTypes.NONE,
+                scales);
+    }
+
+    /** The type of the column that the decimals were read from. */
+    Optional<DecimalType> inherited() {
+        return inherited.own();
+    }
+
+    boolean hasUndeclaredDecimals() {
+        return !scales.isEmpty();
     }
 
     boolean isSparkCompatible() {
@@ -43,9 +68,9 @@ final class WriteTypes {
         return scales.computeIfAbsent(column, unused -> new HashSet<>());
     }
 
-    /** Footer entries for the columns whose values all had one scale. */
+    /** The footer entries: the calendar, and the columns whose values all had one scale. */
     Map<String, String> metadata() {
-        Map<String, String> entries = new TreeMap<>();
+        Map<String, String> entries = new TreeMap<>(FileMetadata.PROLEPTIC_CALENDAR);
         scales.forEach((column, seen) -> {
             if (seen.size() == 1) {
                 entries.put(

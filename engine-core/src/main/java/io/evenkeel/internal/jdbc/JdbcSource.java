@@ -2,7 +2,9 @@ package io.evenkeel.internal.jdbc;
 
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.operator.RowSource;
+import io.evenkeel.internal.record.DecimalTypes;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.jdbc.ConnectionFactory;
 import io.evenkeel.operator.TaskContext;
 import java.io.Serializable;
@@ -54,6 +56,13 @@ public record JdbcSource<R>(ConnectionFactory connections, String query, QueryCu
     @Override
     public boolean isColumnar() {
         return maker instanceof ResultMaker.OfRecords;
+    }
+
+    @Override
+    public DecimalTypes decimalTypes() {
+        return maker instanceof ResultMaker.OfRecords<R> records
+                ? QueryColumns.decimalTypes(connections, query, RowClass.of(records.type()))
+                : DecimalTypes.NONE;
     }
 
     @Override

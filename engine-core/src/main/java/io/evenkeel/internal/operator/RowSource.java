@@ -1,5 +1,6 @@
 package io.evenkeel.internal.operator;
 
+import io.evenkeel.internal.record.DecimalTypes;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
 import java.io.Serializable;
@@ -33,6 +34,11 @@ public interface RowSource<T> extends Serializable {
     /** Returns whether reading adds to an accumulator of the program, so that an extra read would be observable. */
     default boolean updatesAccumulators() {
         return false;
+    }
+
+    /** Returns the column types that the decimals in its rows fit. Called at the driver. */
+    default DecimalTypes decimalTypes() {
+        return DecimalTypes.NONE;
     }
 
     /** How many partitions it has; at least 1. */

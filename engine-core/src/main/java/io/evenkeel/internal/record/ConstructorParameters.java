@@ -1,7 +1,5 @@
 package io.evenkeel.internal.record;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -16,9 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -114,18 +109,7 @@ final class ConstructorParameters {
     /** The fields and methods that each parameter is passed to; none if the class file cannot be read. */
     private static List<Set<String>> targets(Class<?> type, String descriptor) {
         Assignments assignments = new Assignments(type, descriptor);
-        try (InputStream file = type.getResourceAsStream("/" + Type.getInternalName(type) + ".class")) {
-            if (file != null) {
-                ClassVisitor constructors = new ClassVisitor(Opcodes.ASM9) {
-                    @Override
-                    public @Nullable MethodVisitor visitMethod(
-                            int access, String name, String own, String signature, String[] exceptions) {
-                        return name.equals("<init>") && own.equals(descriptor) ? assignments : null;
-                    }
-                };
-                new ClassReader(file).accept(constructors, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-            }
-        } catch (IOException | IllegalArgumentException e) {
+        if (!MethodCode.visit(type, "<init>", descriptor, assignments)) {
             assignments.targets.forEach(Set::clear);
         }
         return assignments.targets;

@@ -92,6 +92,13 @@ public final class Property {
         return members.annotation(Decimal.class);
     }
 
+    /** Returns whether its accessors are proven to pass values on unchanged. Reads the class file. */
+    public boolean hasPlainAccessors() {
+        String field = members.field() == null ? name : members.field().getName();
+        return Stream.concat(Stream.ofNullable(members.getter()), Stream.ofNullable(members.setter()))
+                .allMatch(accessor -> MethodCode.onlyAccesses(accessor, field));
+    }
+
     Members members() {
         return members;
     }

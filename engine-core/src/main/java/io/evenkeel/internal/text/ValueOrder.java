@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
@@ -61,11 +63,15 @@ public final class ValueOrder {
     }
 
     /** A stored value as a class that it is read as, where that changes how it compares; null if it is no such value. */
-    static @Nullable Object converted(Object value, Class<?> type) {
+    public static @Nullable Object converted(Object value, Class<?> type) {
         if (type == Double.class && value instanceof Number number && !(value instanceof Double)) {
             return number.doubleValue();
         } else if (type == LocalDateTime.class && value instanceof Instant time) {
             return LocalDateTime.ofInstant(time, ZoneOffset.UTC);
+        } else if (type == OffsetDateTime.class && value instanceof Instant time) {
+            return time.atOffset(ZoneOffset.UTC);
+        } else if (type == ZonedDateTime.class && value instanceof Instant time) {
+            return time.atZone(ZoneOffset.UTC);
         } else if (value instanceof String text && !isComparedAsString(type)) {
             return TextReading.USUAL.read(type, text).orElse(null);
         }

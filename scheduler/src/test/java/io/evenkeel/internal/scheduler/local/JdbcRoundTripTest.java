@@ -1,15 +1,25 @@
 package io.evenkeel.internal.scheduler.local;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.internal.jdbc.JdbcSource;
+import io.evenkeel.internal.jdbc.QueryCut;
+import io.evenkeel.internal.jdbc.Zones;
+import io.evenkeel.internal.record.DecimalType;
 import io.evenkeel.jdbc.ConnectionFactory;
 import io.evenkeel.testing.SampleColumn;
 import io.evenkeel.testing.SampleRows;
 import io.evenkeel.testing.SampleRows.Kind;
 import io.evenkeel.testing.SampleRows.Shape;
 import io.evenkeel.testing.Seeds;
+import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -57,5 +67,23 @@ class JdbcRoundTripTest {
                 });
             }
         });
+    }
+
+    record Price(BigDecimal amount, BigDecimal third) {}
+
+    @Test
+    void decimalsOfTablesKeepTheirType() throws Exception {
+        String url = "jdbc:h2:mem:" + UUID.randomUUID();
+        try (Connection keepsOpen = DriverManager.getConnection(url);
+                Statement statement = keepsOpen.createStatement()) {
+            statement.execute("CREATE TABLE prices (amount DECIMAL(12, 2))");
+            JdbcSource<Price> source = JdbcSource.ofRecords(
+                    () -> DriverManager.getConnection(url),
+                    "SELECT amount, amount / 3 AS third FROM prices",
+                    QueryCut.none(),
+                    Price.class,
+                    Zones.unlessSaid());
+            assertThat(source.decimalTypes().types()).isEqualTo(Map.of(List.of("amount"), new DecimalType(12, 2)));
+        }
     }
 }

@@ -1,0 +1,58 @@
+package io.evenkeel.internal.record;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Method;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+
+/** Reads the bytecode of the constructors and accessors of row classes. Stateless. */
+final class MethodCode {
+
+    private MethodCode() {}
+
+    /** Passes the instructions of a method to a visitor; false if the class file cannot be read. */
+    static boolean visit(Class<?> type, String name, String descriptor, MethodVisitor visitor) {
+        ClassVisitor methods = new ClassVisitor(Opcodes.ASM9) {
+            @Override
+            public @Nullable MethodVisitor visitMethod(
+                    int access, String ownName, String ownDescriptor, String signature, String[] exceptions) {
+                return ownName.equals(name) && ownDescriptor.equals(descriptor) ? visitor : null;
+            }
+        };
+        try (InputStream file = type.getResourceAsStream("/" + Type.getInternalName(type) + ".class")) {
+            if (file != null) {
+                new ClassReader(file).accept(methods, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+            }
+            return file != null;
+        } catch (IOException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /** Returns whether a method uses one field and calls nothing but null checks. */
+    static boolean onlyAccesses(Method method, String field) {
+        Set<String> used = new HashSet<>();
+        MethodVisitor uses = new MethodVisitor(Opcodes.ASM9) {
+            @Override
+            public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+                used.add(name);
+            }
+
+            @Override
+            public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+                if (!name.equals("requireNonNull") && !owner.equals("kotlin/jvm/internal/Intrinsics")) {
+                    used.add(name + descriptor);
+                }
+            }
+        };
+        return visit(method.getDeclaringClass(), method.getName(), Type.getMethodDescriptor(method), uses)
+                && used.equals(Set.of(field));
+    }
+}

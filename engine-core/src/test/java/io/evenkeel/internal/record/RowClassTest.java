@@ -1,0 +1,148 @@
+package io.evenkeel.internal.record;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Which properties a class has, and that values reach the right ones. */
+class RowClassTest {
+
+    abstract static class Named {
+        private final String first;
+        private final String last;
+
+        Named(String last, String first) {
+            this.first = first.strip();
+            this.last = Objects.requireNonNull(last, "last");
+        }
+
+        public String getFirst() {
+            return first;
+        }
+
+        public String getLast() {
+            return last;
+        }
+    }
+
+    /** Has the members of a Kotlin data class with a property in its body. */
+    static final class Person extends Named {
+        private final long id;
+        private final boolean isActive;
+        private final String city;
+        private String note = "";
+
+        Person(long a, String b, String c, String d, boolean e) {
+            super(d, c);
+            Objects.requireNonNull(b);
+            id = a;
+            city = b;
+            isActive = e;
+        }
+
+        public long getId() {
+            return id;
+        }
+
+        public boolean isActive() {
+            return isActive;
+        }
+
+        public String getCity() {
+            return city;
+        }
+
+        public String getNote() {
+            return note;
+        }
+
+        public void setNote(String note) {
+            this.note = note;
+        }
+
+        public long component1() {
+            return id;
+        }
+
+        public String getFullName() {
+            return getFirst() + " " + getLast();
+        }
+    }
+
+    static final class Bean {
+        private @Nullable String nick;
+        private long millis;
+        private List<String> tags = List.of();
+
+        public Optional<String> getNick() {
+            return Optional.ofNullable(nick);
+        }
+
+        public void setNick(@Nullable String nick) {
+            this.nick = nick;
+        }
+
+        public Instant getTime() {
+            return Instant.ofEpochMilli(millis);
+        }
+
+        public void setTime(Instant time) {
+            millis = time.toEpochMilli();
+        }
+
+        public List<String> getTags() {
+            return tags;
+        }
+    }
+
+    static final class Mixed {
+        final String one;
+        final String other;
+
+        Mixed(String a, String b) {
+            one = a + b;
+            other = b + a;
+        }
+    }
+
+    @Test
+    void constructorParametersAreMatchedWithoutTheirNames() throws Exception {
+        RowClass rows = RowClass.of(Person.class);
+        assertThat(rows.properties())
+                .map(Property::name)
+                .containsExactly("first", "last", "id", "isActive", "city", "note");
+        Object row = rows.create(new Object[] {" Ada ", "King", 7L, true, "London", "n"});
+        assertThat(rows.properties().stream().map(property -> String.valueOf(property.get(row))))
+                .containsExactly("Ada", "King", "7", "true", "London", "n");
+        assertThat(RecordColumns.of(rows).componentOf("active")).hasValue(3);
+    }
+
+    @Test
+    void parametersThatCannotBeToldApartAreRejected() {
+        assertThatThrownBy(() -> RowClass.of(Mixed.class).requireCreatable()).hasMessageContaining("-parameters");
+        assertThatThrownBy(() -> RowClass.of(Named.class).requireCreatable()).hasMessageContaining("abstract");
+    }
+
+    @Test
+    void accessorsNeedNotMirrorFields() throws Exception {
+        RowClass rows = RowClass.of(Bean.class);
+        assertThat(rows.properties()).map(Property::name).containsExactly("nick", "tags", "time");
+        Bean bean = (Bean) rows.create(new Object[] {"Bo", List.of("a"), Instant.ofEpochMilli(5)});
+        bean.getTags().add("b");
+        assertThat(rows.properties().stream().map(property -> String.valueOf(property.get(bean))))
+                .containsExactly("Bo", "[a, b]", "1970-01-01T00:00:00.005Z");
+    }
+
+    @Test
+    void aSetterThatThrowsIsNamed() {
+        assertThatThrownBy(() -> RowClass.of(Bean.class).create(new Object[3]))
+                .isInstanceOf(RowCreationException.class)
+                .hasMessageContaining("setter of property 'time'");
+    }
+}
