@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Curves that the browser draws. The numbers stand in attributes, so that a page needs no script of its own.
+ * A chart that the browser draws. Its data is in attributes, so that a page needs no inline script.
  *
  * @param label what is shown, also for screen readers
  * @param across what the horizontal axis counts
@@ -81,6 +82,17 @@ record Chart(String label, String across, boolean isBars, double[] x, List<Curve
                 true,
                 x,
                 List.of(new Curve("Duration (s)", seconds), new Curve("Records read", rows)));
+    }
+
+    /** Omits a further curve that is 0 everywhere: the log does not have its metric. */
+    Chart {
+        Curve first = curves.get(0);
+        curves = Stream.concat(
+                        Stream.of(first),
+                        curves.stream()
+                                .skip(1)
+                                .filter(curve -> DoubleStream.of(curve.values()).anyMatch(value -> value != 0)))
+                .toList();
     }
 
     void write(Html html) {

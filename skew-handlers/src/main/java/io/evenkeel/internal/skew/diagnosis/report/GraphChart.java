@@ -42,6 +42,7 @@ final class GraphChart {
     static void draw(Html html, PlanGraph graph) {
         GraphChart chart = new GraphChart(html, graph);
         chart.findLayers();
+        chart.lowerToReaders();
         chart.place();
         chart.draw();
     }
@@ -58,6 +59,23 @@ final class GraphChart {
             }
             if (!changed) {
                 return;
+            }
+        }
+    }
+
+    /** Moves each stage down to just above its first reader, so that its edge does not pass behind an unrelated stage. */
+    private void lowerToReaders() {
+        for (int layer = layers.length; layer >= 0; layer--) {
+            for (int box = 0; box < layers.length; box++) {
+                if (layers[box] == layer) {
+                    int from = box;
+                    int reader = graph.edges().stream()
+                            .filter(edge -> edge.from() == from)
+                            .mapToInt(edge -> layers[edge.to()])
+                            .min()
+                            .orElse(0);
+                    layers[box] = Math.max(layer, reader - 1);
+                }
             }
         }
     }
