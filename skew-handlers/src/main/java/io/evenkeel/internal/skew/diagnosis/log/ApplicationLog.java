@@ -34,6 +34,7 @@ public final class ApplicationLog {
     private final Map<String, Integer> executorNumbers = new HashMap<>();
     private final Map<Long, Long> driverMetrics = new HashMap<>();
     private final RowMakers rowMakers = new RowMakers();
+    private final Endings endings = new Endings();
     private final ApplicationDetails details = new ApplicationDetails();
 
     String id = "";
@@ -263,6 +264,10 @@ public final class ApplicationLog {
     /** Whether the log has more stages, jobs or executors than are kept. */
     public boolean overLimit() {
         return overLimit;
+    }
+
+    public Endings endings() {
+        return endings;
     }
 
     public LogQuality quality() {

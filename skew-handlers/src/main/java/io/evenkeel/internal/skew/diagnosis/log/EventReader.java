@@ -327,6 +327,7 @@ final class EventReader {
         int id = -1;
         long ended = 0;
         boolean failed = false;
+        String message = "";
         while (cursor.nextField()) {
             switch (cursor.name()) {
                 case "Job ID" -> id = cursor.count(-1);
@@ -334,8 +335,11 @@ final class EventReader {
                 case "Job Result" -> {
                     if (cursor.enterObject()) {
                         while (cursor.nextField()) {
-                            failed |= cursor.name().equals("Result")
-                                    && cursor.text(MAX_TEXT).equals("JobFailed");
+                            if (cursor.name().equals("Result")) {
+                                failed = cursor.text(MAX_TEXT).equals("JobFailed");
+                            } else if (cursor.name().equals("Exception")) {
+                                message = readMessage(cursor);
+                            }
                         }
                     }
                 }
@@ -345,7 +349,25 @@ final class EventReader {
         int job = id;
         long time = ended;
         boolean hasFailed = failed;
-        return () -> application.job(job).ifPresent(started -> application.put(started.withEnd(time, hasFailed)));
+        ErrorText error = ErrorText.of(message);
+        return () -> {
+            application.job(job).ifPresent(started -> application.put(started.withEnd(time, hasFailed)));
+            if (hasFailed) {
+                application.endings().jobFailed(job, error);
+            }
+        };
+    }
+
+    private static String readMessage(JsonCursor cursor) {
+        String message = "";
+        if (cursor.enterObject()) {
+            while (cursor.nextField()) {
+                if (cursor.name().equals("Message")) {
+                    message = cursor.text(ErrorText.MAX_TEXT);
+                }
+            }
+        }
+        return message;
     }
 
     /** A log begins; behind the end of an application this is the log of another one. */
@@ -403,13 +425,18 @@ final class EventReader {
 
     private Runnable readApplicationEnd(JsonCursor cursor) {
         long time = 0;
+        int code = 0;
         while (cursor.nextField()) {
-            if (cursor.name().equals("Timestamp")) {
-                time = cursor.number();
+            switch (cursor.name()) {
+                case "Timestamp" -> time = cursor.number();
+                case "ExitCode" -> code = (int) cursor.number();
+                default -> {}
             }
         }
         long ended = time;
+        int exitCode = code;
         return () -> {
+            application.endings().exitCode = exitCode;
             application.ended = ended;
             application.endSeen = true;
         };

@@ -7,4 +7,5 @@ package io.evenkeel.internal.skew.diagnosis.log;
  * @param bytes what it had read when it died; 0 where the log doesn't say
  * @param outOfMemory whether the error is a shortage of memory
  */
-public record FailedTask(int index, int attempt, String problem, long bytes, long records, boolean outOfMemory) {}
+public record FailedTask(
+        int index, int attempt, String problem, long bytes, long records, boolean outOfMemory, ErrorText error) {}

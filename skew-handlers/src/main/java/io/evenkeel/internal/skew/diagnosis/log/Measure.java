@@ -25,10 +25,11 @@ public enum Measure {
     MADE_RECORDS,
     /** Of the filter in the task that let most through; 0 where the log lacks it. */
     KEPT_RECORDS,
+    /** CPU time of the task's thread, without that of Python workers; 0 before Spark 2.1. */
+    CPU_NANOS,
     /** From here on only where details are read. */
     TASK_ID,
     LOAD_CPU_NANOS,
-    CPU_NANOS,
     RESULT_BYTES,
     RESULT_MILLIS,
     /** When the driver began to fetch the result; 0 if it came with the end of the task. */

@@ -22,7 +22,10 @@ final class MemoryShortage {
             "exited with code 137",
             "code 52",
             "status: 137",
-            "status: 143");
+            "MemoryError",
+            "UNABLE_TO_ACQUIRE_MEMORY",
+            "Not enough memory to build",
+            "Requested array size exceeds");
 
     private MemoryShortage() {}
 

@@ -21,6 +21,7 @@ final class SqlEventReader {
         return switch (event.substring(NAMES.length())) {
             case "SQLExecutionStart" -> plan(json, application, texts, false);
             case "SQLAdaptiveExecutionUpdate" -> plan(json, application, texts, true);
+            case "SQLExecutionEnd" -> end(json, application);
             case "DriverAccumUpdates" -> driverMetrics(json, application);
             default -> () -> {};
         };
@@ -28,26 +29,48 @@ final class SqlEventReader {
 
     private static Runnable plan(JsonCursor json, ApplicationLog application, SharedTexts texts, boolean adaptive) {
         long id = -1;
+        long time = 0;
         String description = "";
         List<PlanNode> nodes = List.of();
         while (json.nextField()) {
             switch (json.name()) {
                 case "executionId" -> id = json.number(-1);
+                case "time" -> time = json.number();
                 case "description" -> description = json.text(MAX_TEXT);
                 case "sparkPlanInfo" -> nodes = PlanReader.read(json, texts);
                 default -> {}
             }
         }
         long execution = id;
+        long started = time;
         String text = description;
         List<PlanNode> plan = nodes;
         return () -> {
+            application.endings().queryStarted(execution, started);
             String known = application
                     .sqlExecution(execution)
                     .map(SqlExecution::description)
                     .orElse(text);
             application.put(new SqlExecution(execution, known.isEmpty() ? text : known, plan, adaptive));
         };
+    }
+
+    private static Runnable end(JsonCursor json, ApplicationLog application) {
+        long id = -1;
+        long time = 0;
+        String message = "";
+        while (json.nextField()) {
+            switch (json.name()) {
+                case "executionId" -> id = json.number(-1);
+                case "time" -> time = json.number();
+                case "errorMessage" -> message = json.text(ErrorText.MAX_TEXT);
+                default -> {}
+            }
+        }
+        long execution = id;
+        long ended = time;
+        ErrorText error = ErrorText.of(message);
+        return () -> application.endings().queryEnded(execution, ended, error);
     }
 
     /** Pairs of an accumulator's id and its value, for what the driver counts itself, such as files. */

@@ -162,6 +162,7 @@ final class StageInfoReader {
         String operator = "";
         String callSite = "";
         boolean persisted = false;
+        int partitions = 0;
         List<Integer> rddParents = List.of();
         while (json.nextField()) {
             switch (json.name()) {
@@ -170,11 +171,12 @@ final class StageInfoReader {
                 case "Scope" -> operator = texts.share(scopeName(json.text(MAX_DETAILS)));
                 case "Callsite" -> callSite = texts.share(json.text(MAX_NAME));
                 case "Parent IDs" -> rddParents = ids(json);
+                case "Number of Partitions" -> partitions = json.count(0);
                 case "Storage Level" -> persisted = readPersisted(json);
                 default -> {}
             }
         }
-        return new RddInfo(rddId, rddName, operator, callSite, rddParents, persisted);
+        return new RddInfo(rddId, rddName, operator, callSite, rddParents, persisted, partitions);
     }
 
     private static boolean readPersisted(JsonCursor json) {

@@ -99,7 +99,13 @@ public final class StageLog {
             long records = task.measures[Measure.INPUT_RECORDS.ordinal()]
                     + task.measures[Measure.SHUFFLE_READ_RECORDS.ordinal()];
             failures.add(new FailedTask(
-                    task.index, task.attempt, task.problem, bytes, records, MemoryShortage.isNamedIn(task.problem)));
+                    task.index,
+                    task.attempt,
+                    task.problem,
+                    bytes,
+                    records,
+                    task.error.outOfMemory() || MemoryShortage.isNamedIn(task.problem),
+                    task.error));
         }
         if (measured) {
             tasks.add(task, executor);

@@ -20,6 +20,8 @@ final class TaskEnd {
     boolean killedFlag;
     String reason = "";
     String problem = "";
+    ErrorText error = ErrorText.NONE;
+
     final long[] measures = new long[Measure.values().length];
     private long[] accumulators = new long[64];
     private int accumulatorCount;
@@ -39,6 +41,7 @@ final class TaskEnd {
         killedFlag = false;
         reason = "";
         problem = "";
+        error = ErrorText.NONE;
         Arrays.fill(measures, 0);
         accumulatorCount = 0;
     }

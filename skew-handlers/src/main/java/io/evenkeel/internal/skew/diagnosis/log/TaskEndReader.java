@@ -40,6 +40,7 @@ final class TaskEndReader {
     private void readReason(JsonCursor json) {
         String className = "";
         String text = "";
+        String trace = "";
         if (!json.enterObject()) {
             return;
         }
@@ -48,6 +49,7 @@ final class TaskEndReader {
                 case "Reason" -> task.reason = json.text(MAX_NAME);
                 case "Class Name" -> className = json.text(MAX_NAME);
                 case "Description", "Loss Reason", "Kill Reason", "Message" -> text = json.text(MAX_PROBLEM);
+                case "Full Stack Trace" -> trace = json.text(ErrorText.MAX_TEXT);
                 case "Metrics" -> readMetrics(json);
                 default -> {}
             }
@@ -56,6 +58,7 @@ final class TaskEndReader {
             String what = className.isEmpty() ? task.reason : className;
             String line = tellingLine(text);
             task.problem = line.isEmpty() ? what : what + ": " + line;
+            task.error = ErrorText.of(trace.isEmpty() ? what + (text.isEmpty() ? "" : ": " + text) : trace);
         }
     }
 
@@ -133,7 +136,7 @@ final class TaskEndReader {
             switch (json.name()) {
                 case "Executor Deserialize Time" -> task.set(Measure.LOAD_MILLIS, json.number());
                 case "Executor Deserialize CPU Time" -> setDetail(Measure.LOAD_CPU_NANOS, json.number());
-                case "Executor CPU Time" -> setDetail(Measure.CPU_NANOS, json.number());
+                case "Executor CPU Time" -> task.set(Measure.CPU_NANOS, json.number());
                 case "Result Size" -> setDetail(Measure.RESULT_BYTES, json.number());
                 case "Result Serialization Time" -> setDetail(Measure.RESULT_MILLIS, json.number());
                 case "Executor Run Time" -> task.set(Measure.RUN_MILLIS, json.number());
