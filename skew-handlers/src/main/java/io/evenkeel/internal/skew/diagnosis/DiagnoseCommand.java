@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * The subcommand {@code diagnose}: reads event logs of Apache Spark or of this engine and reports their skew. Confined to
+ * The subcommand {@code diagnose}: reads event logs of Apache Spark or of this engine and reports their failures and bottlenecks. Confined to
  * one thread.
  */
 public final class DiagnoseCommand implements Command {
@@ -45,14 +45,14 @@ public final class DiagnoseCommand implements Command {
         usage: diagnose [options] PATH...
                diagnose --data [options] --key COLUMN FILE...
 
-        Reads event logs and says which stages are skewed, how much time it costs and what to write instead.
+        Reads event logs and reports whether the application failed, where its time went and what to change.
         PATH is a log file (plain, lz4, zstd, snappy, lzf, gzip or zip), a rolling or Databricks log directory,
         a directory of many logs, or '-' for standard input.
 
           --format text|json|html             how to write the report (text)
           -o, --output FILE                   where to write it (standard output)
           --compare BEFORE AFTER              what changed between two runs
-          --fail-on minor|moderate|severe     exit code 4 if an application reaches it
+          --fail-on minor|moderate|severe     exit code 4 if an application reaches it; a failure is severe
           --data                              the files are CSV, JSON lines or Parquet: how their keys would spread
           --key COLUMN                        whose values are the keys; of nested ones parts are joined by dots
           --charset NAME                      of data files that don't show it, such as windows-1252
@@ -69,7 +69,7 @@ public final class DiagnoseCommand implements Command {
           --bad-rows fail|skip                what happens to rows of CSV that can't be read
           --partitions N                      partitions of the join or aggregation (200)
           --redact-keys                       hashes in place of hot keys
-          --max-line SIZE                     longer lines are passed over (32m)
+          --max-line SIZE                     longer lines are skipped (32m)
           --max-tasks N                       tasks measured per application (1000000)
 
         Exit codes: 0 done, 2 wrong usage or not an event log, 4 --fail-on reached.

@@ -64,7 +64,7 @@ class DamagedLogsTest {
         ApplicationVerdict verdict = Verdicts.of(log);
 
         assertThat(verdict.stages().get(0).tasks().measured()).isGreaterThanOrEqualTo(40);
-        assertThat(verdict.warnings()).anyMatch(warning -> warning.contains("damaged"));
+        assertThat(verdict.warnings()).anyMatch(warning -> warning.contains("corrupt"));
         assertThat(verdict.severity().key()).isNotEqualTo("severe");
     }
 
@@ -77,7 +77,7 @@ class DamagedLogsTest {
         ApplicationVerdict verdict = Verdicts.of(log.stage(0, "", 8, 1_000).end(2_000));
 
         assertThat(verdict.stages().get(0).records().sum()).isZero();
-        assertThat(verdict.warnings()).anyMatch(warning -> warning.contains("8 lines damaged"));
+        assertThat(verdict.warnings()).anyMatch(warning -> warning.contains("8 lines corrupt"));
     }
 
     @Test

@@ -93,7 +93,7 @@ class DiagnoseCommandTest {
         String plain = Run.of(skewed).out();
 
         assertThat(plain)
-                .contains("Data skew in stage 0; 5.3 s of 21.0 s could be saved. [severe]", "Spark RDD:", "30.0x")
+                .contains("Data skew in stage 0 (reduceByKey at Job.scala:12): 5.3 s of 21.0 s could be saved. [severe]", "Scala:", "imbalance", "30.0x")
                 .doesNotContain("\u001b");
         assertThat(plain.lines()).allSatisfy(line -> assertThat(line.length()).isLessThan(140));
         assertThat(Run.of(new byte[0], true, skewed).out()).contains("\u001b[31;1m");
@@ -153,6 +153,6 @@ class DiagnoseCommandTest {
         LogBuilder log = StageLogs.skewed("long");
         log.line("{\"Event\":\"SparkListenerJobStart\",\"Job ID\":1,\"x\":\"" + "y".repeat(100_000) + "\"}");
 
-        assertThat(Run.of("--max-line", "64k", file(log)).out()).contains("1 line over the limit passed over");
+        assertThat(Run.of("--max-line", "64k", file(log)).out()).contains("1 line over the limit skipped");
     }
 }

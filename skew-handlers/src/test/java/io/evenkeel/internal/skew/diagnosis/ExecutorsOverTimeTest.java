@@ -138,8 +138,8 @@ class ExecutorsOverTimeTest {
         StageVerdict stage = stageOnOneExecutor(waiting("60s").persisted());
 
         assertThat(stage.stageClass()).isEqualTo(StageClass.LOCALITY_WAIT);
-        assertThat(stage.explanation()).contains("16 of 20 cores had nothing to do");
-        assertThat(stage.remedy().orElseThrow().title()).contains("spark.locality.wait back from 60s");
+        assertThat(stage.explanation()).contains("16 of 20 cores were idle");
+        assertThat(stage.remedy().orElseThrow().title()).contains("spark.locality.wait from 60s");
         assertThat(stage.remedy().orElseThrow().rddCode()).isEqualTo("--conf spark.locality.wait=0s");
     }
 
@@ -216,7 +216,7 @@ class ExecutorsOverTimeTest {
 
         assertThat(stage.stageClass()).isEqualTo(StageClass.DATA_SKEW);
         assertThat(stage.explanation())
-                .contains("task 0 had run for 59 min 59 s and had not ended; the others left 97.0 k records for it");
+                .contains("task 0 had not finished after 59 min 59 s; the other tasks left 97.0 k records for it");
         assertThat(stage.durations().max()).isEqualTo(3_599_000);
     }
 
@@ -226,7 +226,7 @@ class ExecutorsOverTimeTest {
 
         assertThat(Verdicts.of(log).observations())
                 .extracting(Observation::text)
-                .anyMatch(text -> text.startsWith("1 executor with 8 cores lived for a minute or more"));
+                .anyMatch(text -> text.startsWith("1 executor with 8 cores ran for a minute or more"));
     }
 
     @Test

@@ -103,7 +103,7 @@ class LogPlacesTest {
         Run run = Run.of(directory.toString());
 
         assertThat(run.exitCode()).isZero();
-        assertThat(run.out()).contains("3 applications", "1 file passed over");
+        assertThat(run.out()).contains("3 applications", "1 file skipped");
         assertThat(run.out().indexOf("skewed")).isLessThan(run.out().indexOf("level"));
         assertThat(run.out()).contains("app-skewed, 2023-11-14 22:13 UTC, " + directory.resolve("b"));
     }
@@ -123,7 +123,7 @@ class LogPlacesTest {
         Run run = Run.of(directory.toString());
 
         assertThat(run.exitCode()).isZero();
-        assertThat(run.out()).contains("app-plain", "app-packed", "eventLogs-app-1.zip!/app-1", "1 file passed over");
+        assertThat(run.out()).contains("app-plain", "app-packed", "eventLogs-app-1.zip!/app-1", "1 file skipped");
     }
 
     @Test

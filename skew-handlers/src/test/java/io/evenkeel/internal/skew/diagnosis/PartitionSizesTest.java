@@ -20,7 +20,7 @@ class PartitionSizesTest {
                 Verdicts.stage(log.stage(0, "groupByKey", 3, 203_000).end(204_000));
 
         assertThat(stage.stageClass()).isEqualTo(StageClass.DATA_SKEW);
-        assertThat(stage.explanation()).contains("task 1 reads 17.0 MB against a mean of the others of");
+        assertThat(stage.explanation()).contains("task 1 reads 17.0 MB in 3 min 23 s");
     }
 
     /** The rows of a hot key are few long lists by now, beside many short ones of other keys. */
@@ -89,7 +89,7 @@ class PartitionSizesTest {
                 Verdicts.of(log.sqlStage(1, 1, 3_000, 723_000, "[]").end(730_000));
 
         assertThat(application.headline())
-                .isEqualTo("Too few tasks in stage 1; 11 min 15 s of 12 min 10 s could be saved.");
+                .isEqualTo("Too few tasks in stage 1 (collect at Job.scala:12): 11 min 15 s of 12 min 10 s could be saved.");
         assertThat(application.stages().get(0).stageClass()).isEqualTo(StageClass.DATA_SKEW);
     }
 }

@@ -116,7 +116,7 @@ class SharedLogsTest {
         assertThat(stage("apache-spark/application_1628109047826_1317105", 0).stageClass())
                 .isEqualTo(StageClass.STRAGGLER);
         assertThat(stage("apache-spark/application_1628109047826_1317105", 0).explanation())
-                .contains("a speculative copy was launched against it, and did not end before it");
+                .contains("a speculative copy did not finish first");
         assertThat(stage("apache-spark/local-1430917381534", 0).stragglerCause())
                 .contains(StragglerCause.FIRST_WAVE);
         assertThat(stage("rapids-tools/dsAndDf_eventlog.zstd", 3).stragglerCause())
@@ -132,8 +132,8 @@ class SharedLogsTest {
                 .isLessThan(1.5);
         assertThat(stage("rapids-tools/attempt_1_eventlog.zstd", 3).stageClass())
                 .isEqualTo(StageClass.DATA_SKEW);
-        assertThat(verdict("sparklens/local-1532512550423").headline()).contains("Too few tasks");
-        assertThat(verdict("rapids-tools/spark2-eventlog.zstd").headline()).contains("Too few tasks");
+        assertThat(verdict("sparklens/local-1532512550423").headline()).contains("No significant bottleneck");
+        assertThat(verdict("rapids-tools/spark2-eventlog.zstd").headline()).contains("No significant bottleneck");
         assertThat(verdict("rapids-tools/empty_eventlog").headline()).contains("No tasks ran");
         assertThat(verdict("dr-elephant/event_log_2").headline()).contains("No tasks ran");
     }
@@ -151,7 +151,7 @@ class SharedLogsTest {
                 .contains("start is missing");
         assertThat(warnings("sparkscope/app-20231122115433-0000-eventLog-corrupted-events"))
                 .contains("unknown event");
-        assertThat(warnings("rapids-tools/malformed_json_eventlog.zstd")).contains("1 line damaged");
+        assertThat(warnings("rapids-tools/malformed_json_eventlog.zstd")).contains("1 line corrupt");
     }
 
     private static String warnings(String file) {

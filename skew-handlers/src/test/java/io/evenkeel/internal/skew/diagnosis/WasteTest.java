@@ -59,6 +59,6 @@ class WasteTest {
                 .with("time to run Python workers=9");
 
         assertThat(said(python, "[]", 9, 72_000))
-                .anyMatch(text -> text.contains("spends 90 % of its tasks' time in Python (BatchEvalPython)"));
+                .anyMatch(text -> text.contains("spends 90 % of its task time in Python (BatchEvalPython)"));
     }
 }

@@ -9,12 +9,19 @@ import io.evenkeel.internal.skew.diagnosis.log.TaskOutcome;
 import io.evenkeel.internal.skew.diagnosis.log.TaskTable;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlans;
+import io.evenkeel.internal.skew.diagnosis.replay.Replay;
+import io.evenkeel.internal.skew.diagnosis.replay.StageLoad;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Judges an application from its log. Immutable. */
 public final class ApplicationJudge {
@@ -47,42 +54,64 @@ public final class ApplicationJudge {
         Remedies remedies = new Remedies(application, plans);
         Cluster cluster = new Cluster(application);
         long start = start(application);
-        List<StageVerdict> stages = new ArrayList<>();
-        int idle = 0;
+        List<JudgedStage> judged = new ArrayList<>();
+        Set<Integer> succeeded = new HashSet<>();
         for (StageLog stage : application.stages()) {
-            if (stage.taskEnds() == 0 && !ranLong(stage.tasks())) {
-                idle++;
-            } else {
-                stages.add(judgeStage(application, stage, plans, remedies, cluster, start));
+            if (stage.taskEnds() > 0
+                    || ranLong(stage.tasks())
+                    || (!stage.succeeded() && stage.tasks().rows() > 0 && application.endSeen())) {
+                judged.add(judgeStage(
+                        application, stage, plans, remedies, cluster, start, succeeded.contains(stage.id())));
+            }
+            if (stage.succeeded()) {
+                succeeded.add(stage.id());
             }
         }
-        stages.sort(Comparator.comparingInt(StageVerdict::stageId).thenComparingInt(StageVerdict::attempt));
-        long millis = Math.max(0, end(application) - start);
-        CriticalPath path = CriticalPath.of(stages, millis);
-        boolean complete = application.startSeen()
-                && application.endSeen()
-                && !application.quality().cut();
-        List<Observation> observations = Observations.of(application, stages, cluster);
-        Headline headline = Headline.of(stages, idle, path, observations);
+        judged.sort(
+                Comparator.comparingInt((JudgedStage stage) -> stage.verdict().stageId())
+                        .thenComparingInt(stage -> stage.verdict().attempt()));
+        List<StageVerdict> stages = judged.stream().map(JudgedStage::verdict).toList();
+        int idle = application.stages().size() - stages.size();
+
+        Replay replay = new Replay(judged.stream().map(JudgedStage::load).toList());
+        long end = Math.max(
+                start, judged.stream().mapToLong(stage -> stage.load().end()).reduce(end(application), Math::max));
+        Timeline timeline = Timeline.of(application, replay, judged, cluster, start, end);
+        List<Repeat> repeats = Stream.concat(RepeatedWork.find(judged).stream(), RepeatedDatasets.find(judged).stream())
+                .toList();
+        List<Observation> observations = Observations.of(application, judged, repeats, replay, cluster);
+        Conclusion conclusion =
+                Conclusion.of(application, judged, plans, replay, timeline, repeats, observations, remedies);
+        Map<StageLoad, StageLoad> balanced = judged.stream()
+                .filter(stage -> stage.finding().skew().isPresent())
+                .collect(Collectors.toMap(
+                        JudgedStage::load, stage -> stage.finding().after()));
         return new ApplicationVerdict(
                 source,
                 application.id(),
                 application.name(),
                 application.sparkVersion(),
                 application.engineVersion(),
-                complete,
-                headline.text(),
-                headline.severity(),
+                application.startSeen()
+                        && application.endSeen()
+                        && !application.quality().cut(),
+                conclusion.headline(),
+                conclusion.severity(),
                 start,
-                path.millis(),
+                end - start,
                 stages,
                 idle,
-                path,
-                Estimate.of(stages, path),
+                CriticalPath.of(stages, end - start, replay.saving(balanced)),
+                Estimate.of(replay, end - start),
                 PlanGraphs.of(application, stages),
-                ExecutorLane.of(application, start, path.millis()),
+                ExecutorLane.of(application, start, end - start),
                 observations,
-                warnings(application));
+                warnings(application),
+                conclusion.outcome(),
+                conclusion.failure(),
+                timeline,
+                conclusion.findings(),
+                conclusion.savingMillis());
     }
 
     /** What is said about one attempt of a stage, also while the application runs; empty if the log lacks it. */
@@ -92,28 +121,42 @@ public final class ApplicationJudge {
                 .filter(stage -> stage.id() == stageId && stage.attempt() == attempt)
                 .findFirst()
                 .map(stage -> judgeStage(
-                        application,
-                        stage,
-                        plans,
-                        new Remedies(application, plans),
-                        new Cluster(application),
-                        start(application)));
+                                application,
+                                stage,
+                                plans,
+                                new Remedies(application, plans),
+                                new Cluster(application),
+                                start(application),
+                                false)
+                        .verdict());
     }
 
-    private StageVerdict judgeStage(
+    private JudgedStage judgeStage(
             ApplicationLog application,
             StageLog stage,
             StagePlans plans,
             Remedies remedies,
             Cluster cluster,
-            long applicationStart) {
+            long applicationStart,
+            boolean repeats) {
         StagePlan plan = plans.of(stage);
         StageTasks tasks = StageTasks.of(stage, Shuffles.left(application, stage, plan));
-        StageFacts facts = new StageFacts(stage, plan, tasks, Cores.during(cluster, stage.tasks()), cluster);
+        long from = Math.max(applicationStart, stage.submitted() > 0 ? stage.submitted() : first(stage.tasks()));
+        long to = stage.completed() > 0 ? stage.completed() : last(stage.tasks());
+        int cores = Cores.during(cluster, stage.tasks());
+        // The cores that first, take or show leave idle are no imbalance.
+        int usable = StageFacts.isPartial(stage) ? Math.min(cores, stage.declaredTasks()) : cores;
+        StageFacts facts = new StageFacts(
+                stage,
+                plan,
+                tasks,
+                cores,
+                cluster,
+                StageLoads.of(stage, tasks, usable, from, to, repeats),
+                Shuffles.hotKeys(application, stage, redactKeys),
+                plans.language());
         StageFinding finding = new StageJudge(application, facts).judge();
         Distribution durations = Distribution.of(tasks.durations());
-        long from = stage.submitted() > 0 ? stage.submitted() : first(stage.tasks());
-        long to = stage.completed() > 0 ? stage.completed() : last(stage.tasks());
         boolean finished = stage.completed() > 0;
         TaskCounts counts = new TaskCounts(
                 stage.count(TaskOutcome.SUCCEEDED),
@@ -123,7 +166,7 @@ public final class ApplicationJudge {
                 tasks.count(),
                 stage.declaredTasks());
         boolean allEnded = tasks.count() >= stage.declaredTasks() && stage.unmeasured() == 0;
-        return new StageVerdict(
+        StageVerdict verdict = new StageVerdict(
                 stage.id(),
                 stage.attempt(),
                 stage.name(),
@@ -139,8 +182,8 @@ public final class ApplicationJudge {
                 Math.max(0, from - applicationStart),
                 facts.cores(),
                 Math.round(durations.max() - durations.median()),
-                finding.beforeMillis(),
-                finding.afterMillis(),
+                finding.before().millisAlone(),
+                finding.after().millisAlone(),
                 durations,
                 tasks.bytesUsable() ? Distribution.of(tasks.bytes()) : Distribution.of(new long[0]),
                 Distribution.of(tasks.records()),
@@ -150,10 +193,10 @@ public final class ApplicationJudge {
                 slowest(application, tasks),
                 histogram(tasks.durations()),
                 finding.stageClass() == StageClass.NONE ? List.of() : bars(application, tasks),
-                Estimate.scaled(tasks.durations(), facts.cores()),
-                Shuffles.hotKeys(application, stage, redactKeys),
+                facts.hotKeys(),
                 Shuffles.writer(application, stage),
                 remedies.of(facts, finding));
+        return new JudgedStage(facts, finding, verdict);
     }
 
     /** Whether tasks ran for a time that matters, though none ended. */
@@ -235,7 +278,7 @@ public final class ApplicationJudge {
             warnings.add("the log is incomplete: the application's end is missing"
                     + (application.inProgressName() ? ", its name says it was still running" : ""));
         } else if (quality.cut()) {
-            warnings.add("the log is incomplete: its end is cut off");
+            warnings.add("the log is incomplete: it is truncated");
         }
         if (!application.environmentSeen()) {
             warnings.add("the settings of the application are missing");
@@ -250,13 +293,13 @@ public final class ApplicationJudge {
 
     private static void addCounts(ApplicationLog application, LogQuality quality, List<String> warnings) {
         if (quality.damagedLines() > 0) {
-            warnings.add(Words.plural(quality.damagedLines(), "line") + " damaged and passed over");
+            warnings.add(Words.plural(quality.damagedLines(), "line") + " corrupt and skipped");
         }
         if (quality.unknownEvents() > 0) {
-            warnings.add(Words.plural(quality.unknownEvents(), "unknown event") + " passed over");
+            warnings.add(Words.plural(quality.unknownEvents(), "unknown event") + " skipped");
         }
         if (quality.longLines() > 0) {
-            warnings.add(Words.plural(quality.longLines(), "line") + " over the limit passed over (--max-line)");
+            warnings.add(Words.plural(quality.longLines(), "line") + " over the limit skipped (--max-line)");
         }
         long repeated = 0;
         long unmeasured = 0;
@@ -271,7 +314,7 @@ public final class ApplicationJudge {
             warnings.add(Words.plural(unmeasured, "task end") + " counted but not measured (--max-tasks)");
         }
         if (application.overLimit()) {
-            warnings.add("more stages, jobs or executors than are kept; the rest is left out");
+            warnings.add("the log has too many stages, jobs or executors; the rest is skipped");
         }
     }
 
@@ -281,6 +324,7 @@ public final class ApplicationJudge {
         }
         long first = application.stages().stream()
                 .mapToLong(stage -> stage.submitted() > 0 ? stage.submitted() : first(stage.tasks()))
+                .filter(time -> time > 0)
                 .min()
                 .orElse(0);
         return first == Long.MAX_VALUE ? 0 : first;

@@ -6,6 +6,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What is said about one application.
@@ -22,6 +25,8 @@ import java.util.Locale;
  * @param graphs of those queries that matter most
  * @param lanes how busy the executors were
  * @param warnings what is missing or damaged in the log
+ * @param findings the failure first, then the largest saving first
+ * @param recoverableMillis what the replay saves without all findings
  */
 public record ApplicationVerdict(
         String source,
@@ -41,7 +46,12 @@ public record ApplicationVerdict(
         List<PlanGraph> graphs,
         List<ExecutorLane> lanes,
         List<Observation> observations,
-        List<String> warnings) {
+        List<String> warnings,
+        Outcome outcome,
+        Optional<Failure> failure,
+        Timeline timeline,
+        List<Finding> findings,
+        long recoverableMillis) {
 
     private static final DateTimeFormatter MINUTES =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -49,6 +59,7 @@ public record ApplicationVerdict(
     /** Copies the lists. */
     public ApplicationVerdict {
         stages = List.copyOf(stages);
+        findings = List.copyOf(findings);
         estimates = List.copyOf(estimates);
         graphs = List.copyOf(graphs);
         lanes = List.copyOf(lanes);
@@ -71,10 +82,14 @@ public record ApplicationVerdict(
         return startedAt <= 0 ? "" : MINUTES.format(Instant.ofEpochMilli(startedAt)) + " UTC";
     }
 
-    /** The stages worth reading about: most time to be saved first, data skew first among equals. */
-    public List<StageVerdict> findings() {
+    /** Returns the stages whose class costs too little for a finding, most time first. */
+    public List<StageVerdict> minorStages() {
+        Set<Integer> reported = findings.stream()
+                .filter(finding -> finding.worst().isPresent() || finding.kind() == FindingKind.FAILED)
+                .flatMap(finding -> finding.stages().stream())
+                .collect(Collectors.toSet());
         return stages.stream()
-                .filter(StageVerdict::isFinding)
+                .filter(stage -> stage.isFinding() && !reported.contains(stage.stageId()))
                 .sorted(Comparator.comparingLong(StageVerdict::recoverableMillis)
                         .reversed()
                         .thenComparing(StageVerdict::stageClass)
@@ -91,8 +106,18 @@ public record ApplicationVerdict(
                 .toList();
     }
 
-    /** What all findings would save, stages that ran side by side counted once. */
-    public long recoverableMillis() {
-        return criticalPath.recoverableMillis();
+    /** Returns the observations that no finding covers. */
+    public List<Observation> notes() {
+        return observations.stream()
+                .filter(note -> failure.isEmpty() || note.kind() != ObservationKind.FAILED_ATTEMPTS)
+                .filter(note -> findings.stream()
+                        .noneMatch(finding ->
+                                finding.kind().name().equals(note.kind().name())))
+                .toList();
+    }
+
+    /** Returns the kind of what the headline reports, as JSON names it. */
+    public String headlineKind() {
+        return findings.isEmpty() ? "none" : findings.get(0).kind().key();
     }
 }

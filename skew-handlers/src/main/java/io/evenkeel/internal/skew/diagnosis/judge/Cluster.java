@@ -7,15 +7,18 @@ import io.evenkeel.internal.skew.diagnosis.log.StageLog;
 import io.evenkeel.internal.skew.diagnosis.log.TaskTable;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 
 /** The executors of an application over time: which lived when, and how busy they were. Confined to one thread. */
 final class Cluster {
 
-    private static final long MAX_CORES = 1_000_000;
+    private static final long MAX_CORES = 100_000;
+    private static final double BUSY_IDLE_SHARE = 0.2;
 
     private final ApplicationLog application;
     private final int coresPerTask;
+    private final List<ExecutorLog> byArrival;
     /** When the first task started on each executor. */
     private final long[] firstLaunch;
     /** The tasks of each stage. */
@@ -23,6 +26,9 @@ final class Cluster {
 
     Cluster(ApplicationLog application) {
         this.application = application;
+        this.byArrival = application.executors().stream()
+                .sorted(Comparator.comparingLong(ExecutorLog::added))
+                .toList();
         this.coresPerTask = coresPerTask(application);
         this.firstLaunch = new long[application.executors().size()];
         Arrays.fill(firstLaunch, Long.MAX_VALUE);
@@ -39,6 +45,35 @@ final class Cluster {
             }
             busy.add(new Busy(tasks, from, to));
         }
+    }
+
+    /** Returns how long the application ran, as far as the log shows. */
+    long lifeMillis() {
+        return application.lastSeen() - application.started();
+    }
+
+    /** Returns whether tasks, of whatever stage, kept nearly all cores busy between two times. */
+    boolean isBusy(long from, long to) {
+        return cores(from, to) > 0 && idleShare(from, to) < BUSY_IDLE_SHARE;
+    }
+
+    /** Returns how long no executor lived between two times; 0 if the log has no executors. */
+    long withoutExecutors(long from, long to) {
+        long covered = from;
+        long missing = 0;
+        for (ExecutorLog executor : byArrival) {
+            if (covered >= to) {
+                break;
+            }
+            missing += Math.max(0, Math.min(to, executor.added()) - covered);
+            covered = Math.max(covered, executor.removed() == 0 ? to : Math.max(executor.added(), executor.removed()));
+        }
+        return byArrival.isEmpty() ? 0 : missing + Math.max(0, to - covered);
+    }
+
+    /** Returns when the first executor was added; 0 if the log lacks it. */
+    long firstExecutor() {
+        return byArrival.isEmpty() ? 0 : byArrival.get(0).added();
     }
 
     /** Whether no task ran on an executor before a time. */

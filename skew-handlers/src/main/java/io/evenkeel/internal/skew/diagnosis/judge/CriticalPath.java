@@ -12,18 +12,16 @@ import java.util.List;
  * @param stages in the order in which they ran
  * @param millis from the application's start to its end
  * @param stageMillis the part that stages of the chain cover
- * @param skewMillis what levelling the chain's skewed stages would save
- * @param recoverableMillis what all findings on the chain would save
+ * @param skewMillis what the replay saves without data skew
  */
-public record CriticalPath(
-        List<StageVerdict> stages, long millis, long stageMillis, long skewMillis, long recoverableMillis) {
+public record CriticalPath(List<StageVerdict> stages, long millis, long stageMillis, long skewMillis) {
 
     /** Copies the stages. */
     public CriticalPath {
         stages = List.copyOf(stages);
     }
 
-    static CriticalPath of(List<StageVerdict> stages, long millis) {
+    static CriticalPath of(List<StageVerdict> stages, long millis, long skewMillis) {
         List<StageVerdict> byEnd = new ArrayList<>(stages);
         byEnd.sort(Comparator.comparingLong(CriticalPath::end));
         List<StageVerdict> chain = new ArrayList<>();
@@ -36,21 +34,8 @@ public record CriticalPath(
             }
         }
         Collections.reverse(chain);
-        long covered = 0;
-        long skew = 0;
-        long recoverable = 0;
-        for (StageVerdict stage : chain) {
-            covered += stage.millis();
-            long saved = Math.min(stage.recoverableMillis(), stage.millis());
-            skew += stage.stageClass() == StageClass.DATA_SKEW ? saved : 0;
-            recoverable += stage.isFinding() ? saved : 0;
-        }
-        return new CriticalPath(chain, Math.max(millis, covered), covered, skew, recoverable);
-    }
-
-    /** Whether levelling would save at least half a percent of the time. */
-    public boolean skewMatters() {
-        return skewMillis > 0 && skewMillis * 200 >= millis;
+        long covered = chain.stream().mapToLong(StageVerdict::millis).sum();
+        return new CriticalPath(chain, Math.max(millis, covered), covered, skewMillis);
     }
 
     /** The part that is not covered by stages. */

@@ -5,7 +5,7 @@ enum DataSide {
     READ("reads"),
     WRITTEN("writes"),
     /** What a join or {@code explode} put out inside the task. */
-    MADE("makes"),
+    MADE("outputs"),
     /** What a filter let through. */
     KEPT("keeps"),
     /** What a join read, whose output the log does not count. */

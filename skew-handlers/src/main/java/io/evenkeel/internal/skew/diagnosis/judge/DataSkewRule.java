@@ -1,13 +1,18 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
 import io.evenkeel.internal.skew.diagnosis.log.Measure;
+import io.evenkeel.internal.skew.diagnosis.log.TaskTable;
+import io.evenkeel.internal.skew.diagnosis.plan.PartitionedBy;
+import io.evenkeel.internal.skew.diagnosis.plan.StagePlans;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
- * Tells whether the data of a stage is skewed. Time alone never counts as skew: it is only asked for as a second witness
- * where the ratio is small, where bytes and records disagree, and where there are only two or three tasks.
+ * Detects data skew: one task has far more than an even share of the data. The largest task is compared with the mean of the
+ * others, which is their even share of the rest. The median would be 0 if most partitions are empty, and says nothing about
+ * partitions that adaptive execution coalesced. Time alone is never skew, but confirms it where the data leaves doubt.
  */
 final class DataSkewRule {
 
@@ -17,189 +22,211 @@ final class DataSkewRule {
 
     private static final double STRONG_RATIO = 3;
     private static final double WEAK_RATIO = 2;
-    /** Below it a measure counts as level, and contradicts a strong ratio of the other one. */
-    private static final double LEVEL_RATIO = 1.3;
-    /** How much longer than the median the heaviest task must take to be a witness. */
-    private static final double WITNESS_RATIO = 1.5;
 
-    private static final double NOTICED_RATIO = 1.2;
-    /** A median under this share of the least interesting size is as good as nothing. */
-    private static final double NOTHING = 0.01;
-    /** A join's output is what is wrong if it is so many times what the task reads. */
+    /** Below this ratio a measure is even, and contradicts a strong ratio of the other one. */
+    private static final double EVEN_RATIO = 1.3;
+
+    /** How much longer than the others the largest task must take to confirm skew. */
+    private static final double SLOWER = 1.5;
+
+    private static final double NOTICEABLE = 1.2;
+
+    /** Small data is skewed only if its largest task takes this much longer. */
+    private static final long SMALL_DATA_MILLIS = 1_000;
+
+    /** A partition with less than this share of the largest counts as empty. */
+    private static final double EMPTY = 0.01;
+
+    /** The output of a join or explode is the cause if it is so many times the input. */
     private static final double GROWTH = 5;
 
+    /** Spark's default of {@code spark.sql.adaptive.coalescePartitions.minPartitionSize}, and a little more. */
+    private static final double MIN_COALESCED_BYTES = 1.1 * (1 << 20);
+
+    private final StageFacts facts;
     private final StageTasks tasks;
-    private final int cores;
+    private final Candidate records;
+    private final Candidate bytes;
 
-    /** How much less data is looked at where tasks are slow for no other reason. */
-    private static final int LITTLE = 100;
-
-    private final boolean little;
-
-    private DataSkewRule(StageTasks tasks, int cores, boolean little) {
-        this.tasks = tasks;
-        this.cores = cores;
-        this.little = little;
-    }
-
-    static Optional<DataSkew> find(StageTasks tasks, int cores) {
-        return tasks.count() < 2 ? Optional.empty() : new DataSkewRule(tasks, cores, false).find();
-    }
-
-    /** The same in small data, for tasks whose time no other cause explains: few rows can be much work. */
-    static Optional<DataSkew> findInLittle(StageTasks tasks, int cores) {
-        return tasks.count() < 2 ? Optional.empty() : new DataSkewRule(tasks, cores, true).find();
-    }
-
-    /** Rows that pass a filter in a few tasks only, for tasks whose time no other cause explains. */
-    static Optional<DataSkew> findBehindFilter(StageTasks tasks, int cores) {
-        DataSkewRule rule = new DataSkewRule(tasks, cores, true);
-        long[] kept = tasks.column(Measure.KEPT_RECORDS);
-        Candidate passed = rule.candidate("records", DataSide.KEPT, kept, MIN_RECORDS, StageTasks.any(kept));
-        return tasks.count() >= MIN_TASKS && passed.ratio >= STRONG_RATIO && rule.isWitnessed(passed)
-                ? Optional.of(rule.skew(passed))
-                : Optional.empty();
-    }
-
-    /**
-     * A join of RDDs, whose output no log counts: where the slowest task is also the one that read most, while the others are
-     * level, a key is frequent on both sides. Its rows are few, its pairs are not.
-     */
-    static Optional<DataSkew> findPairs(StageTasks tasks, int cores) {
-        DataSkewRule rule = new DataSkewRule(tasks, cores, true);
-        Candidate read = rule.candidate("records", DataSide.PAIRED, tasks.records(), 0, tasks.recordsUsable());
-        boolean standsOut =
-                tasks.count() >= MIN_TASKS && read.spread.max() >= NOTICED_RATIO * read.spread.upperQuartile();
-        boolean isSlowest = read.heaviest >= 0
-                && tasks.durations()[read.heaviest]
-                        == Distribution.of(tasks.durations()).max();
-        return standsOut && isSlowest && rule.isSlower(read, STRONG_RATIO)
-                ? Optional.of(rule.skew(read))
-                : Optional.empty();
-    }
-
-    private Optional<DataSkew> find() {
+    DataSkewRule(StageFacts facts) {
+        this.facts = facts;
+        this.tasks = facts.tasks();
         DataSide side = tasks.reads() ? DataSide.READ : DataSide.WRITTEN;
-        Candidate records = candidate("records", side, tasks.records(), MIN_RECORDS, tasks.recordsUsable());
-        Candidate bytes = candidate("bytes", side, tasks.bytes(), MIN_BYTES, tasks.bytesUsable());
-        Optional<DataSkew> found = decide(records, bytes);
-        long[] made = tasks.column(Measure.MADE_RECORDS);
-        Candidate grown = candidate("records", DataSide.MADE, made, MIN_RECORDS, StageTasks.any(made));
-        boolean outgrows = grown.ratio >= STRONG_RATIO
-                && grown.spread.max() >= GROWTH * records.spread.max()
-                && grown.ratio > records.ratio;
-        if (outgrows && isWitnessed(grown)) {
-            return Optional.of(skew(grown));
-        }
-        if (found.isPresent() || !tasks.reads()) {
-            return found;
-        }
-        long[] written = tasks.column(row -> tasks.table().get(row, Measure.SHUFFLE_WRITE_RECORDS)
-                + tasks.table().get(row, Measure.OUTPUT_RECORDS));
-        Candidate blownUp = candidate("records", DataSide.WRITTEN, written, MIN_RECORDS, StageTasks.any(written));
-        return blownUp.ratio >= STRONG_RATIO && isWitnessed(blownUp) ? Optional.of(skew(blownUp)) : Optional.empty();
+        this.records = candidate("records", side, tasks.records(), MIN_RECORDS);
+        this.bytes = candidate("bytes", side, tasks.bytesUsable() ? tasks.bytes() : new long[tasks.count()], MIN_BYTES);
     }
 
-    private Optional<DataSkew> decide(Candidate records, Candidate bytes) {
-        boolean bytesLead = bytes.ratio > records.ratio;
-        Candidate larger = bytesLead ? bytes : records;
-        Candidate other = bytesLead ? records : bytes;
-        boolean few = tasks.count() < MIN_TASKS;
-        if (few && !StageTasks.any(tasks.column(Measure.SHUFFLE_READ_BYTES))) {
-            return Optional.empty(); // the last piece of a file is smaller than the others
+    /** Returns the skew that the data shows. */
+    Optional<DataSkew> find() {
+        if (holdsHotKey()) {
+            return Optional.of(records.skew());
         }
-        // A few long lists can be more bytes than many short ones: the task that is slow decides which measure tells.
-        double least = few && !hasLongRecords(bytes) ? STRONG_RATIO : WEAK_RATIO;
-        for (Candidate candidate : List.of(larger, other)) {
-            if (candidate.ratio >= least && isWitnessed(candidate)) {
-                return Optional.of(skew(candidate));
+        if (tasks.count() < 2) {
+            return Optional.empty();
+        }
+        Candidate made = candidate("records", DataSide.MADE, tasks.column(Measure.MADE_RECORDS), MIN_RECORDS);
+        if (made.ratio >= STRONG_RATIO
+                && made.ratio > records.ratio
+                && made.most() >= GROWTH * records.most()
+                && isConfirmed(made)) {
+            return Optional.of(made.skew());
+        }
+        Optional<Candidate> found = ofInput();
+        if (found.isPresent() || !tasks.reads() || tasks.count() < MIN_TASKS) {
+            return found.map(Candidate::skew);
+        }
+        TaskTable table = tasks.table();
+        long[] output = tasks.column(
+                row -> table.get(row, Measure.SHUFFLE_WRITE_RECORDS) + table.get(row, Measure.OUTPUT_RECORDS));
+        return Optional.of(candidate("records", DataSide.WRITTEN, output, MIN_RECORDS))
+                .filter(written -> written.large && written.ratio >= STRONG_RATIO && isConfirmed(written))
+                .map(Candidate::skew);
+    }
+
+    /** Returns skew that the data only hints at. To be asked if no wait explains a slow task. */
+    Optional<DataSkew> findHidden() {
+        Candidate kept = candidate("records", DataSide.KEPT, tasks.column(Measure.KEPT_RECORDS), MIN_RECORDS);
+        if (kept.ratio >= STRONG_RATIO && isConfirmed(kept)) {
+            return Optional.of(kept.skew());
+        }
+        // No log counts the output of an RDD join, nor the rows in PySpark's compressed batches.
+        boolean joins = facts.plan().kind().isJoin() && !StageTasks.any(tasks.column(Measure.MADE_RECORDS));
+        boolean batches = StagePlans.runsPython(facts.stage()) && tasks.readsShuffle();
+        Candidate read = batches ? bytes : records;
+        boolean standsOut = read.most() > 0
+                && read.most() >= NOTICEABLE * Distribution.of(read.values).upperQuartile();
+        if ((joins || batches) && standsOut && isSlowest(read) && isSlower(read, WEAK_RATIO)) {
+            return Optional.of(
+                    new DataSkew(read.name, joins ? DataSide.PAIRED : read.side, read.most(), read.total, read.task));
+        }
+        return Optional.empty();
+    }
+
+    /** A key that was counted overrides all ratios, if it is most of the slowest task and more than a core's share. */
+    private boolean holdsHotKey() {
+        if (facts.hotKeys().isEmpty() || !tasks.reads() || records.most() == 0) {
+            return false;
+        }
+        HotKey key = facts.hotKeys().get(0);
+        boolean fillsTask = key.atLeast() <= records.most() && key.atMost() >= records.most() / 2;
+        return fillsTask
+                && key.shareAtLeast() * facts.cores() >= SLOWER
+                && isSlowest(records)
+                && (tasks.count() == 1
+                        ? !facts.isPartial() && facts.scheduleMillis() >= SMALL_DATA_MILLIS
+                        : isSlower(records, NOTICEABLE));
+    }
+
+    private Optional<Candidate> ofInput() {
+        boolean few = tasks.count() < MIN_TASKS;
+        if (few && !tasks.readsShuffle()) {
+            return Optional.empty(); // the last split of a file is smaller than the others
+        }
+        boolean bytesLead =
+                bytes.ratio > records.ratio || (StagePlans.runsPython(facts.stage()) && tasks.readsShuffle());
+        Candidate first = bytesLead ? bytes : records;
+        Candidate second = bytesLead ? records : bytes;
+        // The last coalesced task is smaller in both measures; a hot key's lists are more bytes in fewer records.
+        boolean longRecords = records.most() > 0 && records.values[bytes.task] < records.total / tasks.count();
+        double least = few && !longRecords ? STRONG_RATIO : WEAK_RATIO;
+        for (Candidate candidate : List.of(first, second)) {
+            if (candidate.ratio >= least && isConfirmed(candidate)) {
+                return Optional.of(candidate);
             }
         }
-        boolean contradicted = other.usable && other.spread.max() < LEVEL_RATIO * other.usual;
+        if (exceedsCoalescedSize() && isSlowest(bytes) && isSlower(bytes, SLOWER)) {
+            return Optional.of(records.task == bytes.task && records.ratio > bytes.ratio ? records : bytes);
+        }
+        boolean contradicted = second.most() > 0 && second.ratio < EVEN_RATIO;
         // Many records of a few bytes matter only if they take time.
-        boolean matters = bytes.ratio > 0 || !bytes.usable || isSlower(larger, NOTICED_RATIO);
-        boolean strong = larger.ratio >= STRONG_RATIO && !contradicted && matters && !few && !little;
-        return strong ? Optional.of(skew(larger)) : Optional.empty();
+        boolean matters = bytes.large || bytes.most() == 0 || isSlower(first, NOTICEABLE);
+        return Optional.of(first)
+                .filter(it -> it.large && it.ratio >= STRONG_RATIO && !contradicted && matters && !few);
     }
 
-    /** More bytes in fewer records than usual: merged partitions that are merely larger have more of both. */
-    private boolean hasLongRecords(Candidate bytes) {
-        long[] records = tasks.records();
-        return bytes.heaviest >= 0
-                && tasks.recordsUsable()
-                && records[bytes.heaviest] < Distribution.of(records).mean();
+    /** Adaptive execution fills tasks up to a target size and adds at most a small rest, so a larger task is one partition. */
+    private boolean exceedsCoalescedSize() {
+        double target = Math.max(
+                Math.max(MIN_COALESCED_BYTES, bytes.total / Math.max(facts.cores(), tasks.count())),
+                bytes.othersMean());
+        return facts.plan().partitioning().by() == PartitionedBy.ADAPTIVE
+                && bytes.most() > target + MIN_COALESCED_BYTES;
     }
 
-    private boolean isWitnessed(Candidate candidate) {
-        return isSlower(candidate, WITNESS_RATIO);
+    private boolean isConfirmed(Candidate candidate) {
+        if (candidate.large) {
+            return isSlower(candidate, SLOWER);
+        }
+        double usual = Math.max(usualMillis(candidate.task), firstWaveMillis(candidate.task));
+        long millis =
+                tasks.durations()[candidate.task] - tasks.table().get(tasks.row(candidate.task), Measure.GC_MILLIS);
+        return isSlowest(candidate) && millis >= Math.max(WEAK_RATIO * usual, usual + SMALL_DATA_MILLIS);
     }
 
     private boolean isSlower(Candidate candidate, double ratio) {
-        if (candidate.heaviest < 0) {
-            return false;
-        }
-        double usual = usual(tasks.durations(), Distribution.of(tasks.durations()));
-        return tasks.durations()[candidate.heaviest] >= ratio * usual && usual > 0;
+        return tasks.durations()[candidate.task] >= ratio * Math.max(1, usualMillis(candidate.task));
     }
 
-    /** The median; of two or three tasks the mean of those that are not the largest. */
-    private static double usual(long[] values, Distribution spread) {
-        return values.length < MIN_TASKS ? (spread.sum() - spread.max()) / (values.length - 1) : spread.median();
+    /** Several hot keys make several slow tasks, in any order. */
+    private boolean isSlowest(Candidate candidate) {
+        return NOTICEABLE * tasks.durations()[candidate.task]
+                >= Arrays.stream(tasks.durations()).max().orElse(0);
     }
 
-    private Candidate candidate(String name, DataSide side, long[] values, long interesting, boolean usable) {
-        long least = little ? interesting / LITTLE : interesting;
-        Distribution spread = Distribution.of(values);
-        boolean few = values.length < MIN_TASKS;
-        boolean overMean = !few && spread.median() < least * NOTHING;
-        double usual = overMean ? spread.mean() : Math.max(1, usual(values, spread));
-        String usualName = few ? "mean of the others" : overMean ? "mean" : "median";
-        boolean isLevel = overMean && isLevelWhereFilled(values, spread.max());
-        if (!usable || spread.max() < least || usual <= 0 || isLevel) {
-            return new Candidate(name, side, values, spread, usable, 0, usualName, -1, usual);
-        }
-        int heaviest = 0;
-        for (int i = 1; i < values.length; i++) {
-            heaviest = values[i] > values[heaviest] ? i : heaviest;
-        }
-        return new Candidate(name, side, values, spread, true, spread.max() / usual, usualName, heaviest, usual);
+    private double usualMillis(int task) {
+        Distribution all = Distribution.of(tasks.durations());
+        return Math.min(all.median(), (all.sum() - (double) tasks.durations()[task]) / Math.max(1, all.count() - 1));
     }
 
-    /** Few keys fill few partitions; as long as these are level and keep all cores busy, nothing waits for one of them. */
-    private boolean isLevelWhereFilled(long[] values, double most) {
+    /** The first task on each core also starts workers and loads classes, so it is compared with the other first ones. */
+    private double firstWaveMillis(int task) {
+        int wave = Math.min(facts.cores(), tasks.count());
+        return task >= wave
+                ? 0
+                : Distribution.of(IntStream.range(0, wave)
+                                .filter(i -> i != task)
+                                .mapToLong(i -> tasks.durations()[i])
+                                .toArray())
+                        .median();
+    }
+
+    private Candidate candidate(String name, DataSide side, long[] values, long large) {
+        int task = 0;
+        double total = 0;
+        for (int i = 0; i < values.length; i++) {
+            task = values[i] > values[task] ? i : task;
+            total += (double) values[i];
+        }
+        double most = (double) values[task];
+        double others = (total - most) / Math.max(1, values.length - 1);
+        double ratio =
+                most == 0 ? 0 : isEvenWhereFilled(values, most) ? 1 : most / Math.max(others, EMPTY * EMPTY * most);
+        return new Candidate(name, side, values, task, total, ratio, most >= large);
+    }
+
+    /** Few keys fill few partitions. That is no skew while these are even and keep all cores busy. */
+    private boolean isEvenWhereFilled(long[] values, double most) {
         long[] filled =
-                Arrays.stream(values).filter(value -> value >= NOTHING * most).toArray();
-        return filled.length >= cores
-                && filled.length >= MIN_TASKS
+                Arrays.stream(values).filter(value -> value >= EMPTY * most).toArray();
+        return filled.length < values.length
+                && filled.length >= Math.max(facts.cores(), MIN_TASKS)
                 && most < WEAK_RATIO * Distribution.of(filled).median();
     }
 
-    private DataSkew skew(Candidate candidate) {
-        int heavy = 0;
-        for (long value : candidate.values) {
-            heavy += value >= WEAK_RATIO * candidate.usual ? 1 : 0;
-        }
-        return new DataSkew(
-                candidate.name,
-                candidate.side,
-                candidate.ratio,
-                candidate.usual,
-                candidate.usualName,
-                candidate.spread.max(),
-                tasks.table().index(tasks.row(candidate.heaviest)),
-                candidate.spread.max() / candidate.spread.sum(),
-                heavy);
-    }
-
-    @SuppressWarnings("ArrayRecordComponent") // handed over once, read by nobody else
+    @SuppressWarnings("ArrayRecordComponent") // private, and never compared
     private record Candidate(
-            String name,
-            DataSide side,
-            long[] values,
-            Distribution spread,
-            boolean usable,
-            double ratio,
-            String usualName,
-            int heaviest,
-            double usual) {}
+            String name, DataSide side, long[] values, int task, double total, double ratio, boolean large) {
+
+        double most() {
+            return (double) values[task];
+        }
+
+        double othersMean() {
+            return (total - most()) / Math.max(1, values.length - 1);
+        }
+
+        DataSkew skew() {
+            return new DataSkew(name, side, most(), total, task);
+        }
+    }
 }

@@ -58,9 +58,15 @@ final class LocalityRule {
         if (idle < IDLE) {
             return Optional.empty();
         }
-        String text = Math.round(idle * facts.cores()) + " of " + facts.cores() + " cores had nothing to do for "
+        String text = Math.round(idle * facts.cores()) + " of " + facts.cores() + " cores were idle for "
                 + Words.time(to - from) + " while tasks waited for the executors that have their data";
-        return Optional.of(new StageFinding(StageClass.LOCALITY_WAIT, text, took, after));
+        return Optional.of(new StageFinding(
+                StageClass.LOCALITY_WAIT,
+                text,
+                facts.load().withLocalityWait(took - after),
+                facts.load(),
+                Optional.empty(),
+                Optional.empty()));
     }
 
     private static boolean neverWaits(ApplicationLog application) {

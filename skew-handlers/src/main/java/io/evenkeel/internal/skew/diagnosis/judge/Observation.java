@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Something about an application that is no class of a stage.
  *
- * @param millis the time it costs at most; 0 if the log can't tell
+ * @param millis what the replay saves without it; 0 if the log does not show it
  */
 public record Observation(ObservationKind kind, String text, long millis, List<Integer> stages) {
 

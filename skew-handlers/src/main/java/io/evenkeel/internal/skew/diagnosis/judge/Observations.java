@@ -2,42 +2,106 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.log.FailedTask;
+import io.evenkeel.internal.skew.diagnosis.log.Measure;
+import io.evenkeel.internal.skew.diagnosis.log.RddInfo;
 import io.evenkeel.internal.skew.diagnosis.log.StageLog;
 import io.evenkeel.internal.skew.diagnosis.log.TaskOutcome;
 import io.evenkeel.internal.skew.diagnosis.plan.OperatorKind;
+import io.evenkeel.internal.skew.diagnosis.replay.Replay;
+import io.evenkeel.internal.skew.diagnosis.replay.StageLoad;
+import io.evenkeel.internal.skew.diagnosis.replay.TimePart;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Finds what is wasteful or broken in an application beside the classes of its stages. Confined to one thread. */
 final class Observations {
 
     private static final int MAX_OF_A_KIND = 5;
-    private static final double MORE_DATA = 2;
+    private static final long MIN_SOURCE_BYTES = 32 << 20;
+    private static final long MIN_RECOMPUTED_MILLIS = 1_000;
+    private static final double MIN_RECOMPUTED_SHARE = 0.02;
 
     private final ApplicationLog application;
+    private final List<JudgedStage> stages;
+    private final Replay replay;
     private final List<StageVerdict> verdicts;
     private final List<Observation> found = new ArrayList<>();
 
-    private Observations(ApplicationLog application, List<StageVerdict> verdicts) {
+    private Observations(ApplicationLog application, List<JudgedStage> stages, Replay replay) {
         this.application = application;
-        this.verdicts = verdicts;
+        this.stages = stages;
+        this.replay = replay;
+        this.verdicts = stages.stream().map(JudgedStage::verdict).toList();
     }
 
-    static List<Observation> of(ApplicationLog application, List<StageVerdict> verdicts, Cluster cluster) {
-        Observations observations = new Observations(application, verdicts);
+    static List<Observation> of(
+            ApplicationLog application,
+            List<JudgedStage> stages,
+            List<Repeat> repeats,
+            Replay replay,
+            Cluster cluster) {
+        Observations observations = new Observations(application, stages, replay);
         observations.addFailures();
         observations.addMemoryDeaths();
-        observations.found.addAll(RepeatedWork.find(verdicts, application.lastSeen() - application.started()));
-        observations.found.addAll(RepeatedDatasets.find(application, verdicts));
-        observations.found.addAll(Waste.of(application, verdicts, cluster));
+        observations.addRepeats(repeats, cluster);
+        observations.addSourcesReadTwice();
+        observations.found.addAll(Waste.of(application, stages, replay, cluster));
         observations.addGroupByKey();
         observations.addPlanChanges();
         observations.found.sort(Comparator.comparingLong(Observation::millis).reversed());
         return observations.found;
+    }
+
+    private void addRepeats(List<Repeat> repeats, Cluster cluster) {
+        repeats.stream()
+                .map(repeat -> new Observation(
+                        ObservationKind.RECOMPUTED,
+                        repeat.text() + "; persist it before the first action",
+                        replay.saving(repeat.cached()),
+                        repeat.stageIds()))
+                .filter(each -> each.millis() == 0
+                        || each.millis()
+                                >= Math.max(MIN_RECOMPUTED_MILLIS, MIN_RECOMPUTED_SHARE * cluster.lifeMillis()))
+                .sorted(Comparator.comparingLong(Observation::millis).reversed())
+                .limit(MAX_OF_A_KIND)
+                .forEach(found::add);
+    }
+
+    private void addSourcesReadTwice() {
+        Map<String, TreeSet<Integer>> stagesOf = new LinkedHashMap<>();
+        for (JudgedStage stage : stages) {
+            StageLog log = stage.facts().stage();
+            boolean isReported = found.stream()
+                    .anyMatch(each -> each.kind() == ObservationKind.RECOMPUTED
+                            && each.stages().contains(log.id()));
+            if (!isReported
+                    && !stage.verdict().plan().streaming()
+                    && stage.facts().tasks().sum(Measure.INPUT_BYTES) >= MIN_SOURCE_BYTES
+                    && log.rdds().stream().noneMatch(RddInfo::persisted)) {
+                Stream<String> ofRdds = log.rdds().stream()
+                        .filter(rdd -> rdd.parents().isEmpty() && rdd.name().contains("/"))
+                        .map(RddInfo::name);
+                Stream.concat(ofRdds, stage.verdict().plan().files().stream())
+                        .forEach(source -> stagesOf.computeIfAbsent(source, key -> new TreeSet<>())
+                                .add(log.id()));
+            }
+        }
+        stagesOf.entrySet().stream()
+                .filter(source -> source.getValue().size() > 1)
+                .limit(MAX_OF_A_KIND)
+                .forEach(source -> found.add(new Observation(
+                        ObservationKind.SOURCE_READ_TWICE,
+                        source.getKey() + " is read by " + source.getValue().size()
+                                + " stages; read it once and persist what they share",
+                        0,
+                        List.copyOf(source.getValue()))));
     }
 
     private void addFailures() {
@@ -46,14 +110,14 @@ final class Observations {
         int speculative = 0;
         int wins = 0;
         Map<String, Integer> reasons = new LinkedHashMap<>();
-        TreeSet<Integer> stages = new TreeSet<>();
+        TreeSet<Integer> ids = new TreeSet<>();
         for (StageLog stage : application.stages()) {
             failed += stage.count(TaskOutcome.FAILED);
             killed += stage.count(TaskOutcome.KILLED);
             speculative += stage.speculative();
             wins += stage.speculativeWins();
             for (FailedTask task : stage.failures()) {
-                stages.add(stage.id());
+                ids.add(stage.id());
                 reasons.merge(task.problem(), 1, Integer::sum);
             }
         }
@@ -62,15 +126,20 @@ final class Observations {
                     .max(Map.Entry.comparingByValue())
                     .map(Map.Entry::getKey)
                     .orElse("");
-            String text = Words.plural(failed, "attempt") + " failed and " + killed
-                    + " were killed; they are not counted as skew" + (most.isEmpty() ? "" : ". Most often: " + most);
-            found.add(new Observation(ObservationKind.FAILED_ATTEMPTS, text, 0, List.copyOf(stages)));
+            String text = Words.plural(failed, "attempt") + " failed and " + killed + " were killed"
+                    + (most.isEmpty() ? "" : ". Most frequent error: " + most);
+            Map<StageLoad, StageLoad> changes = new HashMap<>();
+            stages.stream()
+                    .map(JudgedStage::load)
+                    .filter(load -> load.lostMillis() > 0)
+                    .forEach(load -> changes.put(load, load.without(TimePart.FAILED_ATTEMPTS)));
+            found.add(new Observation(ObservationKind.FAILED_ATTEMPTS, text, replay.saving(changes), List.copyOf(ids)));
         }
         if (speculative > 0) {
             found.add(new Observation(
                     ObservationKind.SPECULATIVE_COPIES,
                     Words.plural(speculative, "speculative copy").replace("copys", "copies") + " ran; "
-                            + (wins == 0 ? "none" : Integer.toString(wins)) + " ended before the first attempt",
+                            + (wins == 0 ? "none" : Integer.toString(wins)) + " finished before the original attempt",
                     0,
                     List.of()));
         }
@@ -81,7 +150,7 @@ final class Observations {
             String reason = change.reason().isEmpty() ? "" : ", since " + change.reason();
             found.add(new Observation(
                     ObservationKind.PLAN_ADAPTED,
-                    "while it ran, " + change.rule() + " changed stage " + change.stageId() + ": " + change.change()
+                    "at run time, " + change.rule() + " changed stage " + change.stageId() + ": " + change.change()
                             + reason,
                     0,
                     List.of(change.stageId())));
@@ -90,38 +159,22 @@ final class Observations {
 
     private void addMemoryDeaths() {
         int said = 0;
-        for (StageLog stage : application.stages()) {
-            List<FailedTask> died =
-                    stage.failures().stream().filter(FailedTask::outOfMemory).toList();
+        for (JudgedStage stage : stages) {
+            List<FailedTask> died = stage.facts().stage().failures().stream()
+                    .filter(FailedTask::outOfMemory)
+                    .toList();
             if (!died.isEmpty() && said++ < MAX_OF_A_KIND) {
+                FailedTask largest = Collections.max(died, Comparator.comparingLong(FailedTask::bytes));
+                String text = "stage " + stage.verdict().label() + ": " + Words.plural(died.size(), "attempt")
+                        + " ran out of memory; "
+                        + FailedData.of(application, stage.facts(), largest).evidence();
                 found.add(new Observation(
-                        ObservationKind.OUT_OF_MEMORY, memoryDeath(stage, died), 0, List.of(stage.id())));
+                        ObservationKind.OUT_OF_MEMORY,
+                        text,
+                        0,
+                        List.of(stage.verdict().stageId())));
             }
         }
-    }
-
-    /** Compares what the dead attempts had read, or their partition when it succeeded later, with the other tasks. */
-    private static String memoryDeath(StageLog stage, List<FailedTask> died) {
-        StageTasks tasks = StageTasks.of(stage);
-        long[] data = tasks.bytesUsable() ? tasks.bytes() : tasks.records();
-        double usual = Distribution.of(data).median();
-        long most = 0;
-        for (FailedTask task : died) {
-            most = Math.max(most, tasks.bytesUsable() ? task.bytes() : task.records());
-            for (int i = 0; i < tasks.count(); i++) {
-                most = tasks.table().index(tasks.row(i)) == task.index() ? Math.max(most, data[i]) : most;
-            }
-        }
-        String start = "stage " + stage.id() + ": " + Words.plural(died.size(), "attempt") + " died of memory";
-        if (usual == 0 || most == 0) {
-            return start + "; the log does not show how much data these had";
-        }
-        String unit = tasks.bytesUsable() ? Words.bytes(most) : Words.count(most) + " records";
-        String other = tasks.bytesUsable() ? Words.bytes(usual) : Words.count(usual);
-        return most >= MORE_DATA * usual
-                ? start + " with up to " + unit + " against a median of " + other + ": that is skew"
-                : start + " with no more data than the others (" + unit + " against " + other
-                        + "): not skew, but a very large record, too little memory per task, or a leak";
     }
 
     private void addGroupByKey() {
@@ -133,7 +186,7 @@ final class Observations {
                 found.add(new Observation(
                         ObservationKind.GROUP_BY_KEY,
                         "stage " + stage.label() + " groups by key; if the groups are only reduced afterwards,"
-                                + " reduceByKey or aggregateByKey moves less",
+                                + " reduceByKey or aggregateByKey shuffles less",
                         0,
                         List.of(stage.stageId())));
             }

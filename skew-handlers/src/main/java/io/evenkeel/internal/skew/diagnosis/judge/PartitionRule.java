@@ -1,6 +1,9 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
 import io.evenkeel.internal.skew.diagnosis.log.Measure;
+import io.evenkeel.internal.skew.diagnosis.plan.OperatorKind;
+import io.evenkeel.internal.skew.diagnosis.plan.PartitionedBy;
+import io.evenkeel.internal.skew.diagnosis.plan.StagePlans;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -9,17 +12,25 @@ final class PartitionRule {
 
     private static final double EMPTY_SHARE = 0.5;
     private static final long FEW_MILLIS = 5_000;
+    private static final long SHORT_FEW_MILLIS = 2_500;
+    private static final double SHORT_FEW_SHARE = 0.4;
     private static final double FEW_SHARE = 0.75;
     private static final long FEW_RECOVERABLE_MILLIS = 1_000;
     private static final int MANY_TASKS = 100;
     private static final int MANY_PER_CORE = 3;
     private static final double MANY_MEDIAN_MILLIS = 100;
     private static final double MANY_OVERHEAD_SHARE = 0.3;
+    private static final int PYTHON_MANY_PER_CORE = 30;
+    private static final double PYTHON_MEDIAN_MILLIS = 300;
     /** A task that reads less than this in less than a second is not worth starting. */
     private static final long TINY_RECORDS = 100;
 
     private static final long TINY_BYTES = 64 << 10;
     private static final long TINY_MILLIS = 1_000;
+
+/** Creating and committing a file takes longer still. */
+private static final long WRITE_FACTOR = 3;
+
     private static final long TINY_RECOVERABLE_MILLIS = 1_000;
     /** How many partial results at most are merged, and how long each takes at least, where merging is what costs. */
     private static final long MERGED_RECORDS = 1_000;
@@ -47,52 +58,51 @@ final class PartitionRule {
         }
         String unit = tasks.recordsUsable() ? Words.count(most) + " records" : Words.bytes(most);
         String text = empty + " of " + tasks.count() + " partitions are empty and the largest has " + unit
-                + (most < least ? ": ratios of so little say nothing" : "; the others are level");
-        long[] filled = new long[Math.toIntExact(tasks.count() - empty)];
-        int next = 0;
-        for (int i = 0; i < data.length; i++) {
-            if (data[i] != 0) {
-                filled[next++] = tasks.durations()[i];
-            }
-        }
-        return Optional.of(new StageFinding(
-                StageClass.EMPTY_PARTITIONS, text, facts.scheduleMillis(), ListSchedule.makespan(filled, cores)));
+                + (most < least ? "" : "; the others are even");
+        return Optional.of(StageFinding.of(StageClass.EMPTY_PARTITIONS, text, facts));
     }
 
     Optional<StageFinding> tooFew() {
-        long before = facts.scheduleMillis();
-        double total = Distribution.of(tasks.durations()).sum();
-        long after = Math.round(total / cores);
-        boolean few = tasks.count() <= FEW_SHARE * cores && before >= FEW_MILLIS;
-        if (!few || before - after < FEW_RECOVERABLE_MILLIS) {
+        long millis = facts.scheduleMillis();
+        long[] even = facts.load().evenWork();
+        int count = Math.max(tasks.count(), facts.stage().declaredTasks());
+        boolean few = count <= FEW_SHARE * cores
+                && !facts.isPartial()
+                && facts.stage().attempt() == 0
+                && (millis >= FEW_MILLIS || runsLong());
+        if (!few
+                || facts.saving(even) < FEW_RECOVERABLE_MILLIS
+                || facts.cluster().isBusy(facts.load().start(), facts.load().end())) {
             return Optional.empty();
         }
-        Optional<StageFinding> merge = merge(before, after);
-        if (merge.isPresent()) {
-            return merge;
-        }
-        String text = Words.plural(tasks.count(), "task") + " for " + Words.plural(cores, "core") + ": "
-                + (cores - tasks.count()) + " had nothing to do for " + Words.time(before)
-                + PartitionWords.reason(facts.plan());
-        return Optional.of(new StageFinding(StageClass.TOO_FEW_TASKS, text, before, after));
-    }
-
-    /** A few partial results, each costly to merge: more partitions would have no more to do than these few records. */
-    private Optional<StageFinding> merge(long before, long after) {
-        boolean shuffled = StageTasks.any(tasks.column(Measure.SHUFFLE_READ_RECORDS));
+        // A few partial results, each expensive to merge, cannot fill more partitions. PySpark's records are batches.
         long records = Arrays.stream(tasks.records()).sum();
-        boolean merges = shuffled
+        boolean merges = count == 1
+                && tasks.readsShuffle()
                 && records > 1
                 && records <= MERGED_RECORDS
-                && Distribution.of(tasks.durations()).sum() >= MERGED_MILLIS * records
-                && tasks.unfinished() == 0;
-        if (!merges || tasks.count() > 1) {
-            return Optional.empty();
-        }
-        String text = "one task reads " + Words.plural(records, "record") + " and takes "
-                + Words.time(Distribution.of(tasks.durations()).sum() / records) + " for each, while "
-                + (cores - 1) + " cores have nothing to do; more partitions would stay empty";
-        return Optional.of(new StageFinding(StageClass.SINGLE_MERGE, text, before, after));
+                && millis >= MERGED_MILLIS * records
+                && tasks.unfinished() == 0
+                && !StagePlans.runsPython(facts.stage())
+                && facts.plan().kind() != OperatorKind.REPARTITION
+                && facts.plan().kind() != OperatorKind.WINDOW
+                && !facts.plan().kind().isJoin()
+                && !facts.plan().operator().contains("Limit")
+                && (!facts.plan().sql() || facts.plan().partitioning().by() == PartitionedBy.SINGLE);
+        String idle = Words.plural(cores - count, "core") + " stayed idle for " + Words.time(millis);
+        String text = merges
+                ? "one task merges " + Words.plural(records, "record") + "; " + idle
+                : Words.plural(count, "task") + " for " + Words.plural(cores, "core") + ": " + idle
+                        + PartitionWords.reason(facts.plan());
+        return Optional.of(
+                StageFinding.of(merges ? StageClass.SINGLE_MERGE : StageClass.TOO_FEW_TASKS, text, facts, even));
+    }
+
+    /** Returns whether a shorter stage is still most of its application, and not slow from a cold JVM alone. */
+    private boolean runsLong() {
+        long longest = Arrays.stream(tasks.column(Measure.RUN_MILLIS)).max().orElse(0);
+        return longest >= SHORT_FEW_MILLIS
+                && longest >= SHORT_FEW_SHARE * facts.cluster().lifeMillis();
     }
 
     Optional<StageFinding> tooMany() {
@@ -102,21 +112,27 @@ final class PartitionRule {
         }
         Distribution durations = Distribution.of(tasks.durations());
         boolean many = tasks.count() >= MANY_TASKS && tasks.count() >= (long) MANY_PER_CORE * cores;
-        if (!many || durations.median() > MANY_MEDIAN_MILLIS) {
+        // The run time of a PySpark task includes the exchange with its worker, which is a fixed cost too.
+        boolean python = facts.runsPython()
+                && tasks.count() >= (long) PYTHON_MANY_PER_CORE * cores
+                && Distribution.of(tasks.bytes()).mean() < DataSkewRule.MIN_BYTES;
+        if (!many || durations.median() > (python ? PYTHON_MEDIAN_MILLIS : MANY_MEDIAN_MILLIS)) {
             return Optional.empty();
         }
-        double work = Distribution.of(tasks.column(Measure.RUN_MILLIS)).sum();
-        double overhead = Math.max(0, durations.sum() - work) / durations.sum();
-        if (!(overhead >= MANY_OVERHEAD_SHARE)) {
+        double fixed = Math.max(
+                Distribution.of(tasks.overhead()).mean(),
+                python ? Math.min(durations.lowerQuartile(), PYTHON_MEDIAN_MILLIS) : 0);
+        double share = fixed / durations.mean();
+        if (!(share >= MANY_OVERHEAD_SHARE)) {
             return Optional.empty();
         }
-        long before = facts.scheduleMillis();
-        double perTask = Math.max(0, durations.sum() - work) / tasks.count();
-        long after = Math.min(before, Math.round(work / cores + MANY_PER_CORE * perTask));
+        long[] work = new long[cores];
+        Arrays.fill(
+                work, Math.round(Math.max(0, durations.sum() - fixed * tasks.count()) / cores + MANY_PER_CORE * fixed));
         String text = Words.plural(tasks.count(), "task") + " of " + Words.time(durations.median()) + " on "
-                + Words.plural(cores, "core") + ": " + Words.percent(overhead)
-                + " of their time is starting and ending them" + PartitionWords.reason(facts.plan());
-        return Optional.of(new StageFinding(StageClass.TOO_MANY_TASKS, text, before, after));
+                + Words.plural(cores, "core") + ": " + Words.percent(Math.min(1, share))
+                + " of their time is the overhead of a task" + PartitionWords.reason(facts.plan());
+        return Optional.of(StageFinding.of(StageClass.TOO_MANY_TASKS, text, facts, work));
     }
 
     /**
@@ -127,13 +143,14 @@ final class PartitionRule {
         Distribution durations = Distribution.of(tasks.durations());
         Distribution records = Distribution.of(tasks.records());
         Distribution bytes = Distribution.of(tasks.bytes());
-        boolean tiny = tasks.reads()
+        boolean writes = StageTasks.any(tasks.column(Measure.OUTPUT_RECORDS));
+boolean tiny = tasks.reads()
                 && tasks.count() >= (long) MANY_PER_CORE * cores
                 && records.sum() > 0
                 && records.mean() < TINY_RECORDS
                 && bytes.mean() < TINY_BYTES
                 && records.max() < DataSkewRule.MIN_RECORDS
-                && durations.median() < TINY_MILLIS
+                && durations.median() < (writes ? WRITE_FACTOR : 1) * TINY_MILLIS
                 && !growsWithData();
         long before = facts.scheduleMillis();
         long after = Math.min(before, Math.round(2 * durations.p95()));
@@ -142,12 +159,12 @@ final class PartitionRule {
         if (!tiny || Math.min(usual, (double) before - after) < TINY_RECOVERABLE_MILLIS) {
             return Optional.empty();
         }
-        boolean writes = StageTasks.any(tasks.column(Measure.OUTPUT_RECORDS));
+        
         String text = Words.plural(tasks.count(), "task") + " read " + Words.count(records.mean())
                 + " records each" + (writes ? " and write a file each" : "") + ": " + Words.time(before) + " on "
-                + Words.plural(cores, "core") + " for what one task does at once"
+                + Words.plural(cores, "core") + " for the work of one task"
                 + PartitionWords.reason(facts.plan());
-        return Optional.of(new StageFinding(StageClass.TOO_MANY_TASKS, text, before, after));
+        return Optional.of(StageFinding.of(StageClass.TOO_MANY_TASKS, text, facts, new long[] {after}));
     }
 
     /** Whether the half of the tasks with more records takes clearly longer than the other. */

@@ -13,13 +13,13 @@ final class PartitionWords {
         int number = plan.partitioning().number();
         return switch (plan.partitioning().by()) {
             case SETTING -> "; the number comes from spark.sql.shuffle.partitions";
-            case ADAPTIVE -> "; adaptive execution merged " + number + " partitions, as they are small";
-            case PROGRAM -> plan.sql() ? "; the program asks for " + number + " by repartition" : "";
-            case COALESCE -> "; coalesce(" + number + ") lets so few tasks also do all that comes before it";
+            case ADAPTIVE -> "; AQE coalesced " + number + " shuffle partitions because they are small";
+            case PROGRAM -> plan.sql() ? "; the program calls repartition(" + number + ")" : "";
+            case COALESCE -> "; coalesce(" + number + ") also limits the tasks of all narrow steps before it";
             case SINGLE -> "; " + single(plan) + " needs all rows in one task";
-            case FILES -> "; the number comes from how the files can be split";
-            case JDBC -> "; a table read through JDBC is one partition unless it is told how to be divided";
-            case CACHE -> "; it has the partitions of the persisted dataset";
+            case FILES -> "; the input files have no more splits";
+            case JDBC -> "; a table read through JDBC is one partition unless partitionColumn is set";
+            case CACHE -> "; the cached dataset has this number of partitions";
             case SOURCE, UNKNOWN -> "";
         };
     }

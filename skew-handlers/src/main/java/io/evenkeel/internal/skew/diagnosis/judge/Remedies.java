@@ -1,35 +1,120 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
+import io.evenkeel.internal.skew.diagnosis.log.FailedTask;
+import io.evenkeel.internal.skew.diagnosis.log.PlanNode;
+import io.evenkeel.internal.skew.diagnosis.plan.JoinText;
+import io.evenkeel.internal.skew.diagnosis.plan.Language;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlans;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Picks the one remedy of a stage: one that works on the operator which the stage ran. Confined to one thread. */
+/** Picks the one remedy that fits a cause and the operator of its stage. Confined to one thread. */
 final class Remedies {
 
-    private final SkewRemedies skewed;
-    private final PartitionRemedies partitions;
-    private final StragglerRemedies stragglers;
+    private static final Pattern TWO_EQUALITIES =
+            Pattern.compile("\\(\\((\\w+) = (\\w+)\\) OR \\((\\w+) = (\\w+)\\)\\)");
+
+    private final RemedyCatalog catalog = new RemedyCatalog();
+    private final Language language;
+    private final SkewAdvice skew;
+    private final PartitionAdvice partitions;
 
     Remedies(ApplicationLog application, StagePlans plans) {
-        this.skewed = new SkewRemedies(
-                new JoinRemedies(application), !application.engineVersion().isEmpty());
-        ExecutorMemory memory = new ExecutorMemory(plans);
-        this.partitions = new PartitionRemedies(plans, memory);
-        this.stragglers = new StragglerRemedies(memory);
+        this.language = plans.language();
+        this.skew = new SkewAdvice(application);
+        this.partitions = new PartitionAdvice(plans);
     }
 
+    /** Returns the remedy for the class of a stage. */
     Optional<Remedy> of(StageFacts facts, StageFinding finding) {
-        long expected = finding.recoverableMillis();
-        return switch (finding.stageClass()) {
-            case DATA_SKEW -> finding.skew().map(skew -> skewed.of(facts, skew, expected));
-            case STRAGGLER -> finding.cause().flatMap(cause -> stragglers.of(cause, facts, expected));
-            case LOCALITY_WAIT -> Optional.of(partitions.locality(facts, expected));
-            case TOO_FEW_TASKS -> Optional.of(partitions.more(facts, expected));
-            case SINGLE_MERGE -> Optional.of(partitions.merge(facts, expected));
-            case TOO_MANY_TASKS -> Optional.of(partitions.fewer(facts, expected));
-            case SPILL -> Optional.of(partitions.spill(facts, expected));
+        Optional<Advice> advice = switch (finding.stageClass()) {
+            case DATA_SKEW ->
+                finding.skew()
+                        .map(found ->
+                                skew.of(facts, found.side(), found.measure().equals("records")));
+            case NESTED_LOOP_JOIN -> Optional.of(nestedLoop(facts));
+            case STRAGGLER -> finding.cause().flatMap(cause -> straggler(cause, facts));
+            case LOCALITY_WAIT -> Optional.of(partitions.locality(facts));
+            case TOO_FEW_TASKS -> Optional.of(partitions.more(facts));
+            case SINGLE_MERGE ->
+                Optional.of(new Advice(facts.plan().sql() ? "work-before-merging" : "merge-in-steps", facts));
+            case TOO_MANY_TASKS -> Optional.of(partitions.fewer(facts));
+            case SPILL -> Optional.of(partitions.spill(facts));
             case EMPTY_PARTITIONS, NONE -> Optional.empty();
         };
+        return advice.map(found -> fill(found, facts, finding.recoverableMillis()));
+    }
+
+    /** Returns the remedy for a cause that is not the class of its stage. */
+    Optional<Remedy> of(FindingKind kind, StageFacts facts, long saving) {
+        if (kind == FindingKind.STRAGGLER) {
+            return Optional.empty(); // speculation has replaced the slow attempts already
+        }
+        boolean memory = kind == FindingKind.GARBAGE_COLLECTION
+                || (kind == FindingKind.FAILED_ATTEMPTS
+                        && facts.stage().failures().stream().anyMatch(FailedTask::outOfMemory));
+        return Optional.of(fill(
+                memory ? partitions.memory("more-memory", facts, 2) : new Advice(kind.key(), facts), facts, saving));
+    }
+
+    /** Returns the remedy for a failure, in a stage or on the driver. */
+    Optional<Remedy> of(Failure failure, Optional<StageFacts> stage) {
+        if (failure.causedBySkew().orElse(false) && stage.isPresent()) {
+            return Optional.of(fill(skew.of(stage.get(), DataSide.READ, false), stage.get(), 0));
+        }
+        return switch (failure.cause()) {
+            case OUT_OF_MEMORY ->
+                stage.map(facts -> fill(partitions.memory("out-of-memory", facts, 2), facts, 0))
+                        .or(() -> Optional.of(general("driver-memory", 0)));
+            case EXECUTOR_LOST, FETCH_FAILURE -> Optional.of(general("executor-lost", 0));
+            case RESULT_TOO_LARGE -> Optional.of(general("result-too-large", 0));
+            case EXCEPTION, CANCELLED, UNKNOWN -> Optional.empty();
+        };
+    }
+
+    /** Returns an entry of the catalog that is about no stage. */
+    Remedy general(String name, long saving) {
+        return catalog.remedy(name, language, false, "", Map.of(), saving);
+    }
+
+    private Remedy fill(Advice advice, StageFacts facts, long saving) {
+        return catalog.remedy(
+                advice.name(), language, facts.plan().sql(), facts.plan().callSite(), advice.values(), saving);
+    }
+
+    private Optional<Advice> straggler(StragglerCause cause, StageFacts facts) {
+        return switch (cause) {
+            case FIRST_WAVE, OVERHEAD -> Optional.empty();
+            case FETCH_WAIT -> Optional.of(new Advice("fetch-wait", facts));
+            case HOST -> Optional.of(new Advice("speculation", facts));
+            case GARBAGE_COLLECTION -> Optional.of(partitions.memory("more-memory", facts, 2));
+            case LOCALITY -> Optional.of(new Advice("persist-on-disk", facts));
+            case EXPENSIVE_ROWS -> Optional.of(new Advice("expensive-rows", facts));
+            case UNKNOWN ->
+                Optional.of(new Advice(
+                        facts.runsPython()
+                                ? "expensive-rows"
+                                : facts.plan().kind().isJoin() && !facts.plan().sql() ? "count-pairs" : "thread-dump",
+                        facts));
+        };
+    }
+
+    private static Advice nestedLoop(StageFacts facts) {
+        JoinText join = JoinText.of(
+                NestedLoopRule.join(facts.plan()).map(PlanNode::text).orElse(""));
+        Matcher or = TWO_EQUALITIES.matcher(join.condition());
+        if (!or.matches() || !(join.type().equals("Inner") || join.type().equals("Cross"))) {
+            return new Advice("add-equality", facts);
+        }
+        return new Advice("union-of-joins", facts)
+                .with("first", equality(or.group(1), or.group(2)))
+                .with("second", equality(or.group(3), or.group(4)));
+    }
+
+    private static String equality(String one, String other) {
+        return one.equals(other) ? "a." + one + " = b." + other : one + " = " + other;
     }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
+import io.evenkeel.internal.skew.diagnosis.plan.Language;
 import java.util.List;
 
 /**
@@ -7,9 +8,12 @@ import java.util.List;
  *
  * @param kind what it changes
  * @param title the change in one line
+ * @param warning how it changes the results; empty if it keeps them
+ * @param language of the job
+ * @param code in that language; empty if there is none
  * @param reason why it helps here
- * @param expectedMillis how much of the application's time it can save at most; 0 if the log can't tell
- * @param engineCode the call in our dataset API; empty if it is the same as for Spark or there is none
+ * @param expectedMillis what the replay saves without the cause; 0 if the log does not show it
+ * @param engineCode the call in Evenkeel's API; empty if there is none
  * @param rddCode the call in Spark's RDD API; empty if there is none
  * @param sqlCode statement or settings for Spark SQL; empty if there is none
  * @param limits what it can't do, and advice that would do harm here
@@ -17,6 +21,9 @@ import java.util.List;
 public record Remedy(
         RemedyKind kind,
         String title,
+        String warning,
+        Language language,
+        String code,
         String reason,
         long expectedMillis,
         String engineCode,
@@ -26,8 +33,11 @@ public record Remedy(
 
     /** Copies the limits. */
     public Remedy {
-        assert rddCode.isEmpty() || kind.codes().contains(RemedyKind.Code.RDD) : kind;
-        assert sqlCode.isEmpty() || kind.codes().contains(RemedyKind.Code.SQL) : kind;
+
         limits = List.copyOf(limits);
+    }
+
+    Remedy withSaving(long millis) {
+        return new Remedy(kind, title, warning, language, code, reason, millis, engineCode, rddCode, sqlCode, limits);
     }
 }

@@ -39,7 +39,12 @@ public enum RemedyKind {
     KEEP_ON_DISK(Code.RDD),
     WAIT_LESS(Code.RDD),
     COPY_SLOW_TASKS(Code.RDD),
-    LOOK_INSIDE(Code.RDD);
+    LOOK_INSIDE(Code.RDD),
+    /** The following two are run by the PySpark remedy tests. */
+    PERSIST,
+    EQUI_JOIN,
+    /** Advice without code. */
+    INVESTIGATE;
 
     @SuppressWarnings("ImmutableEnumChecker") // Set.of can't be changed
     private final Set<Code> codes;

@@ -1,10 +1,11 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
-import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
-import io.evenkeel.internal.skew.diagnosis.log.Measure;
 import io.evenkeel.internal.skew.diagnosis.log.RddInfo;
 import io.evenkeel.internal.skew.diagnosis.log.StageLog;
+import io.evenkeel.internal.skew.diagnosis.plan.StagePlans;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,133 +13,123 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
-/** Finds datasets of RDD programs that several stages computed, and large files that several stages read. Stateless. */
+/**
+ * Finds RDDs that several stages computed. The log has no time per RDD, so a saving is claimed only if a stage does little but
+ * compute the shared RDD, or if the stages are so alike that the shared part probably is most of each. Stateless.
+ */
 final class RepeatedDatasets {
 
-    private static final long MIN_SOURCE_BYTES = 32 << 20;
-    private static final long MIN_RECOMPUTED_MILLIS = 1_000;
-    private static final int MAX_OF_A_KIND = 5;
+    private static final long MIN_MILLIS = 1_000;
 
-    private final Map<Long, StageVerdict> verdicts = new HashMap<>();
-    private final List<StageLog> stages = new ArrayList<>();
-    private final List<Observation> found = new ArrayList<>();
+    /** The shortest task of one stage over that of another, from which on the two are alike. */
+    private static final double ALIKE = 0.75;
 
-    private RepeatedDatasets(ApplicationLog application, List<StageVerdict> verdicts) {
-        for (StageVerdict verdict : verdicts) {
-            if (verdict.attempt() == 0 && !verdict.plan().streaming()) {
-                this.verdicts.put((long) verdict.stageId(), verdict);
-            }
-        }
-        for (StageLog stage : application.stages()) {
-            if (stage.attempt() == 0 && this.verdicts.containsKey((long) stage.id())) {
-                stages.add(stage);
-            }
-        }
-    }
+    /** Shorter Python tasks are alike because of their fixed overhead. */
+    private static final long MIN_PYTHON_TASK_MILLIS = 500;
 
-    static List<Observation> find(ApplicationLog application, List<StageVerdict> verdicts) {
-        RepeatedDatasets datasets = new RepeatedDatasets(application, verdicts);
-        datasets.addRecomputed();
-        datasets.addSourcesReadTwice();
-        return datasets.found;
-    }
+    private static final Set<String> CHEAP =
+            Set.of("filter", "keys", "values", "keyBy", "sample", "sortByKey", "sortBy", "saveAsTextFile");
 
-    private Optional<StageVerdict> verdict(StageLog stage) {
-        return Optional.ofNullable(verdicts.get((long) stage.id()));
-    }
+    private RepeatedDatasets() {}
 
-    private long millis(StageLog stage) {
-        return verdict(stage).map(StageVerdict::millis).orElse(0L);
-    }
-
-    private void addSourcesReadTwice() {
-        Map<String, TreeSet<Integer>> stagesOf = new LinkedHashMap<>();
-        Map<String, Long> millisOf = new LinkedHashMap<>();
-        for (StageLog stage : stages) {
-            boolean isSaid = found.stream().anyMatch(each -> each.stages().contains(stage.id()));
-            if (isSaid || StageTasks.of(stage).sum(Measure.INPUT_BYTES) < MIN_SOURCE_BYTES) {
-                continue;
-            }
-            for (String source : sources(stage)) {
-                stagesOf.computeIfAbsent(source, key -> new TreeSet<>()).add(stage.id());
-                millisOf.merge(source, millis(stage), Math::max);
-            }
-        }
-        int said = 0;
-        for (Map.Entry<String, TreeSet<Integer>> entry : stagesOf.entrySet()) {
-            if (entry.getValue().size() > 1 && said++ < MAX_OF_A_KIND) {
-                String text = entry.getKey() + " is read by " + entry.getValue().size()
-                        + " stages; read it once and persist what they share";
-                found.add(new Observation(
-                        ObservationKind.SOURCE_READ_TWICE,
-                        text,
-                        millisOf.getOrDefault(entry.getKey(), 0L),
-                        List.copyOf(entry.getValue())));
-            }
-        }
-    }
-
-    /** Files that a stage reads: named by the RDDs of a file, or by the scans of a SQL query. */
-    private Set<String> sources(StageLog stage) {
-        TreeSet<String> sources = new TreeSet<>();
-        if (stage.rdds().stream().anyMatch(RddInfo::persisted)) {
-            return sources;
-        }
-        for (RddInfo rdd : stage.rdds()) {
-            if (rdd.parents().isEmpty() && rdd.name().contains("/")) {
-                sources.add(rdd.name());
-            }
-        }
-        verdict(stage).ifPresent(verdict -> verdict.plan().files().forEach(sources::add));
-        return sources;
-    }
-
-    /** Datasets that several stages computed, each named as near to its end as possible. */
-    private void addRecomputed() {
-        Map<Integer, List<StageLog>> stagesOf = new LinkedHashMap<>();
-        Map<Integer, RddInfo> infos = new LinkedHashMap<>();
-        Set<Integer> kept = new HashSet<>();
-        for (StageLog stage : stages) {
-            // Work that queries repeat shows in their plans; a sample before a sort is none.
-            boolean isQuery = verdict(stage).map(found -> found.plan().sql()).orElse(false);
-            for (RddInfo rdd : isQuery ? List.<RddInfo>of() : computed(stage, kept)) {
+    static List<Repeat> find(List<JudgedStage> stages) {
+        Map<Integer, List<JudgedStage>> stagesOf = new TreeMap<>();
+        Set<Integer> cached = new HashSet<>();
+        for (JudgedStage stage : stages) {
+            StageVerdict verdict = stage.verdict();
+            // Work that queries repeat shows in their plans.
+            boolean counts = !verdict.plan().sql()
+                    && !verdict.plan().streaming()
+                    && verdict.attempt() == 0
+                    && stage.facts().stage().succeeded()
+                    && !stage.facts().isPartial();
+            for (RddInfo rdd : counts ? computed(stage.facts().stage(), cached) : List.<RddInfo>of()) {
                 stagesOf.computeIfAbsent(rdd.id(), key -> new ArrayList<>()).add(stage);
-                infos.put(rdd.id(), rdd);
             }
-            stage.rdds().stream().filter(RddInfo::persisted).forEach(rdd -> kept.add(rdd.id()));
+            rdds(stage).stream().filter(RddInfo::persisted).forEach(rdd -> cached.add(rdd.id()));
         }
-        Map<List<Integer>, RddInfo> shared = new LinkedHashMap<>();
-        for (Map.Entry<Integer, List<StageLog>> entry : stagesOf.entrySet()) {
-            RddInfo rdd = infos.get(entry.getKey());
-            List<Integer> ids =
-                    entry.getValue().stream().map(StageLog::id).distinct().toList();
-            if (rdd != null && ids.size() > 1) {
-                shared.merge(ids, rdd, (one, other) -> one.id() > other.id() ? one : other);
+        // The last RDD that a set of stages shares stands for those before it.
+        Map<List<Integer>, Integer> shared = new LinkedHashMap<>();
+        stagesOf.forEach((rdd, users) -> {
+            if (users.size() > 1
+                    && users.stream()
+                                    .filter(stage -> stage.verdict().millis() >= MIN_MILLIS)
+                                    .count()
+                            > 1) {
+                shared.put(
+                        users.stream().map(stage -> stage.verdict().stageId()).toList(), rdd);
             }
-        }
-        int said = 0;
-        for (Map.Entry<List<Integer>, RddInfo> entry : shared.entrySet()) {
-            RddInfo rdd = entry.getValue();
-            long cost = repeatedMillis(stagesOf.getOrDefault(rdd.id(), List.of()));
-            if (cost >= MIN_RECOMPUTED_MILLIS && said++ < MAX_OF_A_KIND) {
-                String name = rdd.operator().isEmpty() ? rdd.name() : rdd.operator();
-                String text = "the dataset of " + name + (rdd.callSite().isEmpty() ? "" : " (" + rdd.callSite() + ")")
-                        + " is computed again in each of " + entry.getKey().size() + " stages ("
-                        + Words.list(entry.getKey()) + "); persist it before the first";
-                found.add(new Observation(ObservationKind.RECOMPUTED, text, cost, entry.getKey()));
-            }
-        }
+        });
+        return shared.values().stream()
+                .flatMap(rdd -> repeat(rdd, stagesOf.getOrDefault(rdd, List.of())).stream())
+                .toList();
     }
 
-    /** The datasets that a stage worked out: not those from which a dataset was made that had been kept. */
-    private static List<RddInfo> computed(StageLog stage, Set<Integer> kept) {
+    private static Optional<Repeat> repeat(int id, List<JudgedStage> stages) {
+        List<RddInfo> lineage =
+                rdds(stages.get(0)).stream().filter(rdd -> rdd.id() <= id).toList();
+        RddInfo rdd = Collections.max(lineage, Comparator.comparingInt(RddInfo::id));
+        boolean python = stages.stream()
+                .allMatch(stage -> StagePlans.runsPython(stage.facts().stage()));
+        String source =
+                Collections.min(lineage, Comparator.comparingInt(RddInfo::id)).operator();
+        boolean sharesFunction = lineage.stream()
+                .anyMatch(each -> each.name().equals("PythonRDD")
+                        || (!python
+                                && !each.parents().isEmpty()
+                                && each.name().startsWith("MapPartitions")
+                                && !each.operator().equals(source)));
+        String name = (rdd.operator().isEmpty() ? rdd.name() : rdd.operator()) + Headline.inParentheses(rdd.callSite());
+        String users = Words.stages(
+                stages.stream().map(stage -> stage.verdict().stageId()).toList());
+        String text = users + " each compute the RDD of " + name;
+        if (sharesFunction && stages.stream().anyMatch(stage -> !runsAction(stage) && addsLittle(stage, id))) {
+            return Optional.of(Repeat.measured(stages, text));
+        }
+        boolean alike = stages.stream().noneMatch(RepeatedDatasets::runsAction) && areAlike(stages, python);
+        if (alike && (sharesFunction || python)) {
+            // PySpark fuses its functions into one new RDD per action, so the log shows only their common source.
+            return Optional.of(Repeat.measured(
+                    stages,
+                    users + " start from " + name + " and take equally long, so they probably repeat the same work"));
+        }
+        return sharesFunction
+                ? Optional.of(new Repeat(stages, text + "; the log does not show its part of their time", Map.of()))
+                : Optional.empty();
+    }
+
+    /** Returns whether the action itself is a function that may take all the time. */
+    private static boolean runsAction(JudgedStage stage) {
+        return stage.verdict().name().startsWith("foreach");
+    }
+
+    private static boolean addsLittle(JudgedStage stage, int shared) {
+        return rdds(stage).stream().allMatch(rdd -> rdd.id() <= shared || CHEAP.contains(rdd.operator()));
+    }
+
+    private static boolean areAlike(List<JudgedStage> stages, boolean python) {
+        double[] shortest = stages.stream()
+                .mapToDouble(stage -> stage.verdict().durations().min())
+                .sorted()
+                .toArray();
+        // The first stage may also have started the workers.
+        double longest = shortest[shortest.length > 2 ? shortest.length - 2 : 1];
+        return shortest[0] >= ALIKE * longest && (!python || shortest[0] >= MIN_PYTHON_TASK_MILLIS);
+    }
+
+    private static List<RddInfo> rdds(JudgedStage stage) {
+        return stage.facts().stage().rdds();
+    }
+
+    /** Returns the RDDs that a stage computed: not those before an RDD that an earlier stage had cached. */
+    private static List<RddInfo> computed(StageLog stage, Set<Integer> cached) {
         Map<Integer, RddInfo> byId = new HashMap<>();
         stage.rdds().forEach(rdd -> byId.put(rdd.id(), rdd));
         Set<Integer> read = new HashSet<>();
         List<Integer> open =
-                new ArrayList<>(byId.keySet().stream().filter(kept::contains).toList());
+                new ArrayList<>(byId.keySet().stream().filter(cached::contains).toList());
         while (!open.isEmpty()) {
             RddInfo rdd = byId.get(open.remove(open.size() - 1));
             if (rdd != null && read.add(rdd.id())) {
@@ -148,16 +139,5 @@ final class RepeatedDatasets {
         return stage.rdds().stream()
                 .filter(rdd -> !read.contains(rdd.id()) && !rdd.persisted())
                 .toList();
-    }
-
-    /** All but the longest could have read what that one computed. */
-    private long repeatedMillis(List<StageLog> repeated) {
-        long sum = 0;
-        long longest = 0;
-        for (StageLog stage : repeated) {
-            sum += millis(stage);
-            longest = Math.max(longest, millis(stage));
-        }
-        return sum - longest;
     }
 }

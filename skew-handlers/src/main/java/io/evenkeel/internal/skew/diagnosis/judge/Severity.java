@@ -3,11 +3,11 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 /** How much of an application's time its findings cost; what {@code --fail-on} compares. */
 public enum Severity {
     NONE("none"),
-    /** There is a finding. */
+    /** There is a finding, or a stage has a class. */
     MINOR("minor"),
-    /** At least 5 % of the time, and half a second, could be saved. */
+    /** At least 5 % of the time, and half a second, could be saved; or a job failed or did not finish. */
     MODERATE("moderate"),
-    /** At least 20 % of the time, and a second, could be saved. */
+    /** At least 20 % of the time, and a second, could be saved; or the application failed or was killed. */
     SEVERE("severe");
 
     private static final double MODERATE_SHARE = 0.05;
@@ -32,6 +32,10 @@ public enum Severity {
             return MODERATE;
         }
         return MINOR;
+    }
+
+    Severity atLeast(Severity other) {
+        return compareTo(other) >= 0 ? this : other;
     }
 
     public String key() {

@@ -48,10 +48,14 @@ final class Shuffles {
      * task that never started may have had a part.
      */
     static StageTasks.Left left(ApplicationLog application, StageLog stage, StagePlan plan) {
-        boolean allStarted = StageTasks.of(stage).count() == stage.declaredTasks();
-        if (stage.succeeded() || !allStarted) {
+        if (stage.succeeded() || StageTasks.of(stage).count() != stage.declaredTasks()) {
             return new StageTasks.Left(0, 0);
         }
+        return total(application, stage, plan);
+    }
+
+    /** Returns the size of the shuffles that a stage reads; zeros if the log lacks one. */
+    static StageTasks.Left total(ApplicationLog application, StageLog stage, StagePlan plan) {
         List<Long> ofPlan = written(application, plan, "shuffle records written");
         if (!ofPlan.isEmpty()) {
             long all = ofPlan.stream().mapToLong(Long::longValue).sum();

@@ -4,14 +4,16 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 public enum StageClass {
     /** Some tasks have far more bytes or records than the others. */
     DATA_SKEW("data-skew", "data skew"),
+    /** A join compares every row with every row. */
+    NESTED_LOOP_JOIN("nested-loop-join", "nested loop join"),
     /** Some tasks take far longer over no more data. */
     STRAGGLER("straggler", "straggler"),
     /** Cores stand idle because tasks wait for the executor that has their data. */
-    LOCALITY_WAIT("locality-wait", "waiting for locality"),
+    LOCALITY_WAIT("locality-wait", "locality wait"),
     /** Cores stand idle because the stage has too few tasks. */
     TOO_FEW_TASKS("too-few-tasks", "too few tasks"),
     /** One task merges the partial results of all others; more tasks would have nothing to do. */
-    SINGLE_MERGE("single-merge", "merging in one task"),
+    SINGLE_MERGE("single-merge", "single-task merge"),
     /** Starting tasks costs more than their work. */
     TOO_MANY_TASKS("too-many-tasks", "too many tasks"),
     /** Tasks write what doesn't fit their memory to disk. */

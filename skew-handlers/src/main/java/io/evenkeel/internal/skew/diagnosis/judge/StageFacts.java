@@ -1,17 +1,59 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
+import io.evenkeel.internal.skew.diagnosis.log.RddInfo;
 import io.evenkeel.internal.skew.diagnosis.log.StageLog;
+import io.evenkeel.internal.skew.diagnosis.plan.Language;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
+import io.evenkeel.internal.skew.diagnosis.plan.StagePlans;
+import io.evenkeel.internal.skew.diagnosis.replay.StageLoad;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * All that a verdict on a stage rests on.
  *
  * @param cores how many tasks could run at once
+ * @param hotKeys of the shuffles that it reads, if the log has them
+ * @param language of the application
  */
-record StageFacts(StageLog stage, StagePlan plan, StageTasks tasks, int cores, Cluster cluster) {
+record StageFacts(
+        StageLog stage,
+        StagePlan plan,
+        StageTasks tasks,
+        int cores,
+        Cluster cluster,
+        StageLoad load,
+        List<HotKey> hotKeys,
+        Language language) {
 
-    /** How long the tasks take on the cores there were. */
+    /** Returns how long the stage takes in the replay. */
     long scheduleMillis() {
-        return ListSchedule.makespan(tasks.durations(), cores);
+        return load.millisAlone();
+    }
+
+    /** Returns how much shorter the stage is with other tasks. */
+    long saving(long[] work) {
+        return scheduleMillis() - load.withWork(work).millisAlone();
+    }
+
+    /** Returns whether it ran only some partitions of its RDD, as first, take, show and retried stages do. */
+    boolean isPartial() {
+        return isPartial(stage);
+    }
+
+    static boolean isPartial(StageLog stage) {
+        return stage.declaredTasks() > 0
+                && stage.rdds().stream()
+                        .max(Comparator.comparingInt(RddInfo::id))
+                        .filter(last -> last.partitions() > stage.declaredTasks())
+                        .isPresent();
+    }
+
+    /** Returns whether Python workers do part of its work; the log has no CPU time of these. */
+    boolean runsPython() {
+        return StagePlans.runsPython(stage)
+                || Stream.of("Python", "InPandas", "InArrow")
+                        .anyMatch(word -> plan.node(word).isPresent());
     }
 }

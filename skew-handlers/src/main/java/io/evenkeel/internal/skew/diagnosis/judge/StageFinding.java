@@ -1,29 +1,44 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
+import io.evenkeel.internal.skew.diagnosis.replay.StageLoad;
 import java.util.Optional;
 
-/** The class of a stage with its reason, before it is joined with the rest of what is said about the stage. */
+/**
+ * The class of a stage with its reason.
+ *
+ * @param before the stage as it ran
+ * @param after the stage without the cause
+ */
 record StageFinding(
         StageClass stageClass,
         String explanation,
-        long beforeMillis,
-        long afterMillis,
+        StageLoad before,
+        StageLoad after,
         Optional<DataSkew> skew,
         Optional<StragglerCause> cause) {
 
-    StageFinding(StageClass stageClass, String explanation, long beforeMillis, long afterMillis) {
-        this(stageClass, explanation, beforeMillis, afterMillis, Optional.empty(), Optional.empty());
+    /** Returns a finding whose cause is removed by replacing the tasks of the stage. */
+    static StageFinding of(StageClass stageClass, String explanation, StageFacts facts, long[] work) {
+        return new StageFinding(
+                stageClass, explanation, facts.load(), facts.load().withWork(work), Optional.empty(), Optional.empty());
+    }
+
+    /** Returns a finding without a saving. */
+    static StageFinding of(StageClass stageClass, String explanation, StageFacts facts) {
+        return new StageFinding(
+                stageClass, explanation, facts.load(), facts.load(), Optional.empty(), Optional.empty());
     }
 
     StageFinding with(DataSkew found) {
-        return new StageFinding(stageClass, explanation, beforeMillis, afterMillis, Optional.of(found), cause);
+        return new StageFinding(stageClass, explanation, before, after, Optional.of(found), cause);
     }
 
     StageFinding with(StragglerCause found) {
-        return new StageFinding(stageClass, explanation, beforeMillis, afterMillis, skew, Optional.of(found));
+        return new StageFinding(stageClass, explanation, before, after, skew, Optional.of(found));
     }
 
+    /** Returns how much shorter the stage alone would be. */
     long recoverableMillis() {
-        return Math.max(0, beforeMillis - afterMillis);
+        return Math.max(0, before.millisAlone() - after.millisAlone());
     }
 }

@@ -3,14 +3,14 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.log.Measure;
 import io.evenkeel.internal.skew.diagnosis.log.StageLog;
-import io.evenkeel.internal.skew.diagnosis.log.TaskOutcome;
+import io.evenkeel.internal.skew.diagnosis.plan.PartitionedBy;
+import io.evenkeel.internal.skew.diagnosis.plan.Partitioning;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides what is wrong with one stage. The first of these that holds is its class: data skew, waiting for locality, empty
- * partitions, spill, straggler, too few tasks, too many tasks. Confined to one thread.
+ * Decides what is wrong with one stage. The first of these that holds is its class: nested loop join, data skew,
+ * locality wait, empty partitions, spill, straggler, too few tasks, too many tasks. Confined to one thread.
  */
 final class StageJudge {
 
@@ -21,7 +21,7 @@ final class StageJudge {
     private final StageLog stage;
     private final StageFacts facts;
     private final StageTasks tasks;
-    private final int cores;
+
     private final ApplicationLog application;
 
     StageJudge(ApplicationLog application, StageFacts facts) {
@@ -29,16 +29,17 @@ final class StageJudge {
         this.facts = facts;
         this.stage = facts.stage();
         this.tasks = facts.tasks();
-        this.cores = facts.cores();
     }
 
     StageFinding judge() {
         if (tasks.count() == 0) {
-            return new StageFinding(StageClass.NONE, noneSucceeded(), 0, 0);
+            return none();
         }
-        Optional<DataSkew> skew = DataSkewRule.find(tasks, cores);
-        if (skew.isPresent()) {
-            return dataSkew(skew.get());
+        DataSkewRule data = new DataSkewRule(facts);
+        Optional<StageFinding> first =
+                NestedLoopRule.find(facts, application).or(() -> data.find().map(this::dataSkew));
+        if (first.isPresent()) {
+            return first.get();
         }
         PartitionRule partitions = new PartitionRule(facts);
         Optional<StageFinding> many = partitions.tooMany();
@@ -47,96 +48,56 @@ final class StageJudge {
             return waiting.get();
         }
         Optional<Straggler> straggler = StragglerRule.find(facts);
+        long straggling = straggler.map(found -> facts.saving(found.work())).orElse(0L);
         Optional<StageFinding> empty = partitions.empty();
-        boolean worthMore = straggler.isPresent()
-                && straggler.get().beforeMillis() - straggler.get().afterMillis() >= STRAGGLER_BEFORE_EMPTY_MILLIS;
-        if (empty.isPresent() && !worthMore) {
+        if (empty.isPresent() && straggling < STRAGGLER_BEFORE_EMPTY_MILLIS) {
             return many.filter(finding -> finding.recoverableMillis() >= STRAGGLER_BEFORE_EMPTY_MILLIS)
                     .orElse(empty.get());
         }
+        Optional<StageFinding> few = partitions.tooFew();
         Optional<StageFinding> spill = spill();
         if (spill.isPresent()) {
-            return spill.get();
+            return few.orElse(spill.get());
         }
-        boolean byStarting = straggler.isPresent() && straggler.get().cause() == StragglerCause.OVERHEAD;
-        boolean moreByNumber = straggler.isPresent()
-                && many.map(StageFinding::recoverableMillis).orElse(0L)
-                        > straggler.get().beforeMillis() - straggler.get().afterMillis();
-        if (straggler.isPresent() && !moreByNumber && !(byStarting && many.isPresent())) {
-            Optional<DataSkew> little =
-                    straggler.get().cause() == StragglerCause.UNKNOWN ? hiddenSkew() : Optional.empty();
-            if (little.isPresent()) {
-                return dataSkew(little.get());
+        if (straggler.isPresent()) {
+            StragglerCause cause = straggler.get().cause();
+            boolean byNumber = many.isPresent()
+                    && (cause == StragglerCause.OVERHEAD
+                            || cause == StragglerCause.FIRST_WAVE
+                            || many.get().recoverableMillis() > straggling);
+            if (!byNumber) {
+                boolean unexplained = cause == StragglerCause.UNKNOWN || cause == StragglerCause.EXPENSIVE_ROWS;
+                return (unexplained ? data.findHidden() : Optional.<DataSkew>empty())
+                        .map(this::dataSkew)
+                        .orElseGet(() -> straggler(straggler.get()));
             }
-            return straggler(straggler.get());
         }
-        return partitions.tooFew().or(() -> many).orElseGet(this::none);
-    }
-
-    /** Skew that shows only once it is known that no wait explains the time. */
-    private Optional<DataSkew> hiddenSkew() {
-        boolean countsPairs = StageTasks.any(tasks.column(Measure.MADE_RECORDS));
-        return DataSkewRule.findInLittle(tasks, cores)
-                .or(() -> DataSkewRule.findBehindFilter(tasks, cores))
-                .or(() -> facts.plan().kind().isJoin() && !countsPairs
-                        ? DataSkewRule.findPairs(tasks, cores)
-                        : Optional.empty());
-    }
-
-    private String noneSucceeded() {
-        int failed = stage.count(TaskOutcome.FAILED);
-        return "no task succeeded; " + Words.plural(failed, "attempt") + " failed";
+        return few.or(() -> many).orElseGet(this::none);
     }
 
     private StageFinding dataSkew(DataSkew skew) {
         boolean records = skew.measure().equals("records");
+        Partitioning partitioning = facts.plan().partitioning();
+        boolean coalesced = partitioning.by() == PartitionedBy.ADAPTIVE && partitioning.number() > tasks.count();
+        int partitions = coalesced ? partitioning.number() : tasks.count();
+        String task = "task " + tasks.table().index(tasks.row(skew.task()));
         String most = records ? Words.count(skew.most()) + " records" : Words.bytes(skew.most());
-        String others = records ? Words.count(skew.usual()) : Words.bytes(skew.usual());
-        String what = "task " + skew.heaviest() + " " + skew.side().verb() + " " + most;
-        if (!hasEnded(skew.heaviest())) {
-            what = "task " + skew.heaviest() + " had run for " + Words.time(longestUnfinished())
-                    + " and had not ended; the others left " + most + " for it";
-        }
-        String text = what + " against a " + skew.usualName() + " of " + others + " (" + Words.ratio(skew.ratio())
-                + "), " + Words.percent(skew.share()) + " of all"
-                + (skew.heavyTasks() > 1 ? "; " + skew.heavyTasks() + " tasks have at least twice the usual" : "")
-                + keys(skew)
-                + (skew.side() == DataSide.PAIRED
-                        ? "; a join makes a row of each pair of equal keys, which the log does not count"
-                        : "");
-        return new StageFinding(
-                        StageClass.DATA_SKEW,
-                        text,
-                        facts.scheduleMillis(),
-                        ListSchedule.levelled(tasks.durations(), cores))
+        String time = Words.time(tasks.durations()[skew.task()]);
+        double even = skew.total() / partitions;
+        long empty = Arrays.stream(tasks.records()).filter(value -> value == 0).count();
+        String text = (tasks.hasEnded(skew.task())
+                        ? task + " " + skew.side().verb() + " " + most + " in " + time
+                        : task + " had not finished after " + time + "; the other tasks left " + most + " for it")
+                + ", " + Words.percent(skew.most() / skew.total()) + " of the stage; an even share of "
+                + Words.plural(partitions, "partition")
+                + " is " + (records ? Words.count(even) : Words.bytes(even))
+                + (coalesced ? "; AQE coalesced the partitions into " + Words.plural(tasks.count(), "task") : "")
+                + (empty > 0 && skew.side() == DataSide.READ && tasks.recordsUsable()
+                        ? "; " + Words.plural(empty, "task") + " read nothing"
+                        : "")
+                + (skew.side() == DataSide.PAIRED ? "; the log does not count the output of an RDD join" : "");
+        return StageFinding.of(StageClass.DATA_SKEW, text, facts, facts.load().evenWork())
                 .with(skew);
-    }
-
-    /** By which columns the rows were divided, if a shuffle did it. */
-    private String keys(DataSkew skew) {
-        List<String> columns = facts.plan().partitioning().keys();
-        String keys = String.join(", ", columns);
-        boolean shuffled = StageTasks.any(tasks.column(Measure.SHUFFLE_READ_RECORDS));
-        return keys.isEmpty() || !shuffled || skew.side() == DataSide.WRITTEN
-                ? ""
-                : (columns.size() == 1 ? "; the key column is " : "; the key columns are ") + keys;
-    }
-
-    private boolean hasEnded(int partition) {
-        for (int i = 0; i < tasks.count(); i++) {
-            if (tasks.table().index(tasks.row(i)) == partition) {
-                return tasks.hasEnded(i);
-            }
-        }
-        return true;
-    }
-
-    private long longestUnfinished() {
-        long longest = 0;
-        for (int i = 0; i < tasks.count(); i++) {
-            longest = tasks.hasEnded(i) ? longest : Math.max(longest, tasks.durations()[i]);
-        }
-        return longest;
     }
 
     private StageFinding straggler(Straggler straggler) {
@@ -148,25 +109,33 @@ final class StageJudge {
                                 .get(straggler.executorNumber().getAsInt())
                                 .id()
                 : "";
-        String running = tasks.unfinished() == 0
-                ? ""
-                : "; " + Words.plural(tasks.unfinished(), "task") + " had not ended after "
-                        + Words.time(longestUnfinished());
-        String text = Words.plural(straggler.slowTasks(), "task") + where + " took up to "
-                + Words.time(durations.max()) + " against a median of " + Words.time(durations.median())
-                + " over no more data: " + straggler.cause().explanation() + running
+        String text = Words.plural(straggler.slowTasks(), "task") + where + " took up to " + Words.time(durations.max())
+                + " against a median of " + Words.time(durations.median()) + ": "
+                + straggler.cause().explanation() + cpu(straggler.cause())
+                + (tasks.unfinished() == 0 ? "" : "; " + Words.plural(tasks.unfinished(), "task") + " had not finished")
                 + (stage.speculative() > 0 ? "; " + copies(stage.speculative(), stage.speculativeWins()) : "");
-        return new StageFinding(StageClass.STRAGGLER, text, straggler.beforeMillis(), straggler.afterMillis())
+        return StageFinding.of(StageClass.STRAGGLER, text, facts, straggler.work())
                 .with(straggler.cause());
+    }
+
+    private String cpu(StragglerCause cause) {
+        Distribution cpu = Distribution.of(tasks.column(row -> tasks.table().get(row, Measure.CPU_NANOS) / 1_000_000));
+        if (cause == StragglerCause.UNKNOWN && facts.runsPython()) {
+            return "; the log has no CPU time of Python workers";
+        }
+        boolean relevant = cause == StragglerCause.UNKNOWN || cause == StragglerCause.EXPENSIVE_ROWS;
+        return relevant && cpu.max() > 0 && tasks.unfinished() == 0
+                ? "; executor CPU time is up to " + Words.time(cpu.max()) + " against a median of "
+                        + Words.time(cpu.median())
+                : "";
     }
 
     private static String copies(int count, int wins) {
         if (count == 1) {
-            return "a speculative copy was launched against it, and "
-                    + (wins == 1 ? "ended first" : "did not end before it");
+            return "a speculative copy " + (wins == 1 ? "finished first" : "did not finish first");
         }
         return count + " speculative copies were launched, of which " + (wins == 0 ? "none" : Integer.toString(wins))
-                + " ended first";
+                + " finished first";
     }
 
     private Optional<StageFinding> spill() {
@@ -178,19 +147,23 @@ final class StageJudge {
         long spilling = Arrays.stream(tasks.column(Measure.DISK_SPILL_BYTES))
                 .filter(bytes -> bytes > 0)
                 .count();
-        String text = spilling + " of " + tasks.count() + " tasks wrote " + Words.bytes(spilled)
-                + " to disk because their data did not fit into memory; the log can't tell the time it took";
-        long before = facts.scheduleMillis();
-        return Optional.of(new StageFinding(StageClass.SPILL, text, before, before));
+        String text = spilling + " of " + tasks.count() + " tasks spilled " + Words.bytes(spilled)
+                + " to disk; the log does not record how long that took";
+        return Optional.of(StageFinding.of(StageClass.SPILL, text, facts));
     }
 
     private StageFinding none() {
-        long before = facts.scheduleMillis();
-        boolean few = tasks.count() < DataSkewRule.MIN_TASKS;
-        Distribution durations = Distribution.of(tasks.durations());
-        String text = few
-                ? Words.plural(tasks.count(), "task") + ": too few for a verdict"
-                : "level: the longest task takes " + Words.ratio(durations.maxOverMedian()) + " the median";
-        return new StageFinding(StageClass.NONE, text, before, before);
+        String text;
+        if (!stage.failureReason().isEmpty()) {
+            text = "aborted after " + tasks.count() + " of " + Words.plural(stage.declaredTasks(), "task");
+        } else if (facts.isPartial() && stage.attempt() == 0) {
+            text = "runs only the partitions that first, take or show needs";
+        } else if (tasks.count() < DataSkewRule.MIN_TASKS) {
+            text = Words.plural(tasks.count(), "task") + " finished";
+        } else {
+            text = "the longest task takes "
+                    + Words.ratio(Distribution.of(tasks.durations()).maxOverMedian()) + " the median";
+        }
+        return StageFinding.of(StageClass.NONE, text, facts);
     }
 }

@@ -5,6 +5,7 @@ import io.evenkeel.internal.skew.diagnosis.log.StageLog;
 import io.evenkeel.internal.skew.diagnosis.log.TaskOutcome;
 import io.evenkeel.internal.skew.diagnosis.log.TaskTable;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -105,7 +106,26 @@ final class StageTasks {
             }
         }
         int[] ended = Arrays.copyOf(first, kept);
-        return new StageTasks(table, stage.succeeded() ? ended : withUnfinished(table, ended), left);
+        return new StageTasks(
+                table, inLaunchOrder(table, stage.succeeded() ? ended : withUnfinished(table, ended)), left);
+    }
+
+    /** Sorts rows by the launch of their partition's first attempt. */
+    private static int[] inLaunchOrder(TaskTable table, int[] rows) {
+        Map<Integer, Long> retried = new HashMap<>();
+        for (int row = 0; row < table.rows(); row++) {
+            if (table.outcome(row) != TaskOutcome.SUCCEEDED) {
+                retried.merge(table.index(row), table.get(row, Measure.LAUNCHED), Math::min);
+            }
+        }
+        long first = Cores.firstLaunch(table);
+        long[] keys = new long[rows.length];
+        for (int i = 0; i < rows.length; i++) {
+            long launched = Math.min(
+                    table.get(rows[i], Measure.LAUNCHED), retried.getOrDefault(table.index(rows[i]), Long.MAX_VALUE));
+            keys[i] = Math.min(Integer.MAX_VALUE, launched - first) << 32 | i;
+        }
+        return Arrays.stream(keys).sorted().mapToInt(key -> rows[(int) key]).toArray();
     }
 
     /** Adds, for each partition that no attempt finished, the attempt that ran longest until it was stopped. */
@@ -190,6 +210,17 @@ final class StageTasks {
         return any(records);
     }
 
+    /** Returns each task's time outside its own code; zeros where the log has no run times. */
+    long[] overhead() {
+        return column(row -> table.get(row, Measure.RUN_MILLIS) == 0
+                ? 0
+                : Math.max(0, table.durationMillis(row) - table.get(row, Measure.RUN_MILLIS)));
+    }
+
+    boolean readsShuffle() {
+        return any(column(Measure.SHUFFLE_READ_BYTES)) || any(column(Measure.SHUFFLE_READ_RECORDS));
+    }
+
     long[] column(Measure measure) {
         return column(row -> table.get(row, measure));
     }
@@ -198,7 +229,7 @@ final class StageTasks {
         return Arrays.stream(column(measure)).sum();
     }
 
-    /** What the tasks read in place of what {@link #bytes()} is, written: for stages that blow up their input. */
+    /** Returns a value for each task, computed from its row. */
     long[] column(IntToLongFunction value) {
         long[] column = new long[rows.length];
         for (int i = 0; i < rows.length; i++) {

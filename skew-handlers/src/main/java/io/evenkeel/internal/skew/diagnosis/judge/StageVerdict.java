@@ -1,5 +1,6 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
+import io.evenkeel.internal.skew.diagnosis.log.PlanNode;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
 import java.util.List;
 import java.util.Optional;
@@ -15,13 +16,13 @@ import java.util.Optional;
  * @param startMillis when it began, after the application's start
  * @param cores how many tasks could run at once
  * @param skewMillis longest task − median task
- * @param beforeMillis list schedule of the measured tasks
- * @param afterMillis the same with the tasks levelled
+ * @param beforeMillis the stage alone in the replay
+ * @param afterMillis the same without the cause of its class
  * @param bytes what tasks read, or wrote where {@code reads} is false
  * @param slowest the tasks that matter most, longest first
  * @param durationHistogram tasks per step of the time axis
  * @param bars when and where tasks ran, the longest of them; only of findings
- * @param scaled what part of its time it takes with other numbers of executors ({@link Estimate#FACTORS})
+ *
  * @param hotKeys of what it reads, if the log holds them
  * @param writer of what it writes, if the log holds it
  */
@@ -52,7 +53,7 @@ public record StageVerdict(
         List<SlowTask> slowest,
         List<Integer> durationHistogram,
         List<TaskBar> bars,
-        List<Double> scaled,
+
         List<HotKey> hotKeys,
         Optional<WriterChoice> writer,
         Optional<Remedy> remedy) {
@@ -62,16 +63,16 @@ public record StageVerdict(
         slowest = List.copyOf(slowest);
         durationHistogram = List.copyOf(durationHistogram);
         bars = List.copyOf(bars);
-        scaled = List.copyOf(scaled);
+
         hotKeys = List.copyOf(hotKeys);
     }
 
-    /** What levelled tasks would save. */
+    /** Returns how much shorter the stage would be without the cause of its class. */
     public long recoverableMillis() {
         return Math.max(0, beforeMillis - afterMillis);
     }
 
-    /** Whether levelled tasks would save at least a percent of the stage. */
+    /** Returns whether that is at least a percent of the stage. */
     public boolean savesTime() {
         return recoverableMillis() > 0 && recoverableMillis() * 100 >= beforeMillis;
     }
@@ -79,11 +80,22 @@ public record StageVerdict(
     /** Whether it is worth a reader's time; start-up cost and ratios over nothing are not. */
     public boolean isFinding() {
         return switch (stageClass) {
-            case DATA_SKEW, SPILL, LOCALITY_WAIT, TOO_FEW_TASKS, SINGLE_MERGE, TOO_MANY_TASKS -> true;
+            case DATA_SKEW, NESTED_LOOP_JOIN, SPILL, LOCALITY_WAIT, TOO_FEW_TASKS, SINGLE_MERGE, TOO_MANY_TASKS -> true;
             case STRAGGLER ->
                 stragglerCause.map(cause -> cause != StragglerCause.FIRST_WAVE).orElse(true);
             case EMPTY_PARTITIONS, NONE -> false;
         };
+    }
+
+    /** Returns the operator and, where they are known, the key columns and the hottest key; may be empty. */
+    public String subject() {
+        if (stageClass == StageClass.NESTED_LOOP_JOIN) {
+            return NestedLoopRule.join(plan).map(PlanNode::name).orElse("");
+        }
+        return plan.summary()
+                + (stageClass == StageClass.DATA_SKEW && !hotKeys.isEmpty()
+                        ? ", hot key " + Words.cut(hotKeys.get(0).key())
+                        : "");
     }
 
     /** Stage and attempt as people write it: {@code 3}, or {@code 3.1} for a second attempt. */

@@ -2,13 +2,14 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 
 /** Why tasks took longer over no more data, as far as the log shows. */
 public enum StragglerCause {
-    FIRST_WAVE("first-wave", "the first tasks on each core: start-up of the JVM, classes and connections"),
-    HOST("host", "one host or executor is slower than the others"),
-    GARBAGE_COLLECTION("gc", "garbage collection"),
-    LOCALITY("locality", "data that was not local or not cached had to be read or computed again"),
-    FETCH_WAIT("fetch-wait", "waiting for shuffle data from other executors"),
-    OVERHEAD("overhead", "time outside the task's own work: scheduling, loading of the program, result transfer"),
-    UNKNOWN("unknown", "the log does not show why: a busy machine, slow disk or a slow service are usual");
+    FIRST_WAVE("first-wave", "the first task on each core also loads classes and starts workers"),
+    HOST("host", "one executor is slower than the others"),
+    GARBAGE_COLLECTION("gc", "the extra time is GC time"),
+    LOCALITY("locality", "the partitions were not cached or not local, and were recomputed or fetched"),
+    FETCH_WAIT("fetch-wait", "the extra time is shuffle read fetch wait time"),
+    OVERHEAD("overhead", "the extra time is scheduler delay, task deserialization or getting the result"),
+    EXPENSIVE_ROWS("expensive-rows", "the rows are more expensive to process"),
+    UNKNOWN("unknown", "no task metric explains the extra time");
 
     private final String key;
     private final String explanation;

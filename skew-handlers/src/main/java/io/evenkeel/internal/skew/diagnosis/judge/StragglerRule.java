@@ -2,6 +2,7 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 
 import io.evenkeel.internal.skew.diagnosis.log.Locality;
 import io.evenkeel.internal.skew.diagnosis.log.Measure;
+import io.evenkeel.internal.skew.diagnosis.log.RddInfo;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,12 +28,16 @@ final class StragglerRule {
 
     private static final double HALF = 0.5;
 
+    /** A task with less CPU time than this share of its duration waits, even on a busy machine. */
+    private static final double MIN_CPU_SHARE = 0.08;
+
     /** How long a new executor may take to become as quick as the others. */
     private static final long WARM_UP_MILLIS = 10_000;
 
     private final StageTasks tasks;
     private final Cluster cluster;
     private final int cores;
+    private final boolean cached;
     private final double median;
     private final boolean[] slow;
     private final int slowCount;
@@ -43,6 +48,7 @@ final class StragglerRule {
         this.tasks = facts.tasks();
         this.cluster = facts.cluster();
         this.cores = facts.cores();
+        this.cached = facts.stage().rdds().stream().anyMatch(RddInfo::persisted);
         this.median = Distribution.of(tasks.durations()).median();
         this.slow = new boolean[tasks.count()];
         int count = 0;
@@ -61,16 +67,14 @@ final class StragglerRule {
     /** The straggler of a stage, if it has one. */
     static Optional<Straggler> find(StageFacts facts) {
         StageTasks tasks = facts.tasks();
-        int cores = facts.cores();
         if (tasks.count() < MIN_TASKS) {
             return Optional.empty();
         }
         StragglerRule rule = new StragglerRule(facts);
         double max = Arrays.stream(tasks.durations()).max().orElse(0);
         double extra = max - rule.median;
-        long[] durations = tasks.durations();
-        long before = ListSchedule.makespan(durations, cores);
-        long after = ListSchedule.makespan(rule.withoutExtra(), cores);
+        long before = facts.scheduleMillis();
+        long after = before - facts.saving(rule.withoutExtra());
         boolean strong = max >= STRONG_RATIO * rule.median && extra >= STRONG_MILLIS;
         boolean weak = max >= WEAK_RATIO * rule.median
                 && extra >= WEAK_MILLIS
@@ -79,11 +83,16 @@ final class StragglerRule {
             return Optional.empty();
         }
         StragglerCause cause = rule.cause();
-        boolean noise = (cause == StragglerCause.UNKNOWN || cause == StragglerCause.OVERHEAD)
+        // Expensive rows remain expensive, but can be spread. Python's CPU time is unknown, so its rows may be
+        // expensive too.
+        boolean spread =
+                cause == StragglerCause.EXPENSIVE_ROWS || (cause == StragglerCause.UNKNOWN && facts.runsPython());
+        long[] work = spread ? facts.load().evenWork() : rule.withoutExtra();
+        boolean noise = (cause == StragglerCause.UNKNOWN
+                        || cause == StragglerCause.EXPENSIVE_ROWS
+                        || cause == StragglerCause.OVERHEAD)
                 && (extra < WEAK_MILLIS || (!strong && before - after < UNKNOWN_RECOVERABLE_SHARE * before));
-        return noise
-                ? Optional.empty()
-                : Optional.of(new Straggler(cause, rule.slowCount, rule.place(), before, after));
+        return noise ? Optional.empty() : Optional.of(new Straggler(cause, rule.slowCount, rule.place(), work));
     }
 
     private long[] withoutExtra() {
@@ -104,14 +113,32 @@ final class StragglerRule {
         if (extraShare(Measure.FETCH_WAIT_MILLIS) >= HALF) {
             return StragglerCause.FETCH_WAIT;
         }
-        if (isFartherFromData()) {
+        // Tasks of a shuffle are NODE_LOCAL if they have data, and PROCESS_LOCAL if they are empty.
+        if ((cached || !tasks.readsShuffle()) && isFartherFromData()) {
             return StragglerCause.LOCALITY;
         }
         OptionalInt place = place();
         if (place.isPresent()) {
             return isWarmingUp(place.getAsInt()) ? StragglerCause.FIRST_WAVE : StragglerCause.HOST;
         }
-        return overheadShare() >= HALF ? StragglerCause.OVERHEAD : StragglerCause.UNKNOWN;
+        if (share(tasks.overhead()) >= HALF) {
+            return StragglerCause.OVERHEAD;
+        }
+        return usesMoreCpu() ? StragglerCause.EXPENSIVE_ROWS : StragglerCause.UNKNOWN;
+    }
+
+    /** Returns whether CPU time grows with the duration. A busy machine stretches the duration only. */
+    private boolean usesMoreCpu() {
+        long[] cpu = tasks.column(row -> tasks.table().get(row, Measure.CPU_NANOS) / 1_000_000);
+        double usual = Distribution.of(cpu).median();
+        double computing = 0;
+        for (int i = 0; i < slow.length; i++) {
+            double slowdown = tasks.durations()[i] / Math.max(1, median);
+            boolean computes = cpu[i] >= Math.max(SLOW_RATIO, HALF * slowdown) * usual
+                    && cpu[i] >= MIN_CPU_SHARE * tasks.durations()[i];
+            computing += computes ? extra(i) : 0;
+        }
+        return computing >= HALF * extraMillis;
     }
 
     /** A task's time above the median; 0 if it is not slow. */
@@ -211,18 +238,6 @@ final class StragglerRule {
     private double extraShare(Measure measure) {
         long[] values = tasks.column(measure);
         return share(values);
-    }
-
-    private double overheadShare() {
-        long[] run = tasks.column(Measure.RUN_MILLIS);
-        if (!StageTasks.any(run)) {
-            return 0;
-        }
-        long[] overhead = new long[run.length];
-        for (int i = 0; i < run.length; i++) {
-            overhead[i] = Math.max(0, tasks.durations()[i] - run[i]);
-        }
-        return share(overhead);
     }
 
     private double share(long[] values) {

@@ -8,8 +8,11 @@ import io.evenkeel.internal.skew.diagnosis.log.SqlExecution;
 import io.evenkeel.internal.skew.diagnosis.log.StageLog;
 import io.evenkeel.internal.skew.diagnosis.plan.FileWrite;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
+import io.evenkeel.internal.skew.diagnosis.replay.Replay;
+import io.evenkeel.internal.skew.diagnosis.replay.TimePart;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Finds time and files that are wasted without any skew: small files, garbage, large broadcasts, Python. Stateless. */
 final class Waste {
@@ -26,11 +29,12 @@ final class Waste {
 
     private Waste() {}
 
-    static List<Observation> of(ApplicationLog application, List<StageVerdict> stages, Cluster cluster) {
+    static List<Observation> of(ApplicationLog application, List<JudgedStage> judged, Replay replay, Cluster cluster) {
         List<Observation> found = new ArrayList<>();
-        for (StageVerdict stage : stages) {
-            addGarbage(stage, found);
-            addSmallFiles(stage, found);
+        List<StageVerdict> stages = judged.stream().map(JudgedStage::verdict).toList();
+        for (JudgedStage stage : judged) {
+            addGarbage(stage, replay, found);
+            addSmallFiles(stage.verdict(), found);
         }
         for (SqlExecution query : application.sqlExecutions()) {
             for (PlanNode node : query.nodes()) {
@@ -57,19 +61,22 @@ final class Waste {
         if (!idle.isEmpty() && !wanted) {
             int cores = idle.stream().mapToInt(ExecutorLog::cores).sum();
             String text = Words.plural(idle.size(), "executor") + " with " + Words.plural(cores, "core")
-                    + " lived for a minute or more and never got a task; ask for fewer (--num-executors,"
+                    + " ran for a minute or more without a task; request fewer (--num-executors,"
                     + " spark.dynamicAllocation.maxExecutors)";
             found.add(new Observation(ObservationKind.IDLE_EXECUTORS, text, 0, List.of()));
         }
     }
 
-    private static void addGarbage(StageVerdict stage, List<Observation> found) {
+    private static void addGarbage(JudgedStage judged, Replay replay, List<Observation> found) {
+        StageVerdict stage = judged.verdict();
         double work = stage.durations().sum();
-        int atOnce = Math.max(1, Math.min(stage.cores(), stage.tasks().measured()));
-        long cost = stage.gcMillis() / atOnce;
-        if (cost >= MIN_MILLIS && stage.gcMillis() >= GARBAGE_SHARE * work) {
+        if (stage.gcMillis() < Math.max(MIN_MILLIS, GARBAGE_SHARE * work)) {
+            return;
+        }
+        long cost = replay.saving(Map.of(judged.load(), judged.load().without(TimePart.GARBAGE_COLLECTION)));
+        if (cost >= MIN_MILLIS) {
             String text = "stage " + stage.label() + " spends " + Words.percent(stage.gcMillis() / work)
-                    + " of its tasks' time collecting garbage; give executors more memory, or fewer cores each";
+                    + " of its task time in GC; give executors more memory, or fewer cores each";
             found.add(new Observation(ObservationKind.GARBAGE_COLLECTION, text, cost, List.of(stage.stageId())));
         }
     }
@@ -95,7 +102,7 @@ final class Waste {
         long bytes = counted(application, scan, "size of files read");
         if (files >= MANY_FILES && bytes / files < SMALL_FILE) {
             String text = "the " + Words.count(files) + " files that " + scan.name() + " reads have "
-                    + Words.bytes(bytes / files) + " on average; write them anew as fewer large ones";
+                    + Words.bytes(bytes / files) + " on average; compact them into fewer large files";
             boolean isNew = found.stream().noneMatch(each -> each.text().equals(text));
             if (isNew) {
                 found.add(new Observation(ObservationKind.SMALL_FILES_READ, text, 0, List.of()));
@@ -110,8 +117,8 @@ final class Waste {
         if (bytes >= LARGE_BROADCAST || (bytes >= SMALL_FILE && millis >= SLOW_BROADCAST_MILLIS)) {
             String text = "a join's broadcast side has " + Words.bytes(bytes) + " and took " + Words.time(millis)
                     + " to build and send; a lower spark.sql.autoBroadcastJoinThreshold, or no BROADCAST hint,"
-                    + " joins it by a shuffle";
-            found.add(new Observation(ObservationKind.LARGE_BROADCAST, text, millis, List.of()));
+                    + " lets Spark use a shuffle join";
+            found.add(new Observation(ObservationKind.LARGE_BROADCAST, text, 0, List.of()));
         }
     }
 
@@ -131,7 +138,7 @@ final class Waste {
             double work = verdict.durations().sum();
             if (millis >= MIN_MILLIS && millis >= PYTHON_SHARE * work) {
                 String text = "stage " + verdict.label() + " spends " + Words.percent(Math.min(1, millis / work))
-                        + " of its tasks' time in Python (" + operator + ")";
+                        + " of its task time in Python (" + operator + ")";
                 found.add(new Observation(ObservationKind.PYTHON_TIME, text, 0, List.of(verdict.stageId())));
             }
         }

@@ -16,6 +16,7 @@ public final class Words {
     private static final String HASHED = "sha256:";
     private static final int HASH_CHARS = 16;
     private static final int MAX_LISTED = 8;
+    private static final int MAX_NAME = 80;
 
     private Words() {}
 
@@ -91,6 +92,16 @@ public final class Words {
     /** With a capital letter and a full stop. */
     public static String sentence(String text) {
         return text.isEmpty() ? "" : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1) + ".";
+    }
+
+    /** Cuts a name from the log to a length that fits into a sentence. */
+    public static String cut(String text) {
+        return text.length() <= MAX_NAME ? text : text.substring(0, MAX_NAME) + "…";
+    }
+
+    /** Returns {@code stage 4}, or {@code stages 4 and 6}. */
+    public static String stages(List<Integer> ids) {
+        return (ids.size() == 1 ? "stage " : "stages ") + list(ids);
     }
 
     /** {@code 1 task}, {@code 3 tasks}. */

@@ -25,7 +25,8 @@ public record ErrorText(String error, String rootCause, String userFrame, boolea
     private static final Pattern PYTHON_FRAME = Pattern.compile("\\s+File \"([^\"]+)\", line (\\d+), in (\\S+)");
     private static final Pattern PYTHON_LIBRARY =
             Pattern.compile("/(?:pyspark|py4j|site-packages|python\\d[\\d.]*)[/.]");
-    private static final Pattern JVM_FRAME = Pattern.compile("\\s+at (?:\\S*/)?([\\w$.<>]+\\([^)]*\\)).*");
+    private static final Pattern JVM_FRAME =
+            Pattern.compile("\\s+at (?:\\S*/)?([A-Za-z_$][\\w$.<>]*\\([^)]*:\\d+\\)).*");
     private static final Pattern JVM_LIBRARY = Pattern.compile(
             "javax?\\.|jdk\\.|sun\\.|scala\\.|py4j\\.|org\\.(?:apache|sparkproject|codehaus)\\.|io\\.netty\\.|ai\\.rapids\\."
                     + "|com\\.(?:google|nvidia|databricks|fasterxml|univocity|esotericsoftware|sun)\\."
@@ -61,7 +62,12 @@ public record ErrorText(String error, String rootCause, String userFrame, boolea
                 inTraceback = false;
                 pythonError = line;
             } else if (line.startsWith(CAUSED_BY)) {
-                root = line.substring(CAUSED_BY.length());
+                // A cause without a message, such as the EOFException of a crashed worker, says less than its wrapper.
+                root = line.indexOf(':', CAUSED_BY.length()) < 0
+                                && !line.endsWith("Error")
+                                && !line.contains("NullPointer")
+                        ? root
+                        : line.substring(CAUSED_BY.length());
                 wantsFrame = true;
             } else if (lines.get(i - 1).endsWith("was called from")) { // the query context of a DataFrame
                 frame = line.strip();

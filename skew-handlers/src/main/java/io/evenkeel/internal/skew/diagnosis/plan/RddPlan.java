@@ -36,6 +36,24 @@ final class RddPlan {
                 Optional.empty());
     }
 
+    /** Describes a PySpark stage by the operation that the stage before it wrote its shuffle for. */
+    static StagePlan afterPythonShuffle(StageLog stage, StageLog writer) {
+        Operator operator = fromName(writer);
+        return new StagePlan(
+                operator.name,
+                operator.kind,
+                "",
+                StagePlans.lineOf(writer.name()),
+                stage.parents(),
+                -1,
+                false,
+                "",
+                partitioning(stage),
+                List.of(),
+                List.of(),
+                Optional.empty());
+    }
+
     /** The operator of the dataset that reads a shuffle, else the one that remedies know best. */
     private static Operator fromDatasets(StageLog stage) {
         List<RddInfo> readers =

@@ -1,4 +1,5 @@
 package io.evenkeel.internal.skew.diagnosis.plan;
+import java.util.stream.Stream;
 
 import io.evenkeel.internal.skew.diagnosis.log.PlanNode;
 import java.util.List;
@@ -70,5 +71,18 @@ public record StagePlan(
     /** The first operator whose name contains a word, from the end of the stage on. */
     public Optional<PlanNode> node(String word) {
         return nodes.stream().filter(node -> node.name().contains(word)).findFirst();
+    }
+
+    /** Returns the operator with its key columns or its line, such as {@code SortMergeJoin on customer}; may be empty. */
+    public String summary() {
+        boolean readsSource = kind == OperatorKind.SCAN || kind == OperatorKind.OTHER;
+Optional<PlanNode> busiest = readsSource ? Stream.of("Coalesce", "Python", "Join", "Generate").flatMap(word -> node(word).stream()).findFirst() : Optional.empty();
+String name = operator.equals("Exchange") ? "repartition" : busiest.map(PlanNode::name).orElse(operator);
+        if (!partitioning.keys().isEmpty()) {
+            return name + " on " + String.join(", ", partitioning.keys());
+        }
+        return callSite.isEmpty() || name.isEmpty()
+                ? name
+                : name + " at " + callSite.substring(callSite.lastIndexOf('/') + 1);
     }
 }

@@ -1,4 +1,6 @@
 package io.evenkeel.internal.skew.diagnosis.plan;
+import io.evenkeel.internal.skew.diagnosis.log.RddInfo;
+import java.util.Comparator;
 
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.log.JobLog;
@@ -14,10 +16,14 @@ public final class StagePlans {
     private final ApplicationLog application;
     private final Map<Integer, JobLog> jobOfStage = new HashMap<>();
     private final Map<Long, SqlPlan> plans = new HashMap<>();
+    private final Map<Integer, StageLog> stages = new HashMap<>();
+    private final Language language;
 
     /** Prepares looking at the stages of an application. */
     public StagePlans(ApplicationLog application) {
         this.application = application;
+        this.language = Language.of(application);
+        application.stages().forEach(stage -> stages.put(stage.id(), stage));
         for (JobLog job : application.jobs()) {
             for (int stage : job.stages()) {
                 jobOfStage.putIfAbsent(stage, job);
@@ -30,15 +36,38 @@ public final class StagePlans {
         Optional<JobLog> job = job(stage);
         boolean streaming = job.map(JobLog::streaming).orElse(false);
         Optional<SqlExecution> query = job.flatMap(found -> application.sqlExecution(found.sqlExecution()));
+        String line = lineOf(stage.name());
+        String callSite = line.isEmpty() ? query.map(found -> lineOf(found.description())).orElseGet(() -> lineOfLastRdd(stage)) : line;
         if (query.isPresent()) {
             SqlExecution found = query.get();
             SqlPlan plan = plans.computeIfAbsent(found.id(), id -> new SqlPlan(application, found));
-            Optional<StagePlan> ofSql = plan.of(stage, streaming, callSite(stage));
+            Optional<StagePlan> ofSql = plan.of(stage, streaming, callSite);
             if (ofSql.isPresent()) {
                 return ofSql.get();
             }
         }
-        return RddPlan.of(stage, query, streaming, callSite(stage));
+        Optional<StageLog> writer = stage.parents().stream()
+                .flatMap(id -> Optional.ofNullable(stages.get(id)).stream())
+                .filter(StagePlans::runsPython)
+                .findFirst();
+        // PySpark builds every shuffle from partitionBy; only the name of the stage that writes it has the real
+        // operator.
+        return writer.isPresent()
+                ? RddPlan.afterPythonShuffle(stage, writer.get())
+                : RddPlan.of(stage, query, streaming, callSite);
+    }
+
+    private static String lineOfLastRdd(StageLog stage) {
+ return stage.rdds().stream().max(Comparator.comparingInt(RddInfo::id)).map(rdd -> lineOf(rdd.callSite())).orElse("");
+}
+
+public Language language() {
+        return language;
+    }
+
+    /** Returns whether tasks of a stage run a Python RDD function. */
+    public static boolean runsPython(StageLog stage) {
+        return stage.rdds().stream().anyMatch(rdd -> rdd.name().equals("PythonRDD"));
     }
 
     /** The job that a stage was first planned for. */
@@ -59,13 +88,14 @@ public final class StagePlans {
     }
 
     /** Spark names the line in which an action was called; a helper thread's frame is no use, the query's is. */
-    private static String callSite(StageLog stage) {
-        String name = stage.name();
+    static String lineOf(String name) {
         int at = name.indexOf(" at ");
         boolean internal = name.contains("withThreadLocalCaptured")
                 || name.contains("ThreadPoolExecutor.java")
                 || name.contains("NativeMethodAccessorImpl")
-                || name.contains("FutureTask.java");
+                || name.contains("FutureTask.java")
+                || name.contains("<unknown>") || name.contains("SparkHadoopWriter.scala") || name.contains("PythonRDD.scala")
+                || !name.matches(".*:\\d+");
         return at < 0 || internal ? "" : name.substring(at + 4);
     }
 }

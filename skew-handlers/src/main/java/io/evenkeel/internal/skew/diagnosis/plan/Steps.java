@@ -34,7 +34,7 @@ public record Steps(
 
     private static final Pattern EXPRESSION_ID = Pattern.compile("#\\d+L?|plan_id=\\d+|\\[id=\\d+\\]");
     private static final Pattern LIST = Pattern.compile("\\[([^\\[\\]]*(?:\\[[^\\[\\]]*\\][^\\[\\]]*)*)\\]");
-    private static final Pattern CALL = Pattern.compile("\\b(?!cast\\b|isnotnull\\b|isnull\\b)[A-Za-z_]\\w*\\(");
+    private static final Pattern CALL = Pattern.compile("\\b(?!cast\\b|isnotnull\\b|isnull\\b)[A-Za-z_]\\w*>?\\(");
     private static final double ALIKE = 0.75;
     private static final int MAX_SAID = 3;
     private static final int MAX_TEXT = 60;
@@ -66,7 +66,8 @@ public record Steps(
                 }
             } else if (node.name().equals("Filter") || node.name().contains("Join")) {
                 conditions.add(text);
-                early.add(text);
+// A filter on a computed column is pushed below the projection with a copy of the call, which then runs for all rows.
+if (expressions.stream().noneMatch(each -> calls(each) && text.contains(each.replaceFirst(" AS \\w+$", "")))) { early.add(text); }
             } else if (node.name().contains("Aggregate")) {
                 addAggregations(text, aggregations);
             } else if (node.name().equals("Project")
@@ -176,5 +177,11 @@ public record Steps(
 
     private static String cut(String text) {
         return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "…";
+    }
+
+    /** Returns whether both compute the same expressions, whatever they aggregate or filter afterwards. */
+    public boolean computesSame(Steps other) {
+        return sources.equals(other.sources)
+                && (equals(other) || (!called().isEmpty() && called().equals(other.called())));
     }
 }

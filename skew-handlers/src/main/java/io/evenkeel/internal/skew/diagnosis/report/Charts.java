@@ -3,7 +3,6 @@ package io.evenkeel.internal.skew.diagnosis.report;
 import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.Distribution;
 import io.evenkeel.internal.skew.diagnosis.judge.HotKey;
-import io.evenkeel.internal.skew.diagnosis.judge.StageClass;
 import io.evenkeel.internal.skew.diagnosis.judge.StageVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.Words;
 import java.util.Comparator;
@@ -57,10 +56,12 @@ final class Charts {
                     4,
                     y + 12,
                     "start",
-                    "Stage " + stage.label() + " "
-                            + (stage.stageClass() == StageClass.NONE
-                                    ? "level"
-                                    : stage.stageClass().label()));
+                    "Stage " + stage.label()
+                            + (!stage.failureReason().isEmpty()
+                                    ? " failed"
+                                    : stage.isFinding()
+                                            ? " " + stage.stageClass().label()
+                                            : ""));
             bar(
                     html,
                     stage.stageClass().key(),
@@ -127,9 +128,9 @@ final class Charts {
         html.raw("</svg></div>\n");
     }
 
-    /** The stage's time as it is and with evenly loaded tasks. */
+    /** The stage's time as it is and without the cause of its class. */
     static void makespan(Html html, StageVerdict stage) {
-        if (stage.beforeMillis() == 0) {
+        if (!stage.savesTime()) {
             return;
         }
         String on = " on " + Words.plural(stage.cores(), "core");
@@ -137,9 +138,9 @@ final class Charts {
                 html,
                 2 * ROW + 8,
                 "Time of the stage" + on + ": " + Words.time(stage.beforeMillis()) + " as measured, "
-                        + Words.time(stage.afterMillis()) + " with evenly loaded tasks");
+                        + Words.time(stage.afterMillis()) + " in the replay without the cause");
         double scale = PLOT_WIDTH / Math.max(stage.beforeMillis(), stage.afterMillis());
-        String[] names = {"as measured" + on, "evenly loaded" + on};
+        String[] names = {"as measured" + on, "without the cause"};
         long[] values = {stage.beforeMillis(), stage.afterMillis()};
         for (int i = 0; i < 2; i++) {
             double y = i * ROW + 4;

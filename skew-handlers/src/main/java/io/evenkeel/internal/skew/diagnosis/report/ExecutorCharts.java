@@ -27,7 +27,7 @@ final class ExecutorCharts {
         if (lanes.isEmpty() || application.millis() <= 0) {
             return;
         }
-        html.element("h3", "How busy the executors were");
+        html.element("h3", "Executor utilization");
         double height = lanes.size() * LANE + 24;
         Charts.open(
                 html,

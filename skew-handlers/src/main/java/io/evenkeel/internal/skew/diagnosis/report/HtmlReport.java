@@ -1,16 +1,16 @@
 package io.evenkeel.internal.skew.diagnosis.report;
 
 import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
-import io.evenkeel.internal.skew.diagnosis.judge.CriticalPath;
 import io.evenkeel.internal.skew.diagnosis.judge.Distribution;
-import io.evenkeel.internal.skew.diagnosis.judge.Observation;
+import io.evenkeel.internal.skew.diagnosis.judge.Failure;
+import io.evenkeel.internal.skew.diagnosis.judge.Finding;
+import io.evenkeel.internal.skew.diagnosis.judge.FindingKind;
 import io.evenkeel.internal.skew.diagnosis.judge.PlanGraph;
 import io.evenkeel.internal.skew.diagnosis.judge.Remedy;
 import io.evenkeel.internal.skew.diagnosis.judge.Severity;
 import io.evenkeel.internal.skew.diagnosis.judge.SlowTask;
 import io.evenkeel.internal.skew.diagnosis.judge.StageVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.Words;
-import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -45,7 +45,7 @@ public final class HtmlReport {
 
     private void page(Report report) {
         List<ApplicationVerdict> ranked = report.overview() ? report.ranked() : report.applications();
-        head(html, "Skew report: " + (ranked.size() == 1 ? name(ranked.get(0)) : ranked.size() + " applications"));
+        head(html, "Diagnosis: " + (ranked.size() == 1 ? name(ranked.get(0)) : ranked.size() + " applications"));
         if (ranked.size() > 1) {
             overview(report, ranked);
         }
@@ -68,7 +68,7 @@ public final class HtmlReport {
     private void overview(Report report, List<ApplicationVerdict> ranked) {
         html.element("h1", Words.plural(ranked.size(), "application"));
         html.raw("<div class=\"scroll\"><table class=\"overview\"><thead>");
-        html.raw("<tr><th scope=\"col\">application</th><th scope=\"col\" class=\"left\">id, begin and file</th><th"
+        html.raw("<tr><th scope=\"col\">application</th><th scope=\"col\" class=\"left\">id, start and file</th><th"
                 + " scope=\"col\">severity</th><th scope=\"col\">could save</th><th scope=\"col\">of</th><th"
                 + " scope=\"col\" class=\"left\">verdict</th></tr>");
         html.raw("</thead><tbody>\n");
@@ -92,7 +92,7 @@ public final class HtmlReport {
         }
         html.raw("</tbody></table></div>\n");
         for (Report.Refusal refusal : report.refused()) {
-            html.element("p class=\"soft\"", "Passed over: " + refusal.reason());
+            html.element("p class=\"soft\"", "Skipped: " + refusal.reason());
         }
     }
 
@@ -103,28 +103,22 @@ public final class HtmlReport {
         html.element(
                 "p class=\"verdict " + severity.key() + "\"",
                 application.headline() + (severity == Severity.NONE ? "" : " [" + severity.key() + "]"));
+        List<Finding> findings = application.findings();
+        application.failure().ifPresent(failure -> failure(failure, findings.get(0)));
         if (!application.stages().isEmpty()) {
-            CriticalPath path = application.criticalPath();
-            List<String> labels =
-                    path.stages().stream().map(StageVerdict::label).toList();
-            html.element(
-                    "p",
-                    "Critical path: stages " + String.join(" > ", labels.subList(0, Math.min(30, labels.size())))
-                            + (labels.size() > 30 ? " > …" : "") + ", " + Words.time(path.stageMillis())
-                            + "; outside stages "
-                            + Words.time(path.driverMillis()) + "; skew is " + Words.time(path.skewMillis())
-                            + " of it.");
-            String estimates = Estimates.of(application);
-            if (!estimates.isEmpty()) {
-                html.element("p", estimates);
+            TimeBar.html(html, application.timeline());
+            if (application.failure().isEmpty()) {
+                html.element("p", Estimates.of(application));
             }
-            html.element("h3", "When the stages ran");
+        }
+        findings.stream()
+                .filter(finding -> finding.kind() != FindingKind.FAILED)
+                .limit(MAX_FINDINGS)
+                .forEach(this::finding);
+        if (!application.stages().isEmpty()) {
+            html.element("h3", "Stage timeline");
             Charts.timeline(html, application);
             ExecutorCharts.busy(html, application);
-        }
-        List<StageVerdict> findings = application.findings();
-        for (int i = 0; i < Math.min(findings.size(), MAX_FINDINGS); i++) {
-            finding(findings.get(i));
         }
         unharmed(application.unharmedByHotKeys());
         notes(application);
@@ -139,31 +133,44 @@ public final class HtmlReport {
     }
 
     private void finding(StageVerdict stage) {
-        StagePlan plan = stage.plan();
         html.raw("<section class=\"finding\">\n");
         html.element("h3", "Stage " + stage.label() + ": " + stage.stageClass().label());
-        String what = plan.detail().isEmpty() ? plan.operator() : plan.detail();
-        String where = (what.isEmpty() ? "" : what + " ") + (plan.callSite().isEmpty() ? "" : "at " + plan.callSite());
-        if (!where.isBlank()) {
-            html.element("p class=\"soft\"", where);
-        }
+        html.element("p class=\"soft\"", FindingText.origin(stage));
         html.element("p", Words.sentence(stage.explanation()));
-        html.element(
-                "p",
-                "Skew time (longest − median) " + Words.time(stage.skewMillis()) + "; recoverable "
-                        + Words.time(stage.recoverableMillis()) + "; confidence "
-                        + stage.confidence().key() + ".");
+        stage.remedy().ifPresent(this::remedy);
+        metrics(stage);
+        html.raw("</section>\n");
+    }
+
+    private void finding(Finding finding) {
+        html.raw("<section class=\"finding\">\n").element("h3", FindingText.title(finding));
+        finding.worst().ifPresent(stage -> html.element("p class=\"soft\"", FindingText.origin(stage)));
+        html.element("p", Words.sentence(finding.text()));
+        finding.remedy().ifPresent(this::remedy);
+        finding.worst().ifPresent(this::metrics);
+        html.raw("</section>\n");
+    }
+
+    private void failure(Failure failure, Finding finding) {
+        html.raw("<section class=\"finding\">\n").element("h3", finding.title()).raw("<ol>\n");
+        failure.chain().forEach(step -> html.element("li", step));
+        html.raw("</ol>\n");
+        FindingText.remarks(failure).forEach(remark -> html.element("p", remark));
+        finding.remedy().ifPresent(this::remedy);
+        html.raw("</section>\n");
+    }
+
+    private void metrics(StageVerdict stage) {
+        html.element("h3", "Tasks of stage " + stage.label());
         ExecutorCharts.tasks(html, stage);
         Charts.tasks(html, stage);
         Charts.makespan(html, stage);
         quantiles(stage);
         Charts.hotKeys(html, stage);
         stage.writer()
-                .ifPresent(writer -> html.element(
-                        "p", "Writes its shuffle by " + writer.name() + ": " + Words.sentence(writer.reason())));
-        stage.remedy().ifPresent(remedy -> remedy(remedy, stage.savesTime()));
+                .ifPresent(writer ->
+                        html.element("p", "Shuffle writer " + writer.name() + ": " + Words.sentence(writer.reason())));
         slowest(stage);
-        html.raw("</section>\n");
     }
 
     private void quantiles(StageVerdict stage) {
@@ -182,7 +189,7 @@ public final class HtmlReport {
                 "Gini");
         html.raw("</thead><tbody>\n");
         String verb = stage.reads() ? " read" : " written";
-        quantileRow("time", stage.durations(), Words::time);
+        quantileRow("duration", stage.durations(), Words::time);
         quantileRow("bytes" + verb, stage.bytes(), Words::bytes);
         quantileRow("records" + verb, stage.records(), Words::count);
         html.raw("</tbody></table></div>\n");
@@ -205,17 +212,13 @@ public final class HtmlReport {
         }
     }
 
-    private void remedy(Remedy remedy, boolean saves) {
+    private void remedy(Remedy remedy) {
         html.element("h3", "What to do: " + remedy.title());
-        html.element(
-                "p",
-                Words.sentence(remedy.reason())
-                        + (saves && remedy.expectedMillis() > 0
-                                ? " Saves up to " + Words.time(remedy.expectedMillis()) + "."
-                                : ""));
-        html.code("Evenkeel", remedy.engineCode());
-        html.code("Spark RDD", remedy.rddCode());
-        html.code("Spark SQL", remedy.sqlCode());
+        if (!remedy.warning().isEmpty()) {
+            html.element("p class=\"warning\"", "Warning: " + remedy.warning());
+        }
+        html.element("p", Words.sentence(remedy.reason()));
+        html.code(remedy.language().label(), remedy.code());
         if (!remedy.limits().isEmpty()) {
             html.raw("<ul>\n");
             remedy.limits().forEach(limit -> html.element("li", limit));
@@ -225,7 +228,7 @@ public final class HtmlReport {
 
     private void slowest(StageVerdict stage) {
         html.raw("<details>").element("summary", "Slowest tasks").raw("<div class=\"scroll\"><table><thead>");
-        html.row("th", "task", "executor", "host", "time", "bytes", "records", "garbage collection");
+        html.row("th", "task", "executor", "host", "duration", "bytes", "records", "GC time");
         html.raw("</thead><tbody>\n");
         for (SlowTask task : stage.slowest()) {
             html.row(
@@ -251,17 +254,15 @@ public final class HtmlReport {
     }
 
     private void notes(ApplicationVerdict application) {
-        if (application.observations().isEmpty() && application.warnings().isEmpty()) {
+        List<String> minor = FindingText.minor(application);
+        if (minor.isEmpty()
+                && application.notes().isEmpty()
+                && application.warnings().isEmpty()) {
             return;
         }
-        html.element("h3", "Also").raw("<ul>\n");
-        for (Observation observation : application.observations()) {
-            html.element(
-                    "li",
-                    observation.text()
-                            + (observation.millis() > 0 ? " (up to " + Words.time(observation.millis()) + ")" : "")
-                            + ".");
-        }
+        html.element("h3", "Notes").raw("<ul>\n");
+        minor.forEach(line -> html.element("li", line));
+        application.notes().forEach(note -> html.element("li", Words.sentence(note.text())));
         for (String warning : application.warnings()) {
             html.element("li", "About the log: " + warning + ".");
         }
@@ -302,7 +303,7 @@ public final class HtmlReport {
                 "class",
                 "tasks",
                 "failed",
-                "time",
+                "duration",
                 "longest task",
                 "max/median",
                 "bytes",

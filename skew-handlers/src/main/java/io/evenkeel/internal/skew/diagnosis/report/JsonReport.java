@@ -4,6 +4,8 @@ import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.CriticalPath;
 import io.evenkeel.internal.skew.diagnosis.judge.Distribution;
 import io.evenkeel.internal.skew.diagnosis.judge.Estimate;
+import io.evenkeel.internal.skew.diagnosis.judge.Failure;
+import io.evenkeel.internal.skew.diagnosis.judge.Finding;
 import io.evenkeel.internal.skew.diagnosis.judge.HotKey;
 import io.evenkeel.internal.skew.diagnosis.judge.Observation;
 import io.evenkeel.internal.skew.diagnosis.judge.Remedy;
@@ -75,6 +77,18 @@ public final class JsonReport {
         json.writeNumberProperty("startedAt", application.startedAt());
         json.writeNumberProperty("millis", application.millis());
         json.writeNumberProperty("recoverableMillis", application.recoverableMillis());
+        json.writeStringProperty("outcome", application.outcome().key());
+        json.writeStringProperty("headlineKind", application.headlineKind());
+        application.failure().ifPresentOrElse(this::failure, () -> json.writeNullProperty("failure"));
+        json.writeObjectPropertyStart("timeline");
+        application
+                .timeline()
+                .parts()
+                .forEach((part, millis) -> json.writeNumberProperty(part.key(), millis.longValue()));
+        json.writeEndObject();
+        json.writeArrayPropertyStart("findings");
+        application.findings().forEach(this::finding);
+        json.writeEndArray();
         criticalPath(application.criticalPath());
         json.writeArrayPropertyStart("estimates");
         for (Estimate estimate : application.estimates()) {
@@ -101,6 +115,34 @@ public final class JsonReport {
         }
         json.writeEndArray();
         strings("warnings", application.warnings());
+        json.writeEndObject();
+    }
+
+    private void failure(Failure failure) {
+        json.writeObjectPropertyStart("failure");
+        json.writeStringProperty("cause", failure.cause().key());
+        nullable("error", failure.error());
+        nullable("userFrame", failure.userFrame());
+        numbers("stages", failure.stages());
+        strings("chain", failure.chain());
+        failure.causedBySkew()
+                .ifPresentOrElse(
+                        skew -> json.writeBooleanProperty("causedBySkew", skew),
+                        () -> json.writeNullProperty("causedBySkew"));
+        json.writeEndObject();
+    }
+
+    private void finding(Finding finding) {
+        json.writeStartObject();
+        json.writeStringProperty("kind", finding.kind().key());
+        json.writeStringProperty("title", finding.title());
+        json.writeStringProperty("text", finding.text());
+        finding.savingMillis()
+                .ifPresentOrElse(
+                        millis -> json.writeNumberProperty("savingMillis", millis),
+                        () -> json.writeNullProperty("savingMillis"));
+        numbers("stages", finding.stages());
+        finding.remedy().ifPresentOrElse(this::remedy, () -> json.writeNullProperty("remedy"));
         json.writeEndObject();
     }
 
@@ -247,6 +289,9 @@ public final class JsonReport {
         nullable("sparkRdd", remedy.rddCode());
         nullable("sparkSql", remedy.sqlCode());
         strings("limits", remedy.limits());
+        nullable("warning", remedy.warning());
+        json.writeStringProperty("language", remedy.language().key());
+        nullable("code", remedy.code());
         json.writeEndObject();
     }
 

@@ -2,20 +2,17 @@ package io.evenkeel.internal.skew.diagnosis.report;
 
 import io.evenkeel.internal.event.PlainText;
 import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
-import io.evenkeel.internal.skew.diagnosis.judge.CriticalPath;
 import io.evenkeel.internal.skew.diagnosis.judge.Distribution;
-import io.evenkeel.internal.skew.diagnosis.judge.Observation;
+import io.evenkeel.internal.skew.diagnosis.judge.Failure;
+import io.evenkeel.internal.skew.diagnosis.judge.Finding;
+import io.evenkeel.internal.skew.diagnosis.judge.FindingKind;
 import io.evenkeel.internal.skew.diagnosis.judge.Remedy;
 import io.evenkeel.internal.skew.diagnosis.judge.Severity;
-import io.evenkeel.internal.skew.diagnosis.judge.StageClass;
 import io.evenkeel.internal.skew.diagnosis.judge.StageVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.Words;
-import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,6 +22,7 @@ public final class TextReport {
     private static final int MAX_WIDTH = 110;
     private static final int HOT_KEYS = 5;
     private static final int FINDINGS_IN_FULL = 3;
+    private static final int BAR_WIDTH = 60;
     private static final int FINDINGS_IN_LINES = 10;
     private static final String INDENT = "  ";
     private static final String DEEPER = "    ";
@@ -62,8 +60,7 @@ public final class TextReport {
     }
 
     private void overview(Report report) {
-        out.println(ink.strong(Words.plural(report.applications().size(), "application")
-                + ", those first in which most time can be saved"));
+        out.println(ink.strong(Words.plural(report.applications().size(), "application") + ", most severe first"));
         TextTable table = new TextTable(2);
         table.row("severity", "application", "could save", "of", "verdict");
         List<ApplicationVerdict> ranked = report.ranked();
@@ -87,7 +84,7 @@ public final class TextReport {
                     + ink.faint(which.length() <= room ? which : "…" + which.substring(which.length() - room + 1)));
         }
         if (!report.refused().isEmpty()) {
-            out.println(INDENT + Words.plural(report.refused().size(), "file") + " passed over: no event log");
+            out.println(INDENT + Words.plural(report.refused().size(), "file") + " skipped: not an event log");
         }
     }
 
@@ -100,8 +97,7 @@ public final class TextReport {
 
     private static String verdictOf(ApplicationVerdict application) {
         String headline = PlainText.line(application.headline());
-        int end = headline.indexOf(';');
-        return (end < 0 ? headline : headline.substring(0, end)) + (application.complete() ? "" : " (incomplete log)");
+        return headline;
     }
 
     private void application(ApplicationVerdict application) {
@@ -109,29 +105,39 @@ public final class TextReport {
                 + ink.faint("  " + PlainText.line(application.engine(), 30)
                         + (application.id().isEmpty() ? "" : ", " + PlainText.line(application.id(), 60))));
         Severity severity = application.severity();
-        out.println(INDENT
-                + ink.severity(severity, application.headline())
-                + (severity == Severity.NONE ? "" : " [" + severity.key() + "]"));
-        if (!application.stages().isEmpty()) {
-            paragraph(INDENT, path(application.criticalPath()));
-            paragraph(INDENT, Estimates.of(application));
+        String headline =
+                PlainText.line(application.headline()) + (severity == Severity.NONE ? "" : " [" + severity.key() + "]");
+        wrap(headline, width - INDENT.length()).forEach(line -> out.println(INDENT + ink.severity(severity, line)));
+        if (!application.stages().isEmpty() && application.millis() > 0) {
+            out.println();
+            TimeBar.text(application.timeline(), Math.min(BAR_WIDTH, width - 20))
+                    .forEach(line -> out.println(INDENT + line));
+            if (application.failure().isEmpty()) {
+                paragraph(INDENT, Estimates.of(application));
+            }
         }
-        List<StageVerdict> findings = application.findings();
-        for (int i = 0; i < findings.size(); i++) {
+        List<Finding> findings = application.findings();
+        for (int i = 0; i < Math.min(findings.size(), FINDINGS_IN_FULL + FINDINGS_IN_LINES); i++) {
+            if (i <= FINDINGS_IN_FULL) {
+                out.println();
+            }
+            Finding finding = findings.get(i);
             if (i < FINDINGS_IN_FULL) {
-                finding(findings.get(i), i == 0);
-            } else if (i < FINDINGS_IN_FULL + FINDINGS_IN_LINES) {
-                if (i == FINDINGS_IN_FULL) {
-                    out.println();
-                }
-                brief(findings.get(i));
+                finding(finding, application);
+            } else {
+                paragraph(
+                        INDENT,
+                        FindingText.title(finding)
+                                + finding.remedy()
+                                        .filter(remedy -> remedy.warning().isEmpty())
+                                        .map(remedy -> " > " + remedy.title())
+                                        .orElse(""));
             }
         }
         int left = findings.size() - FINDINGS_IN_FULL - FINDINGS_IN_LINES;
         if (left > 0) {
             out.println(INDENT + "and " + Words.plural(left, "finding") + " more (--format json lists all)");
         }
-        others(application);
         unharmed(application.unharmedByHotKeys());
         notes(application);
     }
@@ -143,61 +149,34 @@ public final class TextReport {
         return application.id().isEmpty() ? application.source() : application.id();
     }
 
-    private static String path(CriticalPath path) {
-        List<String> stages = new ArrayList<>();
-        for (StageVerdict stage : path.stages()) {
-            stages.add(stage.label());
+    private void finding(Finding finding, ApplicationVerdict application) {
+        wrap(PlainText.line(FindingText.title(finding)), width - INDENT.length())
+                .forEach(line -> out.println(INDENT + ink.strong(line)));
+        if (finding.kind() == FindingKind.FAILED) {
+            application.failure().ifPresent(this::failure);
+        } else {
+            finding.worst()
+                    .map(FindingText::origin)
+                    .filter(origin -> !origin.isEmpty())
+                    .ifPresent(origin -> paragraph(DEEPER, origin));
+            paragraph(DEEPER, Words.sentence(finding.text()));
         }
-        String chain = stages.size() > 12
-                ? stages.size() + " stages from " + stages.get(0) + " to " + stages.get(stages.size() - 1)
-                : (stages.size() == 1 ? "stage " : "stages ") + String.join(" > ", stages);
-        String skew = !path.skewMatters()
-                ? ""
-                : "; skew is " + Words.time(path.skewMillis()) + " of it ("
-                        + Words.percent((double) path.skewMillis() / Math.max(1, path.millis())) + ")";
-        return "Critical path: " + chain + ", " + Words.time(path.stageMillis()) + "; outside stages "
-                + Words.time(path.driverMillis()) + skew + ".";
+        finding.worst().ifPresent(stage -> {
+            if (stage.tasks().measured() > 1) {
+                distribution(stage);
+            }
+            hotKeys(stage);
+            stage.writer()
+                    .ifPresent(writer -> paragraph(DEEPER, "Shuffle writer " + writer.name() + ": " + writer.reason()));
+        });
+        finding.remedy().ifPresent(this::remedy);
     }
 
-    private void finding(StageVerdict stage, boolean withCode) {
-        out.println();
-        StagePlan plan = stage.plan();
-        String what = plan.detail().isEmpty() ? plan.operator() : plan.detail();
-        String head = "Stage " + stage.label() + ": " + stage.stageClass().label();
-        out.println(INDENT
-                + ink.strong(head)
-                + (what.isEmpty() ? "" : " in " + PlainText.line(what, width - head.length() - 6)));
-        List<String> where = new ArrayList<>();
-        if (!plan.callSite().isEmpty()) {
-            where.add("at " + PlainText.line(plan.callSite(), 60));
-        } else if (!plan.query().isEmpty()) {
-            where.add("query " + PlainText.line(plan.query(), 60));
+    private void failure(Failure failure) {
+        for (int i = 0; i < failure.chain().size(); i++) {
+            paragraph(DEEPER, (i + 1) + ". " + failure.chain().get(i));
         }
-        if (!plan.parents().isEmpty()) {
-            where.add("reads the shuffle of stage " + list(plan.parents()));
-        }
-        if (!where.isEmpty()) {
-            out.println(DEEPER + ink.faint(String.join("; ", where)));
-        }
-        paragraph(DEEPER, PlainText.line(Words.sentence(stage.explanation())));
-        distribution(stage);
-        hotKeys(stage);
-        stage.writer()
-                .ifPresent(writer -> paragraph(
-                        DEEPER, PlainText.line("Writes its shuffle by " + writer.name() + ": " + writer.reason())));
-        boolean little = !stage.savesTime();
-        String saved = little && stage.stageClass() == StageClass.DATA_SKEW
-                ? "evenly loaded tasks would save next to nothing on " + Words.plural(stage.cores(), "core")
-                        + ", but more cores can't go below "
-                        + Words.time(stage.durations().max())
-                : "evenly loaded tasks would take " + Words.time(stage.afterMillis()) + " instead of "
-                        + Words.time(stage.beforeMillis()) + " on " + Words.plural(stage.cores(), "core");
-        paragraph(
-                DEEPER,
-                "Skew time (longest - median) " + Words.time(stage.skewMillis()) + "; "
-                        + (stage.stageClass() == StageClass.SPILL ? "" : saved + "; ") + "confidence "
-                        + stage.confidence().key() + ".");
-        stage.remedy().ifPresent(remedy -> remedy(remedy, stage.savesTime(), withCode));
+        FindingText.remarks(failure).forEach(remark -> paragraph(DEEPER, remark));
     }
 
     private void hotKeys(StageVerdict stage) {
@@ -214,18 +193,13 @@ public final class TextReport {
         }
     }
 
-    private static String list(List<Integer> numbers) {
-        List<String> texts = numbers.stream().limit(8).map(String::valueOf).toList();
-        return String.join(", ", texts) + (numbers.size() > 8 ? ", …" : "");
-    }
-
     private void distribution(StageVerdict stage) {
         TextTable table = new TextTable(1);
         table.row(
                 Words.plural(stage.tasks().measured(), "task"), "median", "p75", "p95", "max", "max/median", "max/p75");
         Distribution time = stage.durations();
         table.row(
-                "time",
+                "duration",
                 Words.time(time.median()),
                 Words.time(time.upperQuartile()),
                 Words.time(time.p95()),
@@ -262,63 +236,17 @@ public final class TextReport {
         }
     }
 
-    private void remedy(Remedy remedy, boolean saves, boolean withCode) {
-        String gain =
-                saves && remedy.expectedMillis() > 0 ? " (up to " + Words.time(remedy.expectedMillis()) + ")" : "";
-        out.println(DEEPER + ink.strong("> " + remedy.title()) + gain);
+    private void remedy(Remedy remedy) {
+        out.println(DEEPER + ink.strong("> " + PlainText.line(remedy.title())));
+        if (!remedy.warning().isEmpty()) {
+            paragraph(DEEPER + INDENT, "Warning: " + remedy.warning());
+        }
         paragraph(DEEPER + INDENT, Words.sentence(remedy.reason()));
-        if (withCode) {
-            code("Evenkeel", remedy.engineCode());
-            code("Spark RDD", remedy.rddCode());
-            code("Spark SQL", remedy.sqlCode());
-            for (String limit : remedy.limits()) {
-                paragraph(DEEPER + INDENT, "- " + limit);
-            }
+        if (!remedy.code().isEmpty()) {
+            out.println(DEEPER + INDENT + remedy.language().label() + ":");
+            remedy.code().lines().forEach(line -> out.println(DEEPER + DEEPER + ink.code(PlainText.line(line))));
         }
-    }
-
-    private void code(String title, String code) {
-        if (code.isEmpty()) {
-            return;
-        }
-        out.println(DEEPER + INDENT + title + ":");
-        for (String line : code.split("\n", -1)) {
-            out.println(DEEPER + DEEPER + ink.code(line));
-        }
-    }
-
-    private void brief(StageVerdict stage) {
-        String remedy = stage.remedy().map(Remedy::title).orElse("");
-        out.println(INDENT
-                + PlainText.line(
-                        "Stage " + stage.label() + ": " + stage.stageClass().label() + ", "
-                                + Words.time(stage.recoverableMillis()) + " to save"
-                                + (remedy.isEmpty() ? "" : " > " + remedy),
-                        width));
-    }
-
-    private void others(ApplicationVerdict application) {
-        Map<String, List<String>> labels = new TreeMap<>();
-        for (StageVerdict stage : application.stages()) {
-            if (!stage.isFinding()) {
-                String what = stage.stageClass() == StageClass.STRAGGLER
-                        ? "slow first tasks (start-up), no skew"
-                        : stage.stageClass() == StageClass.NONE
-                                ? stage.tasks().measured() < 4 ? "too few tasks to judge" : "level"
-                                : stage.stageClass().label();
-                labels.computeIfAbsent(what, key -> new ArrayList<>()).add(stage.label());
-            }
-        }
-        if (labels.isEmpty()) {
-            return;
-        }
-        out.println();
-        for (Map.Entry<String, List<String>> entry : labels.entrySet()) {
-            List<String> stages = entry.getValue();
-            String names = String.join(", ", stages.subList(0, Math.min(12, stages.size())))
-                    + (stages.size() > 12 ? ", … (" + stages.size() + " in all)" : "");
-            out.println(INDENT + (stages.size() == 1 ? "Stage " : "Stages ") + names + ": " + entry.getKey());
-        }
+        remedy.limits().forEach(limit -> paragraph(DEEPER + INDENT, "- " + limit));
     }
 
     private void unharmed(List<StageVerdict> stages) {
@@ -333,28 +261,30 @@ public final class TextReport {
     }
 
     private void notes(ApplicationVerdict application) {
-        if (!application.observations().isEmpty()) {
+        List<String> notes = new ArrayList<>(FindingText.minor(application));
+        application.notes().forEach(note -> notes.add("Note: " + PlainText.line(note.text(), 400) + "."));
+        application.warnings().forEach(warning -> notes.add("Log: " + PlainText.line(warning, 400) + "."));
+        if (!notes.isEmpty()) {
             out.println();
-            for (Observation observation : application.observations()) {
-                String cost = observation.millis() > 0 ? " (up to " + Words.time(observation.millis()) + ")" : "";
-                paragraph(INDENT, "Also: " + PlainText.line(observation.text(), 400) + cost + ".");
-            }
         }
-        for (String warning : application.warnings()) {
-            paragraph(INDENT, "Log: " + PlainText.line(warning, 400) + ".");
-        }
+        notes.forEach(note -> paragraph(INDENT, note));
     }
 
-    /** Breaks lines at blanks. */
+    /** Writes a text from anywhere, without control characters and wrapped at blanks. */
     private void paragraph(String indent, String text) {
-        int room = width - indent.length();
+        wrap(PlainText.line(text), width - indent.length()).forEach(line -> out.println(indent + line));
+    }
+
+    private static List<String> wrap(String text, int room) {
+        List<String> lines = new ArrayList<>();
         String rest = text;
         while (rest.length() > room) {
             int cut = rest.lastIndexOf(' ', room);
             cut = cut <= 0 ? room : cut;
-            out.println(indent + rest.substring(0, cut));
+            lines.add(rest.substring(0, cut));
             rest = rest.substring(cut).stripLeading();
         }
-        out.println(indent + rest);
+        lines.add(rest);
+        return lines;
     }
 }

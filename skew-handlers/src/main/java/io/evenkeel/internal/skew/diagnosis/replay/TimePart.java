@@ -1,0 +1,35 @@
+package io.evenkeel.internal.skew.diagnosis.replay;
+
+import java.util.Locale;
+
+/** A part of an application's wall time. Every millisecond belongs to exactly one. */
+public enum TimePart {
+    STARTUP("start-up"),
+    DRIVER("driver"),
+    /** A shell waits for its user, or a stream for its next trigger. */
+    IDLE("idle"),
+    WAITING_FOR_EXECUTORS("waiting for executors"),
+    USEFUL_WORK("useful work"),
+    /** Cores are idle while the longest tasks finish, or because there are too few tasks. */
+    IMBALANCE("imbalance"),
+    FAILED_ATTEMPTS("failed attempts"),
+    GARBAGE_COLLECTION("GC time"),
+    FETCH_WAIT("fetch wait"),
+    /** Scheduler delay, locality wait, task deserialization and result transfer. */
+    SCHEDULING("scheduler delay");
+
+    private final String label;
+
+    TimePart(String label) {
+        this.label = label;
+    }
+
+    /** Returns its name in JSON and CSS. */
+    public String key() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public String label() {
+        return label;
+    }
+}

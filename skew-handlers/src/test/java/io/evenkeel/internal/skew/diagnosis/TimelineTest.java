@@ -1,0 +1,73 @@
+package io.evenkeel.internal.skew.diagnosis;
+import io.evenkeel.internal.skew.diagnosis.replay.TimePart;
+import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Where the wall time goes, and which part becomes the headline. */
+class TimelineTest {
+
+    private static LogBuilder wave(LogBuilder log, int stage, long start) {
+        for (int i = 0; i < 4; i++) {
+            log.task(stage, i).at(start).add();
+        }
+        return log.sqlStage(stage, 4, start, start + 1_000, "[]");
+    }
+
+    private static ApplicationVerdict judge(LogBuilder log) {
+        ApplicationVerdict verdict = Verdicts.of(log);
+        assertThat(verdict.timeline().millis()).isEqualTo(verdict.millis());
+        return verdict;
+    }
+
+    @Test
+    void gapsBetweenJobsAreDriverTimeUnlessAShellWaitsForItsUser() {
+        ApplicationVerdict job = judge(wave(wave(new LogBuilder("job").executor("1", "host1", 4), 0, 2_000), 1, 19_000).end(20_000));
+        ApplicationVerdict shell = judge(wave(wave(new LogBuilder("Spark shell").executor("1", "host1", 4), 0, 2_000), 1, 19_000).end(20_000));
+
+        assertThat(job.headline()).isEqualTo("Driver time: no stage ran for 18.0 s of 20.0 s.");
+        assertThat(job.findings().get(0).text()).contains("16.0 s between stage 0 (Job.scala:12) and stage 1");
+        assertThat(shell.findings()).isEmpty();
+        assertThat(shell.timeline().millis(TimePart.IDLE)).isEqualTo(16_000);
+    }
+
+    @Test
+    void failedAttemptsCostTheTimeByWhichTheyDelayTheStage() {
+        LogBuilder log = new LogBuilder("retries").executor("1", "host1", 4);
+        for (int i = 0; i < 3; i++) {
+            log.task(0, i).add();
+        }
+        log.task(0, 3).took(10_000).ended("{\"Reason\":\"ExceptionFailure\",\"Class Name\":\"Timeout\"}").add();
+        log.task(0, 3).attempt(1).at(10_000).add();
+        ApplicationVerdict verdict = judge(log.stage(0, "map", 4, 11_000).end(11_000));
+
+        assertThat(verdict.headlineKind()).isEqualTo("failed-attempts");
+        assertThat(verdict.recoverableMillis()).isEqualTo(10_000);
+        assertThat(verdict.timeline().millis(TimePart.FAILED_ATTEMPTS)).isEqualTo(10_000);
+    }
+
+    @Test
+    void aStageWithoutExecutorsWaitsForThem() {
+        LogBuilder log = new LogBuilder("queued").executor("1", 4, 30_000);
+        for (int i = 0; i < 4; i++) {
+            log.task(0, i).at(30_000).add();
+        }
+        ApplicationVerdict verdict = judge(log.stage(0, "map", 4, 31_000).end(31_000));
+
+        assertThat(verdict.headline()).isEqualTo("Waiting for executors: 30.0 s of 31.0 s could be saved.");
+    }
+
+    @Test
+    void similarStagesAreOneFinding() {
+        LogBuilder log = new LogBuilder("loop").executor("1", "host1", 4);
+        for (int stage = 0; stage < 3; stage++) {
+            log.task(stage, 0).at(stage * 8_000L).took(8_000).add();
+            log.sqlStage(stage, 1, stage * 8_000L, stage * 8_000L + 8_000, "[]");
+        }
+
+        assertThat(judge(log.end(24_000)).findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.stages()).containsExactly(0, 1, 2);
+            assertThat(finding.savingMillis()).hasValue(18_000);
+        });
+    }
+}
