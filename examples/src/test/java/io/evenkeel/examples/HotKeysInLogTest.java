@@ -32,7 +32,7 @@ class HotKeysInLogTest {
                     .withPartitions(20)
                     .count();
         }
-        String report = Diagnosis.text(directory.toString());
+        String report = Diagnosis.text(directory.toString()).replaceAll("\\s+", " ");
         assertThat(report).contains("customer 4711");
         assertThat(report).containsPattern("customer 4711.*(69|70)");
     }

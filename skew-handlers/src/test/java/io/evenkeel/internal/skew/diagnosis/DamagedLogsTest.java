@@ -88,6 +88,6 @@ class DamagedLogsTest {
                 .line("{\"Timestamp\":1,\"Event\":\"SparkListenerJobEnd\",\"Job ID\":3,\"new\":{\"a\":[1]}}");
         ApplicationVerdict verdict = Verdicts.of(log);
 
-        assertThat(verdict.warnings()).containsExactly("1 unknown event passed over");
+        assertThat(verdict.warnings()).containsExactly("1 unknown event skipped");
     }
 }

@@ -80,8 +80,9 @@ class DiagnoseCommandTest {
                         "\"tasks\":{\"succeeded\":40,\"failed\":0,\"killed\":0,\"speculative\":0",
                         "\"class\":\"data-skew\"",
                         "\"skewMillis\":19000",
-                        "\"recoverableMillis\":5250",
+                        "\"recoverableMillis\":6250",
                         "\"maxOverMedian\":{\"duration\":20,\"bytes\":30,\"records\":30}",
+                        "\"outcome\":\"succeeded\",\"headlineKind\":\"data-skew\",\"failure\":null",
                         "\"hotKeys\":[]",
                         "\"remedy\":{\"kind\":\"other-number\",\"title\":",
                         "\"warnings\":[]");
@@ -93,7 +94,11 @@ class DiagnoseCommandTest {
         String plain = Run.of(skewed).out();
 
         assertThat(plain)
-                .contains("Data skew in stage 0 (reduceByKey at Job.scala:12): 5.3 s of 21.0 s could be saved. [severe]", "Scala:", "imbalance", "30.0x")
+                .contains(
+                        "Data skew in stage 0 (reduceByKey at Job.scala:12): 6.0 s of 21.0 s could be saved. [severe]",
+                        "Scala:",
+                        "imbalance",
+                        "30.0x")
                 .doesNotContain("\u001b");
         assertThat(plain.lines()).allSatisfy(line -> assertThat(line.length()).isLessThan(140));
         assertThat(Run.of(new byte[0], true, skewed).out()).contains("\u001b[31;1m");

@@ -1,10 +1,12 @@
 package io.evenkeel.internal.skew.diagnosis;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import io.evenkeel.internal.skew.diagnosis.log.ErrorText;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.evenkeel.internal.skew.diagnosis.judge.Failure;
 import io.evenkeel.internal.skew.diagnosis.judge.Outcome;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.evenkeel.internal.skew.diagnosis.log.ErrorText;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** Applications that failed or were killed. */
 class FailuresTest {
@@ -25,7 +27,9 @@ class FailuresTest {
     }
 
     private static LogBuilder aborted(LogBuilder log, String message) {
-        return log.line("{\"Event\":\"SparkListenerStageCompleted\",\"Stage Info\":{\"Stage ID\":1,\"Number of Tasks\":8,\"Parent IDs\":[0],\"Failure Reason\":\"aborted\"}}").jobEnd(0, 3_000, message);
+        return log.line(
+                        "{\"Event\":\"SparkListenerStageCompleted\",\"Stage Info\":{\"Stage ID\":1,\"Number of Tasks\":8,\"Parent IDs\":[0],\"Failure Reason\":\"aborted\"}}")
+                .jobEnd(0, 3_000, message);
     }
 
     private static Failure outOfMemory(long recordsOfOthers) {
@@ -40,10 +44,16 @@ class FailuresTest {
     @Test
     void anExceptionIsTheHeadlineAndFailsThePipeline() {
         LogBuilder log = shuffled();
-        log.task(1, 3).at(1_000).ended(exception("org.apache.spark.SparkException: wrapped\\n\\tat org.apache.spark.A.b(A.scala:1)\\nCaused by: java.lang.NumberFormatException: n/a\\n\\tat java.base/java.lang.Integer.parseInt(Integer.java:668)\\n\\tat shop.Prices.parse(Prices.java:25)")).add();
+        log.task(1, 3)
+                .at(1_000)
+                .ended(
+                        exception(
+                                "org.apache.spark.SparkException: wrapped\\n\\tat org.apache.spark.A.b(A.scala:1)\\nCaused by: java.lang.NumberFormatException: n/a\\n\\tat java.base/java.lang.Integer.parseInt(Integer.java:668)\\n\\tat shop.Prices.parse(Prices.java:25)"))
+                .add();
         aborted(log, "Job aborted").end(4_000);
 
-        assertThat(Verdicts.of(log).headline()).isEqualTo("Job 0 failed in stage 1: NumberFormatException: n/a at shop.Prices.parse(Prices.java:25).");
+        assertThat(Verdicts.of(log).headline())
+                .isEqualTo("Job 0 failed in stage 1: NumberFormatException: n/a at shop.Prices.parse(Prices.java:25).");
         for (String format : List.of("text", "json", "html")) {
             Run run = Run.of(log.bytes(), false, "--fail-on", "severe", "--format", format, "-");
             assertThat(run.exitCode()).isEqualTo(4);
@@ -59,12 +69,19 @@ class FailuresTest {
 
     @Test
     void aFetchFailureIsTracedToTheMemoryOfALostExecutor() {
-        LogBuilder log = shuffled().line("{\"Event\":\"SparkListenerExecutorRemoved\",\"Timestamp\":1700000001500,\"Executor ID\":\"2\",\"Removed Reason\":\"Container killed by YARN for exceeding memory limits\"}");
-        log.task(1, 0).at(1_000).ended("{\"Reason\":\"FetchFailed\",\"Message\":\"connection refused\"}").add();
-        Failure failure = Verdicts.of(aborted(log, "Job aborted").end(4_000)).failure().orElseThrow();
+        LogBuilder log = shuffled()
+                .line(
+                        "{\"Event\":\"SparkListenerExecutorRemoved\",\"Timestamp\":1700000001500,\"Executor ID\":\"2\",\"Removed Reason\":\"Container killed by YARN for exceeding memory limits\"}");
+        log.task(1, 0)
+                .at(1_000)
+                .ended("{\"Reason\":\"FetchFailed\",\"Message\":\"connection refused\"}")
+                .add();
+        Failure failure =
+                Verdicts.of(aborted(log, "Job aborted").end(4_000)).failure().orElseThrow();
 
         assertThat(failure.cause()).isEqualTo(Failure.Cause.OUT_OF_MEMORY);
-        assertThat(String.join("|", failure.chain())).containsSubsequence("executor 2 was lost", "FetchFailed", "Job 0 failed");
+        assertThat(String.join("|", failure.chain()))
+                .containsSubsequence("executor 2 was lost", "FetchFailed", "Job 0 failed");
     }
 
     @Test
@@ -86,9 +103,20 @@ class FailuresTest {
     void aCancellationCountsOnlyIfNothingSucceedsAfterIt() {
         String cancelled = "Job 0 cancelled part of cancelled job group";
 
-        assertThat(Verdicts.of(aborted(shuffled(), cancelled).end(4_000)).outcome()).isEqualTo(Outcome.KILLED);
-        assertThat(Verdicts.of(aborted(shuffled(), cancelled).job(1, 3_500).jobEnd(1, 3_600, "").end(4_000)).outcome()).isEqualTo(Outcome.SUCCEEDED);
-        assertThat(Verdicts.of(aborted(shuffled(), "boom").job(1, 3_500).jobEnd(1, 3_600, "").end(4_000)).outcome()).isEqualTo(Outcome.CONTINUED_AFTER_FAILURE);
+        assertThat(Verdicts.of(aborted(shuffled(), cancelled).end(4_000)).outcome())
+                .isEqualTo(Outcome.KILLED);
+        assertThat(Verdicts.of(aborted(shuffled(), cancelled)
+                                .job(1, 3_500)
+                                .jobEnd(1, 3_600, "")
+                                .end(4_000))
+                        .outcome())
+                .isEqualTo(Outcome.SUCCEEDED);
+        assertThat(Verdicts.of(aborted(shuffled(), "boom")
+                                .job(1, 3_500)
+                                .jobEnd(1, 3_600, "")
+                                .end(4_000))
+                        .outcome())
+                .isEqualTo(Outcome.CONTINUED_AFTER_FAILURE);
     }
 
     @Test
@@ -96,6 +124,7 @@ class FailuresTest {
         LogBuilder log = shuffled().started(1, 0, 1_000);
         log.task(1, 1).at(1_000).add();
 
-        assertThat(Verdicts.of(log).headline()).startsWith("The application was killed or is still running: its log ends during stage 1.");
+        assertThat(Verdicts.of(log).headline())
+                .startsWith("The application was killed or is still running: its log ends during stage 1.");
     }
 }

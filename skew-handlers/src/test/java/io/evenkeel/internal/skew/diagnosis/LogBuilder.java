@@ -51,16 +51,19 @@ final class LogBuilder {
     }
 
     LogBuilder job(int id, long submitted, int... stages) {
-return line("{\"Event\":\"SparkListenerJobStart\",\"Job ID\":" + id + ",\"Submission Time\":" + (START + submitted) + ",\"Stage IDs\":" + Arrays.toString(stages) + "}");
-}
+        return line("{\"Event\":\"SparkListenerJobStart\",\"Job ID\":" + id + ",\"Submission Time\":"
+                + (START + submitted) + ",\"Stage IDs\":" + Arrays.toString(stages) + "}");
+    }
 
-/** The end of a job, which failed unless the error is empty. */
-LogBuilder jobEnd(int id, long ended, String error) {
-String result = error.isEmpty() ? "\"JobSucceeded\"" : "\"JobFailed\",\"Exception\":{\"Message\":\"" + error + "\"}";
-return line("{\"Event\":\"SparkListenerJobEnd\",\"Job ID\":" + id + ",\"Completion Time\":" + (START + ended) + ",\"Job Result\":{\"Result\":" + result + "}}");
-}
+    /** The end of a job, which failed unless the error is empty. */
+    LogBuilder jobEnd(int id, long ended, String error) {
+        String result =
+                error.isEmpty() ? "\"JobSucceeded\"" : "\"JobFailed\",\"Exception\":{\"Message\":\"" + error + "\"}";
+        return line("{\"Event\":\"SparkListenerJobEnd\",\"Job ID\":" + id + ",\"Completion Time\":" + (START + ended)
+                + ",\"Job Result\":{\"Result\":" + result + "}}");
+    }
 
-/** The end of a stage of a SQL query, which reported these accumulators. */
+    /** The end of a stage of a SQL query, which reported these accumulators. */
     LogBuilder sqlStage(int id, int tasks, long submitted, long completed, String parents, int... accumulators) {
         String[] ones =
                 Arrays.stream(accumulators).mapToObj(each -> each + "=1").toArray(String[]::new);
@@ -148,7 +151,7 @@ return line("{\"Event\":\"SparkListenerJobEnd\",\"Job ID\":" + id + ",\"Completi
         private long launch;
         private long millis = 1_000;
         private long gc;
-private long cpu;
+        private long cpu;
         private long records;
         private long bytes;
         private long spill;
@@ -190,9 +193,12 @@ private long cpu;
             return this;
         }
 
-        Task computed(long cpuMillis) { cpu = cpuMillis; return this; }
+        Task computed(long cpuMillis) {
+            cpu = cpuMillis;
+            return this;
+        }
 
-Task waited(long overheadMillis) {
+        Task waited(long overheadMillis) {
             overhead = overheadMillis;
             return this;
         }
@@ -259,7 +265,8 @@ Task waited(long overheadMillis) {
                     + (START + launch + millis) + ",\"Accumulables\":[" + made
                     + "]},\"Task Metrics\":{\"Executor Deserialize Time\":" + loading + ",\"Executor Run Time\":"
                     + (millis - overhead - loading)
-                    + ",\"JVM GC Time\":" + gc + ",\"Executor CPU Time\":" + cpu * 1_000_000 + ",\"Memory Bytes Spilled\":" + spill + ",\"Disk Bytes Spilled\":"
+                    + ",\"JVM GC Time\":" + gc + ",\"Executor CPU Time\":" + cpu * 1_000_000
+                    + ",\"Memory Bytes Spilled\":" + spill + ",\"Disk Bytes Spilled\":"
                     + spill + ",\"Shuffle Read Metrics\":{\"Remote Bytes Read\":" + bytes
                     + ",\"Local Bytes Read\":0,\"Total Records Read\":" + records
                     + "},\"Shuffle Write Metrics\":{\"Shuffle Records Written\":" + written

@@ -89,7 +89,8 @@ class PartitionSizesTest {
                 Verdicts.of(log.sqlStage(1, 1, 3_000, 723_000, "[]").end(730_000));
 
         assertThat(application.headline())
-                .isEqualTo("Too few tasks in stage 1 (collect at Job.scala:12): 11 min 15 s of 12 min 10 s could be saved.");
+                .isEqualTo(
+                        "Too few tasks in stage 1 (collect at Job.scala:12): 11 min 15 s of 12 min 10 s could be saved.");
         assertThat(application.stages().get(0).stageClass()).isEqualTo(StageClass.DATA_SKEW);
     }
 }

@@ -72,7 +72,7 @@ class SqlPlansTest {
         assertThat(stage.remedy().orElseThrow().sqlCode())
                 .contains("PARTITION BY")
                 .doesNotContain("shuffle.partitions");
-assertThat(stage.remedy().orElseThrow().warning()).contains("changes the result");
+        assertThat(stage.remedy().orElseThrow().warning()).contains("changes the result");
     }
 
     @Test
@@ -112,7 +112,7 @@ assertThat(stage.remedy().orElseThrow().warning()).contains("changes the result"
 
         assertThat(stage.stageClass()).isEqualTo(StageClass.DATA_SKEW);
         assertThat(stage.explanation()).contains("task 5 outputs 25.0 M records");
-assertThat(stage.subject()).isEqualTo("SortMergeJoin on customer");
+        assertThat(stage.subject()).isEqualTo("SortMergeJoin on customer");
         assertThat(stage.remedy().orElseThrow().sqlCode()).contains("a.customer = b.customer");
     }
 
@@ -145,34 +145,51 @@ assertThat(stage.subject()).isEqualTo("SortMergeJoin on customer");
     }
 
     /** Four tasks that AQE coalesced from 200 partitions; the second has so many times the 2 MB and the time of the others. */
-private static StageVerdict coalesced(double factor) {
-PlanText read = PlanText.of("AQEShuffleRead", "AQEShuffleRead coalesced", plan("Exchange hashpartitioning(k#1, 200), ENSURE_REQUIREMENTS", PlanText.of("X", "X")).below().get(0));
-PlanText join = PlanText.of("SortMergeJoin", "SortMergeJoin [k#1], [id#2], LeftOuter", read).with("rows=" + CONSUMED);
-LogBuilder log = new LogBuilder("coalesced").executor("1", "host1", 4).query(0, join, 0, 1);
-for (int i = 0; i < 4; i++) {
- double size = i == 1 ? factor : 1;
- log.task(1, i).took(Math.round(5_000 * size)).read(Math.round(50_000 * size), Math.round(2e6 * size)).add();
-}
-return Verdicts.stage(log.sqlStage(1, 4, 0, Math.round(5_000 * factor), "[0]", READ, CONSUMED).end(20_000));
-}
+    private static StageVerdict coalesced(double factor) {
+        PlanText read = PlanText.of(
+                "AQEShuffleRead",
+                "AQEShuffleRead coalesced",
+                plan("Exchange hashpartitioning(k#1, 200), ENSURE_REQUIREMENTS", PlanText.of("X", "X"))
+                        .below()
+                        .get(0));
+        PlanText join = PlanText.of("SortMergeJoin", "SortMergeJoin [k#1], [id#2], LeftOuter", read)
+                .with("rows=" + CONSUMED);
+        LogBuilder log = new LogBuilder("coalesced").executor("1", "host1", 4).query(0, join, 0, 1);
+        for (int i = 0; i < 4; i++) {
+            double size = i == 1 ? factor : 1;
+            log.task(1, i)
+                    .took(Math.round(5_000 * size))
+                    .read(Math.round(50_000 * size), Math.round(2e6 * size))
+                    .add();
+        }
+        return Verdicts.stage(log.sqlStage(1, 4, 0, Math.round(5_000 * factor), "[0]", READ, CONSUMED)
+                .end(20_000));
+    }
 
-@Test void aTaskLargerThanCoalescingMakesThemIsOneSkewedPartition() {
-assertThat(coalesced(1.6).stageClass()).isEqualTo(StageClass.NONE);
-assertThat(coalesced(1.9).explanation()).contains("an even share of 200 partitions");
-assertThat(coalesced(1.9).remedy().orElseThrow().code()).contains("k IS NULL", "a.k = b.id");
-}
+    @Test
+    void aTaskLargerThanCoalescingMakesThemIsOneSkewedPartition() {
+        assertThat(coalesced(1.6).stageClass()).isEqualTo(StageClass.NONE);
+        assertThat(coalesced(1.9).explanation()).contains("an even share of 200 partitions");
+        assertThat(coalesced(1.9).remedy().orElseThrow().code()).contains("k IS NULL", "a.k = b.id");
+    }
 
-@Test void aJoinWithOrIsANestedLoop() {
-PlanText join = PlanText.of("BroadcastNestedLoopJoin", "BroadcastNestedLoopJoin BuildRight, Inner, ((mail#1 = a#2) OR (phone#3 = b#4))").with("number of output rows=" + CONSUMED);
-LogBuilder log = new LogBuilder("or").executor("1", "host1", 1).query(0, join, 0);
-log.task(0, 0).took(9_000).add();
-StageVerdict stage = Verdicts.stage(log.sqlStage(0, 1, 0, 9_000, "[]", CONSUMED).end(10_000));
+    @Test
+    void aJoinWithOrIsANestedLoop() {
+        PlanText join = PlanText.of(
+                        "BroadcastNestedLoopJoin",
+                        "BroadcastNestedLoopJoin BuildRight, Inner, ((mail#1 = a#2) OR (phone#3 = b#4))")
+                .with("number of output rows=" + CONSUMED);
+        LogBuilder log = new LogBuilder("or").executor("1", "host1", 1).query(0, join, 0);
+        log.task(0, 0).took(9_000).add();
+        StageVerdict stage =
+                Verdicts.stage(log.sqlStage(0, 1, 0, 9_000, "[]", CONSUMED).end(10_000));
 
-assertThat(stage.stageClass()).isEqualTo(StageClass.NESTED_LOOP_JOIN);
-assertThat(stage.remedy().orElseThrow().sqlCode()).contains("ON phone = b AND (mail = a) IS NOT TRUE");
-}
+        assertThat(stage.stageClass()).isEqualTo(StageClass.NESTED_LOOP_JOIN);
+        assertThat(stage.remedy().orElseThrow().sqlCode()).contains("ON phone = b AND (mail = a) IS NOT TRUE");
+    }
 
-@Test void aPartitionedWriteIsNoOrderBy() {
+    @Test
+    void aPartitionedWriteIsNoOrderBy() {
         PlanText exchange = PlanText.of("Exchange", "Exchange hashpartitioning(country#1, 16), REPARTITION_BY_COL")
                 .with("records read=" + READ);
         PlanText write = PlanText.of(
@@ -225,7 +242,8 @@ assertThat(stage.remedy().orElseThrow().sqlCode()).contains("ON phone = b AND (m
         ApplicationVerdict application = twice("", "");
 
         assertThat(application.headline())
-                .isEqualTo("Recomputation in stages 0 and 1 (Scan parquet at Job.scala:12): 29.0 s of 1 min could be saved.");
+                .isEqualTo(
+                        "Recomputation in stages 0 and 1 (Scan parquet at Job.scala:12): 29.0 s of 1 min could be saved.");
         assertThat(application.observations())
                 .extracting(Observation::text)
                 .anyMatch(text -> text.contains("read file:/t, sha2(note, 512) AS digest"));

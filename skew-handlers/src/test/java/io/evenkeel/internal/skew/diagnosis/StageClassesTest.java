@@ -1,5 +1,4 @@
 package io.evenkeel.internal.skew.diagnosis;
-import java.nio.charset.StandardCharsets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +11,7 @@ import io.evenkeel.internal.skew.diagnosis.judge.Severity;
 import io.evenkeel.internal.skew.diagnosis.judge.StageClass;
 import io.evenkeel.internal.skew.diagnosis.judge.StageVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.StragglerCause;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class StageClassesTest {
@@ -40,14 +40,14 @@ class StageClassesTest {
 
     @Test
     void oneHotKeyIsDataSkewWithTheTimeThatLevellingSaves() {
-        LogBuilder log = level(log(4), 0, 39);
-        log.task(0, 39).at(0).took(20_000).read(3_000_000, 150 << 20).add();
+        LogBuilder log = level(log(4), 1, 40);
+        log.task(0, 0).took(20_000).read(3_000_000, 150 << 20).add();
         ApplicationVerdict application =
                 Verdicts.of(log.stage(0, "reduceByKey", 40, 20_000).end(21_000));
         StageVerdict stage = application.stages().get(0);
 
         assertThat(stage.stageClass()).isEqualTo(StageClass.DATA_SKEW);
-        assertThat(stage.explanation()).contains("task 39 reads 3.00 M records").contains("43 % of the stage");
+        assertThat(stage.explanation()).contains("task 0 reads 3.00 M records").contains("43 % of the stage");
         // 59 s of work on 4 cores take 14.75 s; the hot task alone takes 20 s.
         assertThat(stage.beforeMillis()).isEqualTo(20_000);
         assertThat(stage.afterMillis()).isEqualTo(14_750);
@@ -108,31 +108,56 @@ class StageClassesTest {
         assertThat(stage.isFinding()).isFalse();
     }
 
-    @Test void cpuTimeTellsExpensiveRowsFromAWait() {
-for (long cpu : new long[] {900, 19_000}) {
-LogBuilder log = log(4);
-for (int i = 0; i < 16; i++) { log.task(0, i).at(i / 4 * 1_000L).took(i == 9 ? 20_000 : 1_000).computed(i == 9 ? cpu : 900).add(); }
+    @Test
+    void cpuTimeTellsExpensiveRowsFromAWait() {
+        for (long cpu : new long[] {900, 19_000}) {
+            LogBuilder log = log(4);
+            for (int i = 0; i < 16; i++) {
+                log.task(0, i)
+                        .at(i / 4 * 1_000L)
+                        .took(i == 9 ? 20_000 : 1_000)
+                        .computed(i == 9 ? cpu : 900)
+                        .add();
+            }
 
-assertThat(Verdicts.stage(log.stage(0, "map", 16, 22_000).end(23_000)).stragglerCause()).contains(cpu == 900 ? StragglerCause.UNKNOWN : StragglerCause.EXPENSIVE_ROWS);
-} }
+            assertThat(Verdicts.stage(log.stage(0, "map", 16, 22_000).end(23_000))
+                            .stragglerCause())
+                    .contains(cpu == 900 ? StragglerCause.UNKNOWN : StragglerCause.EXPENSIVE_ROWS);
+        }
+    }
 
-@Test void fewRecordsInMostlyEmptyPartitionsAreSkewIfTheyTakeTime() {
-LogBuilder log = log(4);
-for (int i = 0; i < 32; i++) { log.task(0, i).at(i / 4 * 300L).took(i == 30 ? 13_000 : 300).read(i == 30 ? 425 : i == 2 ? 40 : 0, 0).add(); }
+    @Test
+    void fewRecordsInMostlyEmptyPartitionsAreSkewIfTheyTakeTime() {
+        LogBuilder log = log(4);
+        for (int i = 0; i < 32; i++) {
+            log.task(0, i)
+                    .at(i / 4 * 300L)
+                    .took(i == 30 ? 13_000 : 300)
+                    .read(i == 30 ? 425 : i == 2 ? 40 : 0, 0)
+                    .add();
+        }
 
-assertThat(Verdicts.stage(log.stage(0, "partitionBy", 32, 15_100).end(16_000)).stageClass()).isEqualTo(StageClass.DATA_SKEW);
-}
+        assertThat(Verdicts.stage(log.stage(0, "partitionBy", 32, 15_100).end(16_000))
+                        .stageClass())
+                .isEqualTo(StageClass.DATA_SKEW);
+    }
 
-@Test void firstRunsOneTaskByDesign() {
-LogBuilder log = log(4);
-log.task(0, 0).took(9_000).add();
-String text = log.stage(0, "first", 1, 9_000).end(9_500).text().replace("\"RDD ID\":100", "\"RDD ID\":100,\"Number of Partitions\":16");
+    @Test
+    void firstRunsOneTaskByDesign() {
+        LogBuilder log = log(4);
+        log.task(0, 0).took(9_000).add();
+        String text = log.stage(0, "first", 1, 9_000)
+                .end(9_500)
+                .text()
+                .replace("\"RDD ID\":100", "\"RDD ID\":100,\"Number of Partitions\":16");
 
-assertThat(Verdicts.of(log).headlineKind()).isEqualTo("too-few-tasks");
-assertThat(Verdicts.of(text.getBytes(StandardCharsets.UTF_8)).findings()).isEmpty();
-}
+        assertThat(Verdicts.of(log).headlineKind()).isEqualTo("too-few-tasks");
+        assertThat(Verdicts.of(text.getBytes(StandardCharsets.UTF_8)).findings())
+                .isEmpty();
+    }
 
-@Test void garbageCollectionIsNamed() {
+    @Test
+    void garbageCollectionIsNamed() {
         LogBuilder log = level(log(4), 0, 38);
         log.task(0, 38)
                 .at(9_000)

@@ -1,8 +1,10 @@
 package io.evenkeel.internal.skew.diagnosis;
-import io.evenkeel.internal.skew.diagnosis.replay.TimePart;
-import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
-import org.junit.jupiter.api.Test;
+
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
+import io.evenkeel.internal.skew.diagnosis.replay.TimePart;
+import org.junit.jupiter.api.Test;
 
 /** Where the wall time goes, and which part becomes the headline. */
 class TimelineTest {
@@ -22,8 +24,11 @@ class TimelineTest {
 
     @Test
     void gapsBetweenJobsAreDriverTimeUnlessAShellWaitsForItsUser() {
-        ApplicationVerdict job = judge(wave(wave(new LogBuilder("job").executor("1", "host1", 4), 0, 2_000), 1, 19_000).end(20_000));
-        ApplicationVerdict shell = judge(wave(wave(new LogBuilder("Spark shell").executor("1", "host1", 4), 0, 2_000), 1, 19_000).end(20_000));
+        ApplicationVerdict job = judge(wave(wave(new LogBuilder("job").executor("1", "host1", 4), 0, 2_000), 1, 19_000)
+                .end(20_000));
+        ApplicationVerdict shell =
+                judge(wave(wave(new LogBuilder("Spark shell").executor("1", "host1", 4), 0, 2_000), 1, 19_000)
+                        .end(20_000));
 
         assertThat(job.headline()).isEqualTo("Driver time: no stage ran for 18.0 s of 20.0 s.");
         assertThat(job.findings().get(0).text()).contains("16.0 s between stage 0 (Job.scala:12) and stage 1");
@@ -37,7 +42,10 @@ class TimelineTest {
         for (int i = 0; i < 3; i++) {
             log.task(0, i).add();
         }
-        log.task(0, 3).took(10_000).ended("{\"Reason\":\"ExceptionFailure\",\"Class Name\":\"Timeout\"}").add();
+        log.task(0, 3)
+                .took(10_000)
+                .ended("{\"Reason\":\"ExceptionFailure\",\"Class Name\":\"Timeout\"}")
+                .add();
         log.task(0, 3).attempt(1).at(10_000).add();
         ApplicationVerdict verdict = judge(log.stage(0, "map", 4, 11_000).end(11_000));
 

@@ -101,8 +101,13 @@ public record ApplicationVerdict(
 
     /** The stages that read hot keys without much harm, this time. */
     public List<StageVerdict> unharmedByHotKeys() {
+        Set<Integer> reported = findings.stream()
+                .filter(finding -> finding.worst().isPresent())
+                .flatMap(finding -> finding.stages().stream())
+                .collect(Collectors.toSet());
         return stages.stream()
-                .filter(stage -> !stage.isFinding() && !stage.hotKeys().isEmpty())
+                .filter(stage ->
+                        !reported.contains(stage.stageId()) && !stage.hotKeys().isEmpty())
                 .toList();
     }
 

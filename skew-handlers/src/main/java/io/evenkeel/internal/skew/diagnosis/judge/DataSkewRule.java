@@ -43,6 +43,9 @@ final class DataSkewRule {
     /** Spark's default of {@code spark.sql.adaptive.coalescePartitions.minPartitionSize}, and a little more. */
     private static final double MIN_COALESCED_BYTES = 1.1 * (1 << 20);
 
+    /** Spark's default of {@code spark.sql.adaptive.advisoryPartitionSizeInBytes}. */
+    private static final double ADVISORY_BYTES = 64 << 20;
+
     private final StageFacts facts;
     private final StageTasks tasks;
     private final Candidate records;
@@ -146,9 +149,8 @@ final class DataSkewRule {
 
     /** Adaptive execution fills tasks up to a target size and adds at most a small rest, so a larger task is one partition. */
     private boolean exceedsCoalescedSize() {
-        double target = Math.max(
-                Math.max(MIN_COALESCED_BYTES, bytes.total / Math.max(facts.cores(), tasks.count())),
-                bytes.othersMean());
+        double byCores = Math.min(ADVISORY_BYTES, bytes.total / facts.cores());
+        double target = Math.max(Math.max(MIN_COALESCED_BYTES, byCores), bytes.othersMean());
         return facts.plan().partitioning().by() == PartitionedBy.ADAPTIVE
                 && bytes.most() > target + MIN_COALESCED_BYTES;
     }

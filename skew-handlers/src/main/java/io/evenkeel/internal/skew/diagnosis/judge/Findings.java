@@ -39,7 +39,7 @@ final class Findings {
     private static final double NORMAL_SHARE = 0.2;
 
     /** Executors normally take this long to register, and a new JVM to grow its heap. */
-private static final long WARM_UP_MILLIS = 5_000;
+    private static final long WARM_UP_MILLIS = 5_000;
 
     private final Replay replay;
     private final Timeline timeline;
@@ -199,7 +199,8 @@ private static final long WARM_UP_MILLIS = 5_000;
                         .sum()
                 : replay.saving(changes(causes));
         boolean waits = kind == FindingKind.GARBAGE_COLLECTION || kind == FindingKind.FETCH_WAIT;
-return millis >= (waits ? WARM_UP_MILLIS : kind == FindingKind.STRAGGLER ? NOISE_MILLIS : MIN_MILLIS) && (kind == FindingKind.DATA_SKEW
+        return millis >= (waits ? WARM_UP_MILLIS : kind == FindingKind.STRAGGLER ? NOISE_MILLIS : MIN_MILLIS)
+                && (kind == FindingKind.DATA_SKEW
                         ? millis >= LONG_MIN_SHARE * timeline.activeMillis()
                         : isLargeShare(millis));
     }

@@ -28,8 +28,8 @@ final class PartitionRule {
     private static final long TINY_BYTES = 64 << 10;
     private static final long TINY_MILLIS = 1_000;
 
-/** Creating and committing a file takes longer still. */
-private static final long WRITE_FACTOR = 3;
+    /** Creating and committing a file takes longer still. */
+    private static final long WRITE_FACTOR = 3;
 
     private static final long TINY_RECOVERABLE_MILLIS = 1_000;
     /** How many partial results at most are merged, and how long each takes at least, where merging is what costs. */
@@ -144,7 +144,7 @@ private static final long WRITE_FACTOR = 3;
         Distribution records = Distribution.of(tasks.records());
         Distribution bytes = Distribution.of(tasks.bytes());
         boolean writes = StageTasks.any(tasks.column(Measure.OUTPUT_RECORDS));
-boolean tiny = tasks.reads()
+        boolean tiny = tasks.reads()
                 && tasks.count() >= (long) MANY_PER_CORE * cores
                 && records.sum() > 0
                 && records.mean() < TINY_RECORDS
@@ -159,7 +159,7 @@ boolean tiny = tasks.reads()
         if (!tiny || Math.min(usual, (double) before - after) < TINY_RECOVERABLE_MILLIS) {
             return Optional.empty();
         }
-        
+
         String text = Words.plural(tasks.count(), "task") + " read " + Words.count(records.mean())
                 + " records each" + (writes ? " and write a file each" : "") + ": " + Words.time(before) + " on "
                 + Words.plural(cores, "core") + " for the work of one task"

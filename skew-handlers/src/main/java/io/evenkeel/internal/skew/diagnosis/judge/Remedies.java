@@ -17,7 +17,7 @@ final class Remedies {
     private static final Pattern TWO_EQUALITIES =
             Pattern.compile("\\(\\((\\w+) = (\\w+)\\) OR \\((\\w+) = (\\w+)\\)\\)");
 
-    private final RemedyCatalog catalog = new RemedyCatalog();
+    private static final RemedyCatalog CATALOG = new RemedyCatalog();
     private final Language language;
     private final SkewAdvice skew;
     private final PartitionAdvice partitions;
@@ -77,11 +77,11 @@ final class Remedies {
 
     /** Returns an entry of the catalog that is about no stage. */
     Remedy general(String name, long saving) {
-        return catalog.remedy(name, language, false, "", Map.of(), saving);
+        return CATALOG.remedy(name, language, false, "", Map.of(), saving);
     }
 
     private Remedy fill(Advice advice, StageFacts facts, long saving) {
-        return catalog.remedy(
+        return CATALOG.remedy(
                 advice.name(), language, facts.plan().sql(), facts.plan().callSite(), advice.values(), saving);
     }
 

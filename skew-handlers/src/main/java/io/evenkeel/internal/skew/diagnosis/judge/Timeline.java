@@ -90,10 +90,10 @@ public record Timeline(Map<TimePart, Long> parts, List<Gap> gaps) {
                             ? Math.max(allowance, executors + MIN_STARTUP_MILLIS / 2)
                             : queries.firstStartsIn(from, to) ? allowance / 2 : 0);
             long inQueries = queries.between(from + startup, to);
-long firstCodegen = queries.firstStartsIn(from, to) ? Math.min(inQueries, allowance) : 0;
-startup += firstCodegen;
-inQueries -= firstCodegen;
-long rest = to - from - startup;
+            long firstCodegen = queries.firstStartsIn(from, to) ? Math.min(inQueries, allowance) : 0;
+            startup += firstCodegen;
+            inQueries -= firstCodegen;
+            long rest = to - from - startup;
             boolean streams = Stream.concat(previous.stream(), next.stream())
                     .anyMatch(stage -> stage.plan().streaming());
             long idle = streams ? rest : interactive ? rest - inQueries : 0;

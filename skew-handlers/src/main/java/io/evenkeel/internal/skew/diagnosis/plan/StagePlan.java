@@ -1,10 +1,10 @@
 package io.evenkeel.internal.skew.diagnosis.plan;
-import java.util.stream.Stream;
 
 import io.evenkeel.internal.skew.diagnosis.log.PlanNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What a stage ran.
@@ -76,8 +76,14 @@ public record StagePlan(
     /** Returns the operator with its key columns or its line, such as {@code SortMergeJoin on customer}; may be empty. */
     public String summary() {
         boolean readsSource = kind == OperatorKind.SCAN || kind == OperatorKind.OTHER;
-Optional<PlanNode> busiest = readsSource ? Stream.of("Coalesce", "Python", "Join", "Generate").flatMap(word -> node(word).stream()).findFirst() : Optional.empty();
-String name = operator.equals("Exchange") ? "repartition" : busiest.map(PlanNode::name).orElse(operator);
+        Optional<PlanNode> busiest = readsSource
+                ? Stream.of("Coalesce", "Python", "Join", "Generate")
+                        .flatMap(word -> node(word).stream())
+                        .findFirst()
+                : Optional.empty();
+        String name = operator.equals("Exchange")
+                ? "repartition"
+                : busiest.map(PlanNode::name).orElse(operator);
         if (!partitioning.keys().isEmpty()) {
             return name + " on " + String.join(", ", partitioning.keys());
         }

@@ -1,11 +1,11 @@
 package io.evenkeel.internal.skew.diagnosis.plan;
-import io.evenkeel.internal.skew.diagnosis.log.RddInfo;
-import java.util.Comparator;
 
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.log.JobLog;
+import io.evenkeel.internal.skew.diagnosis.log.RddInfo;
 import io.evenkeel.internal.skew.diagnosis.log.SqlExecution;
 import io.evenkeel.internal.skew.diagnosis.log.StageLog;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +37,9 @@ public final class StagePlans {
         boolean streaming = job.map(JobLog::streaming).orElse(false);
         Optional<SqlExecution> query = job.flatMap(found -> application.sqlExecution(found.sqlExecution()));
         String line = lineOf(stage.name());
-        String callSite = line.isEmpty() ? query.map(found -> lineOf(found.description())).orElseGet(() -> lineOfLastRdd(stage)) : line;
+        String callSite = line.isEmpty()
+                ? query.map(found -> lineOf(found.description())).orElseGet(() -> lineOfLastRdd(stage))
+                : line;
         if (query.isPresent()) {
             SqlExecution found = query.get();
             SqlPlan plan = plans.computeIfAbsent(found.id(), id -> new SqlPlan(application, found));
@@ -58,10 +60,13 @@ public final class StagePlans {
     }
 
     private static String lineOfLastRdd(StageLog stage) {
- return stage.rdds().stream().max(Comparator.comparingInt(RddInfo::id)).map(rdd -> lineOf(rdd.callSite())).orElse("");
-}
+        return stage.rdds().stream()
+                .max(Comparator.comparingInt(RddInfo::id))
+                .map(rdd -> lineOf(rdd.callSite()))
+                .orElse("");
+    }
 
-public Language language() {
+    public Language language() {
         return language;
     }
 
@@ -94,7 +99,9 @@ public Language language() {
                 || name.contains("ThreadPoolExecutor.java")
                 || name.contains("NativeMethodAccessorImpl")
                 || name.contains("FutureTask.java")
-                || name.contains("<unknown>") || name.contains("SparkHadoopWriter.scala") || name.contains("PythonRDD.scala")
+                || name.contains("<unknown>")
+                || name.contains("SparkHadoopWriter.scala")
+                || name.contains("PythonRDD.scala")
                 || !name.matches(".*:\\d+");
         return at < 0 || internal ? "" : name.substring(at + 4);
     }

@@ -66,8 +66,12 @@ public record Steps(
                 }
             } else if (node.name().equals("Filter") || node.name().contains("Join")) {
                 conditions.add(text);
-// A filter on a computed column is pushed below the projection with a copy of the call, which then runs for all rows.
-if (expressions.stream().noneMatch(each -> calls(each) && text.contains(each.replaceFirst(" AS \\w+$", "")))) { early.add(text); }
+                // A filter on a computed column is pushed below the projection with a copy of the call, which then runs
+                // for all rows.
+                if (expressions.stream()
+                        .noneMatch(each -> calls(each) && text.contains(each.replaceFirst(" AS \\w+$", "")))) {
+                    early.add(text);
+                }
             } else if (node.name().contains("Aggregate")) {
                 addAggregations(text, aggregations);
             } else if (node.name().equals("Project")

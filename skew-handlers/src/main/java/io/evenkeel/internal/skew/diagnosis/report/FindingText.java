@@ -28,9 +28,9 @@ final class FindingText {
     static String origin(StageVerdict stage) {
         StagePlan plan = stage.plan();
         String operator = stage.stageClass() == StageClass.NESTED_LOOP_JOIN
-                ? ""
+                ? stage.subject()
                 : Words.cut(plan.detail().replaceAll("#\\d+L?", ""));
-        return (operator + (plan.callSite().isEmpty() ? "" : " at " + plan.callSite())).strip();
+        return operator.isEmpty() ? "" : operator + (plan.callSite().isEmpty() ? "" : " at " + plan.callSite());
     }
 
     /** Returns the sentences on a failure that follow its chain. */
@@ -56,7 +56,10 @@ final class FindingText {
                             .sorted()
                             .toList())
                     + (stages.size() > 1 ? "; in stage " + worst.label() + ", " : ": ") + worst.explanation() + "."
-                    + (worst.hotKeys().isEmpty() ? "" : " " + HotKeyLine.of(worst) + "."));
+                    + worst.remedy()
+                            .filter(remedy -> remedy.warning().isEmpty())
+                            .map(remedy -> " If it grows: " + remedy.title() + ".")
+                            .orElse(""));
         });
         return lines;
     }

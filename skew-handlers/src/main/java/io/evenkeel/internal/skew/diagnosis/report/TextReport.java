@@ -256,7 +256,7 @@ public final class TextReport {
         out.println();
         out.println(INDENT + "Hot keys that cost little here:");
         for (StageVerdict stage : stages.subList(0, Math.min(FINDINGS_IN_LINES, stages.size()))) {
-            paragraph(DEEPER, HotKeyLine.of(stage) + ".");
+            out.println(DEEPER + HotKeyLine.of(stage) + ".");
         }
     }
 

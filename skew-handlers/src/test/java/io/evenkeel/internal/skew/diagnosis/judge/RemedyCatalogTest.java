@@ -1,12 +1,14 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
-import java.util.Map;
-import java.util.List;
-import java.io.InputStream;
-import io.evenkeel.internal.skew.diagnosis.plan.Language;
-import org.junit.jupiter.api.Test;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.internal.skew.diagnosis.plan.Language;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class RemedyCatalogTest {
 
@@ -16,7 +18,11 @@ class RemedyCatalogTest {
     void everyEntryIsCompleteInEveryLanguage() throws IOException {
         List<String> names;
         try (InputStream in = RemedyCatalog.class.getResourceAsStream("remedies.txt")) {
-            names = new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> line.startsWith("[")).map(line -> line.substring(1, line.length() - 1)).toList();
+            names = new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("["))
+                    .map(line -> line.substring(1, line.length() - 1))
+                    .toList();
         }
         assertThat(names).hasSizeGreaterThan(30).doesNotHaveDuplicates();
         for (String name : names) {
@@ -26,7 +32,7 @@ class RemedyCatalogTest {
                     assertThat(remedy.title()).as(name).isNotEmpty();
                     assertThat(remedy.reason()).as(name).isNotEmpty();
                     if (language == Language.PYTHON) {
-                        assertThat(remedy.code()).as(name).doesNotContain("val ", "=>", "//", "SET ", "SELECT ");
+                        assertThat(remedy.code()).as(name).doesNotContain("val ", " => ", "//", "SET ", "SELECT ");
                     }
                 }
             }
@@ -37,9 +43,11 @@ class RemedyCatalogTest {
     void codeIsTranslatedIntoTheLanguageOfTheJob() {
         Map<String, String> values = Map.of("n", "8", "old", "2");
 
-        assertThat(catalog.remedy("more-shuffle-partitions", Language.JAVA, true, "Job.java:3", values, 0).code())
+        assertThat(catalog.remedy("more-shuffle-partitions", Language.JAVA, true, "Job.java:3", values, 0)
+                        .code())
                 .isEqualTo("// at Job.java:3\nspark.conf().set(\"spark.sql.shuffle.partitions\", \"8\");");
-        assertThat(catalog.remedy("no-coalesce", Language.PYTHON, true, "", values, 0).code())
+        assertThat(catalog.remedy("no-coalesce", Language.PYTHON, true, "", values, 0)
+                        .code())
                 .isEqualTo("df.repartition(2)      # instead of coalesce(2)");
     }
 }

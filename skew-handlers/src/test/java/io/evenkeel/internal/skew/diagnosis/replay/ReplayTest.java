@@ -1,13 +1,15 @@
 package io.evenkeel.internal.skew.diagnosis.replay;
-import java.util.Map;
-import java.util.List;
-import java.util.Collection;
-import java.util.Random;
-import java.util.ArrayList;
-import org.junit.jupiter.api.Test;
-import io.evenkeel.testing.Seeds;
-import java.util.Arrays;
+
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.testing.Seeds;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
 
 class ReplayTest {
 
@@ -43,8 +45,16 @@ class ReplayTest {
             for (int i = 0; i < 6; i++) {
                 int tasks = random.nextInt(20);
                 long start = random.nextInt(20_000);
-                Map<TimePart, long[]> gc = Map.of(TimePart.GARBAGE_COLLECTION, random.longs(tasks, 0, 300).toArray());
-                stages.add(new StageLoad(start, start + random.nextInt(6_000), 4, random.longs(tasks, 0, 2_000).toArray(), gc, random.longs(random.nextInt(3), 0, 900).toArray(), 0));
+                Map<TimePart, long[]> gc = Map.of(
+                        TimePart.GARBAGE_COLLECTION, random.longs(tasks, 0, 300).toArray());
+                stages.add(new StageLoad(
+                        start,
+                        start + random.nextInt(6_000),
+                        4,
+                        random.longs(tasks, 0, 2_000).toArray(),
+                        gc,
+                        random.longs(random.nextInt(3), 0, 900).toArray(),
+                        0));
             }
             Replay replay = new Replay(stages);
             for (Phase phase : replay.phases()) {
@@ -53,7 +63,8 @@ class ReplayTest {
                 assertThat(parts).allMatch(part -> part >= 0);
                 assertThat(parts.stream().mapToLong(Long::longValue).sum()).isEqualTo(millis);
                 StageLoad first = phase.stages().get(0);
-                assertThat(replay.saving(Map.of(first, first.withWork(new long[0])))).isBetween(0L, millis);
+                assertThat(replay.saving(Map.of(first, first.withWork(new long[0]))))
+                        .isBetween(0L, millis);
             }
         });
     }
@@ -65,6 +76,7 @@ class ReplayTest {
         StageLoad next = stage(9_100, 10_100, 4, 1_000);
         Replay replay = new Replay(List.of(next, beside, skewed));
 
-        assertThat(replay.saving(Map.of(skewed, skewed.withWork(new long[] {1_000, 1_000, 1_000})))).isEqualTo(2_000);
+        assertThat(replay.saving(Map.of(skewed, skewed.withWork(new long[] {1_000, 1_000, 1_000}))))
+                .isEqualTo(2_000);
     }
 }
