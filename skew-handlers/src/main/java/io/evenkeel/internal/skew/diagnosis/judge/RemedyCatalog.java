@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 final class RemedyCatalog {
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
-    private static final Pattern SET = Pattern.compile("(?m)^SET (\\S+) = (\\S+);");
+    private static final Pattern SET = Pattern.compile("(?m)^SET (\\S+) = (\\S*);");
     private static final String INDENT = "    ";
 
     private final Map<String, Map<String, String>> entries = new HashMap<>();
