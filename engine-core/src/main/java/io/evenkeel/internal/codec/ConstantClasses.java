@@ -61,4 +61,9 @@ public final class ConstantClasses {
     public static boolean isHolder(Class<?> type) {
         return HOLDERS.contains(type);
     }
+
+    /** Returns whether a holder comes from {@code Stream.toList}, whose class {@code List.of} uses too but without nulls. */
+    public static boolean acceptsNull(Object holder) {
+        return CollectionKind.of(holder) == CollectionKind.STREAM_LIST;
+    }
 }

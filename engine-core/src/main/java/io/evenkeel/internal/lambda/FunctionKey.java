@@ -117,6 +117,7 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
             return true;
         } else if (ConstantClasses.isHolder(value.getClass())) {
             held.add(value.getClass());
+            held.add(ConstantClasses.acceptsNull(value));
             return value instanceof Map<?, ?> map
                     ? holdAll(map.keySet(), held, budget) && holdAll(map.values(), held, budget)
                     : holdAll((Collection<?>) value, held, budget);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.function.SerializableFunction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Copies of a function share an analysis only if what they capture is equal and immutable. */
@@ -25,6 +26,15 @@ class CachedAnalysisTest {
     @Test
     void equalCopiesAreAnalysedOnce() {
         assertThat(FunctionReads.of(twice(plus(1)))).isSameAs(FunctionReads.of(twice(plus(1))));
+    }
+
+    @Test
+    void equalListsThatTreatNullDifferentlyShareNoCode() {
+        // contains(null) throws for the first and returns false for the second
+        assertThat(FunctionKey.of(in(List.of(1L, 2L, 3L))))
+                .isPresent()
+                .isEqualTo(FunctionKey.of(in(List.of(1L, 2L, 3L))))
+                .isNotEqualTo(FunctionKey.of(in(Stream.of(1L, 2L, 3L).toList())));
     }
 
     @Test
