@@ -16,18 +16,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class Findings {
 
+    static final String UNSTABLE_HASH = "uses a hash code that differs between JVMs, such as that of an enum";
+
     private final @Nullable InputShape rows;
     private final Set<Value> consumed = new HashSet<>();
     private final Set<Value> inspected = new HashSet<>();
     private PartsRead read = PartsRead.NOTHING;
     private @Nullable String impurity;
     private boolean mayThrow;
+    private boolean hashesElements;
+    private boolean storesUnstableHash;
 
     Findings(@Nullable InputShape rows) {
         this.rows = rows;
     }
 
     Analysis finish(Value result) {
+        if (hashesElements && storesUnstableHash) {
+            impure(UNSTABLE_HASH);
+        }
         return new Analysis(read, result, impurity, mayThrow);
     }
 
@@ -57,6 +64,16 @@ final class Findings {
 
     void mayThrow() {
         mayThrow = true;
+    }
+
+    /** Records that the elements of a local array are hashed. Elements are not tracked, so any stored value may be one. */
+    void hashesElements() {
+        hashesElements = true;
+    }
+
+    /** Records that a value is stored in an array. */
+    void stores(Value element) {
+        storesUnstableHash |= !JdkCalls.hasStableHash(element);
     }
 
     void impure(String reason) {

@@ -54,6 +54,10 @@ final class JdkCalls {
             MathContext.class,
             Pattern.class);
 
+    /** Those of them whose hash code is, or includes, an identity hash code. */
+    private static final Set<Class<?>> HASHED_BY_IDENTITY =
+            Set.of(DateTimeFormatter.class, MathContext.class, Pattern.class);
+
     private static final Set<Class<?>> FUNCTION_LIBRARIES = Set.of(Math.class, StrictMath.class, Objects.class);
 
     /** Mutable classes whose methods change nothing but their receiver. */
@@ -150,13 +154,39 @@ final class JdkCalls {
             findings.mayThrow();
             return IMMUTABLE_COLLECTION;
         } else if (isPure(method, arguments)) {
+            if (name.equals("hashCode") || name.equals("hash")) {
+                hash(arguments.get(0), name.equals("hash"));
+            }
             Value computed = pure(result, arguments);
+            if (result == Object[].class) {
+                findings.stores(Computed.UNKNOWN); // the elements of a list
+            }
             boolean isNew = result.isArray() || BUILDERS.contains(result);
             return isNew ? new Instance(result, true) : computed;
         }
         return Modifier.isStatic(method.getModifiers())
                 ? unknown(method, arguments)
                 : onUnknownReceiver(method, arguments);
+    }
+
+    /** Records that a value is hashed, or the elements of an array as by {@code Objects.hash}. */
+    private void hash(Value value, boolean isOfElements) {
+        if (isOfElements && value.type() == Object[].class) {
+            findings.hashesElements();
+        } else if (!hasStableHash(value)) {
+            findings.impure(Findings.UNSTABLE_HASH);
+        }
+    }
+
+    /** Returns whether an inert value has the same hash code in every JVM, which an enum constant has not. */
+    static boolean hasStableHash(Value value) {
+        return value instanceof Choice choice
+                ? choice.alternatives().stream().allMatch(JdkCalls::hasStableHash)
+                : value == Special.NULL || hasStableHash(value.type());
+    }
+
+    private static boolean hasStableHash(Class<?> type) {
+        return isImmutable(type) && !type.isEnum() && !HASHED_BY_IDENTITY.contains(type);
     }
 
     private static boolean isPure(Method method, List<Value> arguments) {
@@ -224,6 +254,12 @@ final class JdkCalls {
         boolean isOfPlainRecord = factory.equals("java/lang/runtime/ObjectMethods")
                 && context.isRecord()
                 && RecordShape.of(context).components().stream().allMatch(component -> isImmutable(component.type()));
+        if (isOfPlainRecord
+                && call.name.equals("hashCode")
+                && !RecordShape.of(context).components().stream()
+                        .allMatch(component -> hasStableHash(component.type()))) {
+            findings.impure(Findings.UNSTABLE_HASH);
+        }
         return isOfPlainRecord
                 ? pure(result, arguments)
                 : findings.unknown("makes the dynamic call " + call.name, arguments, result);

@@ -281,6 +281,7 @@ final class MethodInterpreter extends Interpreter<Value> {
     @Override
     public Value ternaryOperation(AbstractInsnNode next, Value array, Value index, Value element) {
         findings.mayThrow();
+        findings.stores(element);
         return JdkCalls.isLocalContainer(array) && JdkCalls.isInert(element)
                 ? values.compute(void.class, index, element)
                 : effect("writes to an array", array, index, element);

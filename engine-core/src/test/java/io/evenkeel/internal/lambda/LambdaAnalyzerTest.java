@@ -6,11 +6,13 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.record.Pair;
 import java.io.Serializable;
+import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -195,6 +197,28 @@ class LambdaAnalyzerTest {
                         Order::hashCode))
                 .noneMatch(LambdaAnalyzer::isPure);
         assertThat(LambdaAnalyzer.whyOpaque(function(order -> Math.random()))).contains("calls Math.random");
+    }
+
+    record Shift(long id, DayOfWeek day) {}
+
+    record Visit(long id, String country) {}
+
+    @Test
+    void aHashCodeThatDiffersBetweenExecutorsIsImpure() {
+        assertThat(List.<OfOrder>of(
+                        order -> order.country().hashCode(),
+                        order -> Objects.hashCode(order.country()),
+                        order -> Objects.hash(order.id(), order.country()),
+                        order -> new Visit(order.id(), order.country()).hashCode(),
+                        order -> String.format("%s", DayOfWeek.MONDAY)))
+                .allMatch(LambdaAnalyzer::isPure);
+        assertThat(List.<OfOrder>of(
+                        order -> DayOfWeek.MONDAY.hashCode(),
+                        order -> Objects.hashCode(DayOfWeek.MONDAY),
+                        order -> Objects.hash(order.id(), DayOfWeek.MONDAY),
+                        order -> new Shift(order.id(), DayOfWeek.MONDAY).hashCode(),
+                        order -> CODE.hashCode()))
+                .noneMatch(LambdaAnalyzer::isPure);
     }
 
     static final class WithInitializer {
