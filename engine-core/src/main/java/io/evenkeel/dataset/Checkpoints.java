@@ -47,8 +47,8 @@ final class Checkpoints {
                     site + ": rows that can't be computed again need a level with a disk, not " + level);
         }
         session.requireMemory(level, site);
-        CacheNode computing =
-                new CacheNode(session.newNode(), site, session.optimizer().withCachedData(node), level);
+        PlanNode input = session.optimizer().pruneCacheInput(session.optimizer().withCachedData(node));
+        CacheNode computing = new CacheNode(session.newNode(), site, input, level);
         session.announce(computing);
         session.setUnrepeatable(computing);
         int kept = run(session, computing, site);

@@ -76,6 +76,16 @@ final class BroadcastSmallSide extends OptionalRule {
         });
     }
 
+    /** Makes the joins of a plan that is not broadcast, as below a cache, read the sides that {@code explain()} fetched. */
+    PlanNode withFetchedSides(PlanNode plan) {
+        return NodeCopies.rewriteUp(PlanOrder.of(plan), (node, inputs) -> {
+            if (JoinDecisions.isShuffleJoin(node)) {
+                computed.shuffled(node);
+            }
+            return computed.shuffleJoin(node, inputs).orElseGet(() -> copies.withInputs(node, inputs));
+        });
+    }
+
     /** Returns the nodes whose partitioning the action or a downstream operator depends on. */
     private static Set<PlanNode> withObservedPartitions(List<PlanNode> nodes, boolean isRootObserved) {
         Set<PlanNode> observed = new HashSet<>();

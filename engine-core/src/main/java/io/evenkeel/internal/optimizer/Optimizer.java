@@ -21,6 +21,7 @@ public final class Optimizer {
     private final RemoveRedundantExchange removeRedundantExchange;
     private final Rule useCachedData;
     private final Rule pruneColumns;
+    private final BroadcastSmallSide broadcastSmallSide;
     private final Rule assignSampleOffsets;
     private final List<Rule> rules;
 
@@ -31,10 +32,11 @@ public final class Optimizer {
         this.pruneColumns = new PruneColumns(context, new NodeCopies(context, joins));
         this.assignSampleOffsets = new AssignSampleOffsets(context);
         Estimates estimates = new Estimates();
+        this.broadcastSmallSide = new BroadcastSmallSide(context, estimates, joins);
         this.rules = List.of(
                 useCachedData,
                 pruneColumns,
-                new BroadcastSmallSide(context, estimates, joins),
+                broadcastSmallSide,
                 new AddRuntimeFilter(context, estimates, joins),
                 assignSampleOffsets);
     }
@@ -61,7 +63,8 @@ public final class Optimizer {
 
     /** Prunes the plan below a cache. Later rules leave that plan alone, since all jobs must cache the same partitions. */
     public PlanNode pruneCacheInput(PlanNode input) {
-        return execute(List.of(pruneColumns), input, new Request(null, true, false));
+        return broadcastSmallSide.withFetchedSides(
+                execute(List.of(pruneColumns), input, new Request(null, true, false)));
     }
 
     /**

@@ -429,6 +429,16 @@ class CallCountsTest {
             });
             all.put("take", joined -> assertThat(joined.take(2 * ROWS)).hasSize(ROWS));
             all.put("foreach", joined -> joined.foreach(row -> {}));
+            all.put("cache", joined -> {
+                assertThat(joined.cache().count()).isEqualTo(ROWS);
+                assertThat(joined.collect()).hasSize(ROWS);
+                joined.unpersist();
+            });
+            all.put("localCheckpoint", joined -> {
+                Dataset<?> stored = joined.localCheckpoint();
+                assertThat(stored.count()).isEqualTo(ROWS);
+                stored.unpersist();
+            });
             all.put(
                     "write",
                     joined -> joined.saveAsTextFile(
