@@ -16,6 +16,7 @@ import io.evenkeel.internal.plan.Projections.PairKey;
 import io.evenkeel.internal.plan.Projections.PairValue;
 import io.evenkeel.internal.plan.Projections.ToPair;
 import io.evenkeel.internal.plan.Projections.ToPairs;
+import io.evenkeel.internal.plan.Purity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -188,12 +189,16 @@ final class CachedPairs {
         return Objects.requireNonNull(match);
     }
 
+    /**
+     * Returns whether cached pairs can serve an operation. An operation omits only removable functions, so pairs with any
+     * other function in the omitted half belong to another dataset, whose side effects and exceptions it must not cause.
+     */
     private static boolean provides(
             KeyedEntry entry, @Nullable SerializableFunction<?, ?> key, @Nullable SerializableFunction<?, ?> value) {
-        if (key != null && key != entry.key()) {
+        if (key == null ? !Purity.isRemovable(entry.key()) : key != entry.key()) {
             return false;
         } else if (value == null || value instanceof Projections.Constant) {
-            return true;
+            return Purity.isRemovable(entry.value());
         } else if (value instanceof ToPair<?, ?, ?> pair) {
             return provides(entry, pair.key(), pair.value());
         }

@@ -416,6 +416,23 @@ class CallCountsTest {
     }
 
     @Test
+    void aCacheOfOtherPairsOfTheSameInputIsNotComputed() {
+        LongAccumulator seen = session.longAccumulator("seen");
+        KeyedDataset<Long, Row> byGroup = file.keyBy(Row::group);
+        KeyedDataset<Long, Long> otherValues =
+                byGroup.mapValues(row -> 1 / (row.id() - 5)).cache();
+        KeyedDataset<Long, Row> otherKeys =
+                file.keyBy(row -> counted(seen, row.id())).cache();
+        assertThat(byGroup.keys().collect()).hasSize(ROWS);
+        assertThat(byGroup.countByKey().values().stream().mapToLong(n -> n).sum())
+                .isEqualTo(ROWS);
+        assertThat(file.keyBy(row -> 0).values().collect()).hasSize(ROWS);
+        assertThat(seen.value()).isZero();
+        otherValues.unpersist();
+        otherKeys.unpersist();
+    }
+
+    @Test
     void explainAndAnActionWithAnotherPlanComputeABroadcastSideOnce() throws IOException {
         SoftAssertions softly = new SoftAssertions();
         int small = 7;
