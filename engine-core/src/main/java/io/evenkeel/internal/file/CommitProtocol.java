@@ -54,7 +54,7 @@ final class CommitProtocol {
         for (int conflicts = 0; conflicts < MAX_CONFLICTS; conflicts++) {
             String job = PartNames.uniqueMark();
             store.touch(file(job + JOB));
-            if (!CommitState.read(output).hasProposal()) {
+            if (!CommitState.readTwice(output).hasProposal()) {
                 return job;
             }
             delete(List.of(job + JOB));
@@ -177,7 +177,7 @@ final class CommitProtocol {
     private Optional<CommitState> decide(Vote existing) throws IOException {
         Vote known = existing;
         for (int conflicts = 0; conflicts < MAX_CONFLICTS; conflicts++) {
-            CommitState state = CommitState.read(output);
+            CommitState state = CommitState.readTwice(output);
             Vote leader = state.leader().orElse(null);
             if (leader == null) {
                 return Optional.empty();
@@ -201,7 +201,7 @@ final class CommitProtocol {
     private void complete(CommitState decided) throws IOException {
         String job = winner(decided);
         delete(rivals(decided, job, JOB));
-        CommitState state = CommitState.read(output);
+        CommitState state = CommitState.readTwice(output);
         List<String> intents = rivals(state, job, INTENT);
         // A listing is not atomic: the intents are known to be the losers' only if the winner's has outlived it.
         if (state.has(job + INTENT) && (intents.isEmpty() || exists(job + INTENT))) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,9 +44,23 @@ record CommitState(Set<String> names) {
         }
     }
 
+    /**
+     * For decisions that cannot be undone: the union of two listings. Servers on top of a file system, such as S3Proxy, silently
+     * truncate a listing if a file disappears during it.
+     */
+    static CommitState readTwice(StorePath output) throws IOException {
+        Set<String> names = new HashSet<>(read(output).names);
+        names.addAll(read(output).names);
+        return new CommitState(Set.copyOf(names));
+    }
+
     static CommitState read(StorePath output) throws IOException {
+        return of(entries(output));
+    }
+
+    static CommitState of(List<FileStatus> entries) {
         return new CommitState(
-                entries(output).stream().map(entry -> entry.path().name()).collect(Collectors.toUnmodifiableSet()));
+                entries.stream().map(entry -> entry.path().name()).collect(Collectors.toUnmodifiableSet()));
     }
 
     /** The entries of {@code _temporary}, which need not exist. */

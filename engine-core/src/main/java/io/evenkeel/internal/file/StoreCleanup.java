@@ -1,6 +1,7 @@
 package io.evenkeel.internal.file;
 
 import io.evenkeel.internal.store.FilePath;
+import io.evenkeel.internal.store.FileStatus;
 import io.evenkeel.internal.store.PendingFile;
 import io.evenkeel.internal.store.StorePath;
 import java.io.IOException;
@@ -25,12 +26,13 @@ final class StoreCleanup {
     /** A failure is only logged: it changes no result, and the next job tries again. */
     static void run(StorePath output) {
         try {
-            if (!CommitState.read(output).isIdle()) {
+            List<FileStatus> entries = CommitState.entries(output);
+            if (!CommitState.of(entries).isIdle()) {
                 return;
             }
-            List<FilePath> files = new ArrayList<>(StoreTrees.files(CommitState.entries(output)));
+            List<FilePath> files = new ArrayList<>(StoreTrees.files(entries));
             abortUploads(output);
-            if (CommitState.read(output).isIdle()) {
+            if (CommitState.readTwice(output).isIdle()) {
                 files.add(StoreTrees.placeholder(output.resolve(OutputDirectory.ATTEMPTS)));
                 output.store().deleteFiles(output, files);
             }
@@ -80,7 +82,7 @@ final class StoreCleanup {
 
     private static boolean isIdle(StorePath directory) throws IOException {
         try {
-            return CommitState.read(directory).isIdle();
+            return CommitState.readTwice(directory).isIdle();
         } catch (AccessDeniedException e) {
             return false;
         }

@@ -2,11 +2,11 @@ package io.evenkeel.internal.file;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.store.Backoff;
 import io.evenkeel.internal.store.FilePath;
 import io.evenkeel.internal.store.LocalPath;
 import io.evenkeel.internal.store.StorePath;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.AccessDeniedException;
 import java.util.HashSet;
 import java.util.List;
@@ -125,17 +125,8 @@ final class UnfinishedCommits {
                                     + " has died, read it once with Evenkeel as a user who may write there",
                             e);
                 }
-                pause();
+                Backoff.sleep(POLL_MILLIS);
             }
-        }
-    }
-
-    private static void pause() throws IOException {
-        try {
-            Thread.sleep(POLL_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw (IOException) new InterruptedIOException("interrupted").initCause(e);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.hadoop;
 
 import io.evenkeel.internal.error.Interrupts;
+import io.evenkeel.internal.store.Backoff;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -18,6 +19,10 @@ final class Failures {
     private static final Pattern AUTHENTICATION = Pattern.compile(
             "^(Client cannot authenticate|SIMPLE authentication is not enabled|Authentication required)");
 
+    private static final String BAD_REQUEST = "org.apache.hadoop.fs.s3a.AWSBadRequestException";
+    private static final int MAX_ATTEMPTS = 10;
+    private static final int BACKOFF_MILLIS = 20;
+
     private Failures() {}
 
     /** A call, with what it throws translated. */
@@ -26,6 +31,23 @@ final class Failures {
             return Interrupts.aside(call);
         } catch (IOException e) {
             throw translated(path, e);
+        }
+    }
+
+    /**
+     * The same for an idempotent call. S3A does not retry status 400, which some servers return if a file is being written to the
+     * directory that they list.
+     */
+    static <T> T retried(Object path, Interrupts.Call<T, IOException> call) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return translated(path, call);
+            } catch (IOException e) {
+                if (attempt == MAX_ATTEMPTS || !e.getClass().getName().equals(BAD_REQUEST)) {
+                    throw e;
+                }
+                Backoff.sleep(attempt * BACKOFF_MILLIS);
+            }
         }
     }
 

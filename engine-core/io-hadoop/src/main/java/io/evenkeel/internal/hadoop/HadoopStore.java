@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.apache.hadoop.fs.FSDataOutputStreamBuilder;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 
@@ -46,7 +47,7 @@ public final class HadoopStore implements RemoteStore {
         FileSystem system = systems.of(path);
         try {
             return Optional.of(status(
-                    path, Failures.translated(path, () -> system.getFileStatus(FileSystems.path(system, path.uri())))));
+                    path, Failures.retried(path, () -> system.getFileStatus(FileSystems.path(system, path.uri())))));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
@@ -67,7 +68,7 @@ public final class HadoopStore implements RemoteStore {
         FileSystem system = systems.of(directory);
         Path path = FileSystems.path(system, directory.uri());
         List<FileStatus> found = new ArrayList<>();
-        for (org.apache.hadoop.fs.FileStatus entry : Failures.translated(directory, () -> system.listStatus(path))) {
+        for (org.apache.hadoop.fs.FileStatus entry : Failures.retried(directory, () -> system.listStatus(path))) {
             if (DeletedFiles.isMarkerOf(path, entry)) {
                 return List.of();
             }
@@ -134,7 +135,7 @@ public final class HadoopStore implements RemoteStore {
             // Another process may be creating the same file, or deleting it or its empty directory.
             for (int attempt = 1; ; attempt++) {
                 try {
-                    system.create(path, false).close();
+                    createEmpty(system, path);
                     return true;
                 } catch (IOException e) {
                     if (system.exists(path)) {
@@ -148,11 +149,24 @@ public final class HadoopStore implements RemoteStore {
         });
     }
 
+    /** S3 replaces an object atomically, so the two requests that would check for an existing one are saved. */
+    private static void createEmpty(FileSystem system, Path path) throws IOException {
+        if (Uploads.isS3(system)) {
+            FSDataOutputStreamBuilder<?, ?> file = system.createFile(path);
+            file.overwrite(true)
+                    .opt("fs.s3a.create.performance", "true")
+                    .build()
+                    .close();
+        } else {
+            system.create(path, false).close();
+        }
+    }
+
     @Override
     public List<PendingFile> listUploads(FilePath directory) throws IOException {
         FileSystem system = systems.of(directory);
         return Uploads.areSupported(system)
-                ? Failures.translated(directory, () -> Uploads.list(system, directory))
+                ? Failures.retried(directory, () -> Uploads.list(system, directory))
                 : List.of();
     }
 
@@ -187,7 +201,7 @@ public final class HadoopStore implements RemoteStore {
             List<Path> paths = files.stream()
                     .map(file -> FileSystems.path(system, file.uri()))
                     .toList();
-            Failures.translated(top, () -> {
+            Failures.retried(top, () -> {
                 DeletedFiles.delete(system, FileSystems.path(system, top.uri()), paths);
                 return true;
             });

@@ -75,7 +75,9 @@ final class RenamedFile extends NewFile {
 
     @Override
     public void discard() throws IOException {
-        try (stream) {
+        try {
+            close(); // HDFS cannot close a deleted file
+        } finally {
             boolean unused = system.delete(FileSystems.path(system, waiting.uri()), false); // or not there
         }
     }

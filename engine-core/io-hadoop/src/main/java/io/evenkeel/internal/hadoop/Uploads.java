@@ -1,5 +1,6 @@
 package io.evenkeel.internal.hadoop;
 
+import io.evenkeel.internal.store.Backoff;
 import io.evenkeel.internal.store.FilePath;
 import io.evenkeel.internal.store.PendingFile;
 import java.io.FileNotFoundException;
@@ -39,13 +40,17 @@ final class Uploads {
 
     private Uploads() {}
 
-    /** S3A has them unless they are disabled or it encrypts on the client. In HDFS a rename is simpler. */
-    static boolean areSupported(FileSystem system) throws IOException {
+    static boolean isS3(FileSystem system) {
         Class<?> type = system.getClass();
         while (type != null && !type.getName().equals(S3A)) {
             type = type.getSuperclass();
         }
-        return type != null
+        return type != null;
+    }
+
+    /** S3A has them unless they are disabled or it encrypts on the client. In HDFS a rename is simpler. */
+    static boolean areSupported(FileSystem system) throws IOException {
+        return isS3(system)
                 && system.getConf().getBoolean("fs.s3a.multipart.uploads.enabled", true)
                 && system.hasPathCapability(new Path("/"), CommonPathCapabilities.FS_MULTIPART_UPLOADER);
     }
@@ -88,17 +93,8 @@ final class Uploads {
                 if (poll == POLLS) {
                     throw e;
                 }
-                pause();
+                Backoff.sleep(POLL_MILLIS);
             }
-        }
-    }
-
-    private static void pause() throws IOException {
-        try {
-            Thread.sleep(POLL_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw (IOException) new InterruptedIOException("interrupted").initCause(e);
         }
     }
 

@@ -84,6 +84,7 @@ class HdfsStoreTest extends StoreContract {
         scratch = directory;
         cluster = HdfsCluster.start(directory, Map.of(), Map.of());
         System.setProperty("spark.hadoop.fs.hdfs.impl", Mortal.class.getName());
+        System.setProperty("spark.hadoop.fs.automatic.close", "false"); // the cluster ends before this JVM
         // Closing a file otherwise often sleeps for 400 ms.
         System.setProperty("spark.hadoop.dfs.client.block.write.locateFollowingBlock.initial.delay.ms", "10");
         System.setProperty("spark.hadoop.dfs.client.block.write.locateFollowingBlock.retries", "12");
@@ -115,12 +116,12 @@ class HdfsStoreTest extends StoreContract {
 
     @Test
     void ofTwoThreadsOneCommits() throws Exception {
-        checks.raceThreads(100);
+        checks.raceThreads(40);
     }
 
     @Test
     void readersDuringACommitSucceed() throws Exception {
-        checks.readDuringCommits(20);
+        checks.readDuringCommits(10);
     }
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.gaul.s3proxy.AuthenticationType;
 import org.gaul.s3proxy.S3Proxy;
@@ -30,8 +31,10 @@ final class S3Server implements AutoCloseable {
     private final BlobStoreContext context;
     private final S3Proxy proxy;
     private final KillSwitch clients;
+    private final AtomicInteger failingLists;
 
-    private S3Server(BlobStoreContext context, S3Proxy proxy, KillSwitch clients) {
+    private S3Server(BlobStoreContext context, S3Proxy proxy, KillSwitch clients, AtomicInteger failingLists) {
+        this.failingLists = failingLists;
         this.clients = clients;
         this.context = context;
         this.proxy = proxy;
@@ -42,21 +45,25 @@ final class S3Server implements AutoCloseable {
                 .credentials("a", "b")
                 .buildView(BlobStoreContext.class);
         KillSwitch clients = new KillSwitch();
+        AtomicInteger failingLists = new AtomicInteger();
         S3Proxy proxy = S3Proxy.builder()
-                .blobStore(guarded(context.getBlobStore(), clients))
+                .blobStore(guarded(context.getBlobStore(), clients, failingLists))
                 .endpoint(URI.create("http://127.0.0.1:0"))
                 .ignoreUnknownHeaders(true) // checksums of requests that delete
                 .awsAuthentication(AuthenticationType.AWS_V4, KEY, SECRET)
                 .build();
         proxy.start();
-        return new S3Server(context, proxy, clients);
+        return new S3Server(context, proxy, clients, failingLists);
     }
 
     /** Also makes each request atomic, as it is in S3 and is not in S3Proxy's store. */
-    private static BlobStore guarded(BlobStore store, KillSwitch clients) {
+    private static BlobStore guarded(BlobStore store, KillSwitch clients, AtomicInteger failingLists) {
         InvocationHandler handler = (self, method, arguments) -> {
             if (CHANGE.matcher(method.getName()).lookingAt() && clients.isDead()) {
                 throw new AuthorizationException("the process is dead");
+            }
+            if (method.getName().equals("list") && failingLists.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+                throw new IllegalArgumentException("answered with status 400");
             }
             try {
                 synchronized (store) {
@@ -68,6 +75,11 @@ final class S3Server implements AutoCloseable {
         };
         return (BlobStore)
                 Proxy.newProxyInstance(BlobStore.class.getClassLoader(), new Class<?>[] {BlobStore.class}, handler);
+    }
+
+    /** The number of next listings that are rejected. */
+    AtomicInteger failingLists() {
+        return failingLists;
     }
 
     /** Makes requests that change something fail. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.file.SaveMode;
 import io.evenkeel.internal.store.FilePath;
+import io.evenkeel.internal.store.RemoteStore;
 import io.evenkeel.internal.store.StoreContract;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -36,7 +37,17 @@ class S3StoreTest extends StoreContract {
 
     @Override
     protected FilePath directory() {
+        server.files().clearContainer("contract"); // S3Proxy walks the whole bucket to list uploads
         return FilePath.of("s3a://contract/" + UUID.randomUUID());
+    }
+
+    @Test
+    void aRejectedListingIsRetried() throws Exception {
+        FilePath directory = directory();
+        ((RemoteStore) directory.store()).touch(directory.resolve("file"));
+        server.failingLists().set(2);
+        assertThat(directory.store().list(directory, name -> true)).hasSize(1);
+        assertThat(server.failingLists()).hasValue(0);
     }
 
     @Test
