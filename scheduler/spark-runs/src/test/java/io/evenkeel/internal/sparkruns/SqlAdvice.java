@@ -64,7 +64,7 @@ record SqlAdvice(
                         Map.of("skewed", "100000 " + HOT, "other", "2000 id"),
                         JOINED,
                         "BROADCAST",
-                        List.of("sum(work(skewed.v, 300))", "skewed.k = other.k"),
+                        List.of("sum(work(a.v, 300))"),
                         "$"),
                 new SqlAdvice(
                         "a join that explodes, filtered",
@@ -72,8 +72,7 @@ record SqlAdvice(
                         PLAIN,
                         Map.of("a", "50000 if(id < 900, 0, id)", "b", "50000 if(id < 900, 0, id)"),
                         "SELECT sum(work(a.v * b.v, 20)) FROM a JOIN b ON a.k = b.k",
-                        "yourHotKey",
-                        List.of("sum(work(a.v * b.v, 20))"),
+                        "<> 'yourHotKey'", List.of("sum(work(a.v * b.v, 20))"),
                         "$"),
                 new SqlAdvice(
                         "a hot directory, salted",
@@ -131,7 +130,7 @@ record SqlAdvice(
                         PLAIN,
                         Map.of("t", "100000 " + HOT),
                         "SELECT max(work(r, 300)) FROM (SELECT sum(v) OVER (PARTITION BY k ORDER BY ts) AS r FROM t)",
-                        "date_trunc",
+                        "yourBucket",
                         List.of("v"),
                         "SELECT max(work(r, 300)) FROM ($) AS sums(v, r)"),
                 new SqlAdvice(
@@ -402,7 +401,7 @@ record SqlAdvice(
                 .orElseThrow(() -> new AssertionError("the advice has no \"" + words + "\": " + advice));
         String text = statement
                 .replace("'yourHotKey'", "0")
-                .replace("yourGroup", "k")
+                .replace("yourGroup", "k").replace("yourBucket", "date_trunc('day', ts)")
                 .replace("(list)", "(k)")
                 .replace("yourCostlyStep(v)", "work(v, 300)");
         for (String gap : filled) {

@@ -29,13 +29,13 @@ import scala.Tuple2;
  */
 record WasteAdvice(ObservationKind said, String words, Program before, Program after) {
 
-    private static final String ANEW = "persist the dataset before the first action";
+    private static final String PERSIST = "persist it before the first action";
 
     static List<WasteAdvice> all() {
         return List.of(
                 new WasteAdvice(
                         ObservationKind.RECOMPUTED,
-                        ANEW,
+                        PERSIST,
                         Program.of(
                                 "a query's work done twice",
                                 "",
@@ -97,7 +97,7 @@ record WasteAdvice(ObservationKind said, String words, Program before, Program a
                         })),
                 new WasteAdvice(
                         ObservationKind.SMALL_FILES_READ,
-                        "write them anew as fewer large ones",
+                        "compact them into fewer large files",
                         Program.of(
                                 "hundreds of files read",
                                 "",
@@ -129,7 +129,7 @@ record WasteAdvice(ObservationKind said, String words, Program before, Program a
                         executors("one executor", "1")),
                 new WasteAdvice(
                         ObservationKind.GROUP_BY_KEY,
-                        "reduceByKey or aggregateByKey moves less",
+                        "reduceByKey or aggregateByKey shuffles less",
                         Program.of(
                                 "groups that are only summed up",
                                 "",

@@ -1,4 +1,6 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
+import java.util.Map;
+import java.util.HashMap;
 
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.log.ExecutorLog;
@@ -15,9 +17,11 @@ final class Cluster {
 
     private static final long MAX_CORES = 100_000;
     private static final double BUSY_IDLE_SHARE = 0.2;
+private static final long COLD_START_FACTOR = 6;
 
     private final ApplicationLog application;
     private final int coresPerTask;
+private final Map<String, Long> loopMillis = new HashMap<>();
     private final List<ExecutorLog> byArrival;
     /** When the first task started on each executor. */
     private final long[] firstLaunch;
@@ -44,6 +48,7 @@ final class Cluster {
                 to = Math.max(to, launched + tasks.durationMillis(row));
             }
             busy.add(new Busy(tasks, from, to));
+loopMillis.merge(stage.declaredTasks() + " " + stage.name(), tasks.rows() == 0 ? 0 : to - from, Long::sum);
         }
     }
 
@@ -71,7 +76,20 @@ final class Cluster {
         return byArrival.isEmpty() ? 0 : missing + Math.max(0, to - covered);
     }
 
-    /** Returns when the first executor was added; 0 if the log lacks it. */
+    /**
+ * Returns a generous bound on a cold start, of Spark SQL or of Python workers, on this machine. The time that the first executor
+ * took to register is the log's only measure of the machine's speed.
+ */
+long coldStartMillis() {
+  return byArrival.isEmpty() || application.started() == 0 ? 0 : COLD_START_FACTOR * Math.max(0, firstExecutor() - application.started());
+}
+
+boolean isLocal() { return byArrival.size() == 1 && byArrival.get(0).id().equals("driver"); }
+
+/** Returns how long all stages with the name and the number of tasks of this one took, as those of a loop have. */
+long loopMillis(StageLog stage) { return loopMillis.getOrDefault(stage.declaredTasks() + " " + stage.name(), 0L); }
+
+/** Returns when the first executor was added; 0 if the log lacks it. */
     long firstExecutor() {
         return byArrival.isEmpty() ? 0 : byArrival.get(0).added();
     }

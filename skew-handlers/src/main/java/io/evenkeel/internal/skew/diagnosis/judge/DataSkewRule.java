@@ -122,7 +122,7 @@ final class DataSkewRule {
 
     private Optional<Candidate> ofInput() {
         boolean few = tasks.count() < MIN_TASKS;
-        if (few && !tasks.readsShuffle()) {
+        if (tasks.count() == 2 && !tasks.readsShuffle()) {
             return Optional.empty(); // the last split of a file is smaller than the others
         }
         boolean bytesLead =
@@ -137,7 +137,7 @@ final class DataSkewRule {
                 return Optional.of(candidate);
             }
         }
-        if (exceedsCoalescedSize() && isSlowest(bytes) && isSlower(bytes, SLOWER)) {
+        if (exceedsCoalescedSize() && isSlowest(bytes) && isSlower(bytes, bytes.ratio >= WEAK_RATIO ? NOTICEABLE : SLOWER)) {
             return Optional.of(records.task == bytes.task && records.ratio > bytes.ratio ? records : bytes);
         }
         boolean contradicted = second.most() > 0 && second.ratio < EVEN_RATIO;

@@ -122,7 +122,7 @@ final class FailureChain {
             case UNKNOWN -> "the log has no error";
             case RESULT_TOO_LARGE, EXCEPTION, CANCELLED -> error;
         };
-        return text + (frame.isEmpty() ? "" : " at " + frame.substring(frame.lastIndexOf('/') + 1));
+        return text + (frame.isEmpty() ? "" : " at " + Words.fileName(frame));
     }
 
     /** Returns the last attempt of the partition that failed most often. */

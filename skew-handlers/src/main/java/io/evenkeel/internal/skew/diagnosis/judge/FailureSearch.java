@@ -40,11 +40,9 @@ final class FailureSearch {
                 .sorted(Comparator.comparing((JobLog job) -> FailureChain.isCancellation(error(job)))
                         .thenComparingLong(JobLog::ended))
                 .toList();
-        return failed.stream()
-                .filter(job -> job.ended() > lastSuccess)
-                .findFirst()
-                .map(job -> ofJob(job, Outcome.FAILED))
-                .or(this::ofQuery)
+        Optional<JobLog> last = failed.stream().filter(job -> job.ended() > lastSuccess).findFirst();
+// A query that fails on the driver cancels its jobs, so its error goes before theirs.
+return last.filter(job -> !FailureChain.isCancellation(error(job))).map(job -> ofJob(job, Outcome.FAILED)).or(this::ofQuery).or(() -> last.map(job -> ofJob(job, Outcome.FAILED)))
                 .or(this::ofUnfinishedJob)
                 .or(this::ofExitCode)
                 .or(() -> failed.stream().findFirst().map(job -> ofJob(job, Outcome.CONTINUED_AFTER_FAILURE)));

@@ -69,9 +69,9 @@ final class PartitionRule {
         boolean few = count <= FEW_SHARE * cores
                 && !facts.isPartial()
                 && facts.stage().attempt() == 0
-                && (millis >= FEW_MILLIS || runsLong());
+                && (millis >= FEW_MILLIS || runsLong() || isInLongLoop());
         if (!few
-                || facts.saving(even) < FEW_RECOVERABLE_MILLIS
+                || facts.saving(even) < (isInLongLoop() ? FEW_RECOVERABLE_MILLIS / 2 : FEW_RECOVERABLE_MILLIS)
                 || facts.cluster().isBusy(facts.load().start(), facts.load().end())) {
             return Optional.empty();
         }
@@ -98,7 +98,14 @@ final class PartitionRule {
                 StageFinding.of(merges ? StageClass.SINGLE_MERGE : StageClass.TOO_FEW_TASKS, text, facts, even));
     }
 
-    /** Returns whether a shorter stage is still most of its application, and not slow from a cold JVM alone. */
+    /** Returns whether one line of the program ran several such stages, which take long together. */
+private boolean isInLongLoop() {
+  boolean named = !facts.plan().callSite().isEmpty() && facts.stage().name().endsWith(facts.plan().callSite());
+  long all = facts.cluster().loopMillis(facts.stage());
+  return named && all >= FEW_MILLIS && all >= SHORT_FEW_SHARE * facts.cluster().lifeMillis();
+}
+
+/** Returns whether a shorter stage is still most of its application, and not slow from a cold JVM alone. */
     private boolean runsLong() {
         long longest = Arrays.stream(tasks.column(Measure.RUN_MILLIS)).max().orElse(0);
         return longest >= SHORT_FEW_MILLIS

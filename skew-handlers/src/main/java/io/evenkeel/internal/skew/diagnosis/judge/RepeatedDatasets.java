@@ -1,4 +1,5 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
+import java.util.Arrays;
 
 import io.evenkeel.internal.skew.diagnosis.log.RddInfo;
 import io.evenkeel.internal.skew.diagnosis.log.StageLog;
@@ -29,7 +30,9 @@ final class RepeatedDatasets {
     /** Shorter Python tasks are alike because of their fixed overhead. */
     private static final long MIN_PYTHON_TASK_MILLIS = 500;
 
-    private static final Set<String> CHEAP =
+    private static final long MIN_WORKER_START_MILLIS = 700;
+private static final long MAX_WORKER_START_MILLIS = 3_000;
+private static final Set<String> CHEAP =
             Set.of("filter", "keys", "values", "keyBy", "sample", "sortByKey", "sortBy", "saveAsTextFile");
 
     private RepeatedDatasets() {}
@@ -79,8 +82,7 @@ final class RepeatedDatasets {
                 .anyMatch(each -> each.name().equals("PythonRDD")
                         || (!python
                                 && !each.parents().isEmpty()
-                                && each.name().startsWith("MapPartitions")
-                                && !each.operator().equals(source)));
+                                && !each.name().matches("Shuffled.*|CoGrouped.*|Union.*|Coalesced.*") && !each.operator().equals(source)));
         String name = (rdd.operator().isEmpty() ? rdd.name() : rdd.operator()) + Headline.inParentheses(rdd.callSite());
         String users = Words.stages(
                 stages.stream().map(stage -> stage.verdict().stageId()).toList());
@@ -110,12 +112,14 @@ final class RepeatedDatasets {
     }
 
     private static boolean areAlike(List<JudgedStage> stages, boolean python) {
-        double[] shortest = stages.stream()
-                .mapToDouble(stage -> stage.verdict().durations().min())
-                .sorted()
-                .toArray();
-        // The first stage may also have started the workers.
-        double longest = shortest[shortest.length > 2 ? shortest.length - 2 : 1];
+        double[] shortest = stages.stream().mapToDouble(stage -> stage.verdict().durations().min()).toArray();
+// If the first stage had one wave of tasks, each of them may also have started a Python worker.
+StageFacts first = stages.get(0).facts();
+if (python && first.tasks().count() <= first.cores() && shortest[0] > shortest[1]) {
+  shortest[0] = Math.max(shortest[1], shortest[0] - Math.min(MAX_WORKER_START_MILLIS, MIN_WORKER_START_MILLIS + first.cluster().coldStartMillis()));
+}
+Arrays.sort(shortest);
+double longest = shortest[shortest.length > 2 ? shortest.length - 2 : 1];
         return shortest[0] >= ALIKE * longest && (!python || shortest[0] >= MIN_PYTHON_TASK_MILLIS);
     }
 

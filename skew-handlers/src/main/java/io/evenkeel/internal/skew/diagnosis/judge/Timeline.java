@@ -25,8 +25,7 @@ import java.util.stream.Stream;
  */
 public record Timeline(Map<TimePart, Long> parts, List<Gap> gaps) {
 
-    /** Before the first job, so much is start-up for every millisecond that the first executor needed. */
-    private static final long STARTUP_FACTOR = 5;
+    
 
     private static final long MIN_STARTUP_MILLIS = 4_000;
     private static final long MAX_STARTUP_MILLIS = 30_000;
@@ -71,9 +70,9 @@ public record Timeline(Map<TimePart, Long> parts, List<Gap> gaps) {
         long firstStage =
                 replay.phases().isEmpty() ? end : replay.phases().get(0).start();
         long executors = cluster.firstExecutor() > firstStage ? 0 : Math.max(0, cluster.firstExecutor() - start);
-        long allowance = cluster.firstExecutor() > firstStage
-                ? MAX_STARTUP_MILLIS
-                : Math.max(MIN_STARTUP_MILLIS, Math.min(MAX_STARTUP_MILLIS, STARTUP_FACTOR * executors));
+        // On a cluster, the first executor may be late because of a queue, which says nothing about the machine.
+long cold = cluster.isLocal() ? cluster.coldStartMillis() : Math.min(MAX_STARTUP_MILLIS, cluster.coldStartMillis());
+long allowance = Math.max(MIN_STARTUP_MILLIS, cold);
         List<Gap> gaps = new ArrayList<>();
         Optional<StageVerdict> previous = Optional.empty();
         long from = start;
@@ -119,11 +118,10 @@ public record Timeline(Map<TimePart, Long> parts, List<Gap> gaps) {
 
     private static String place(Optional<StageVerdict> stage) {
         return stage.map(found -> "stage " + found.label()
-                        + Headline.inParentheses(found.plan().callSite()))
-                .orElse("");
-    }
+                        + Headline.inParentheses(Words.fileName(found.plan().callSite())))
+                .orElse(""); }
 
-    public long millis(TimePart part) {
+public long millis(TimePart part) {
         return parts.getOrDefault(part, 0L);
     }
 

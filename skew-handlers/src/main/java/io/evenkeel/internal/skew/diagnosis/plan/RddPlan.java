@@ -71,7 +71,7 @@ final class RddPlan {
     private static Operator operator(RddInfo rdd) {
         String name = rdd.operator().isEmpty() ? rdd.name() : rdd.operator();
         String prefix = name + " at ";
-        String callSite = rdd.callSite().startsWith(prefix) ? rdd.callSite().substring(prefix.length()) : "";
+        String callSite = rdd.callSite().startsWith(prefix) ? StagePlans.lineOf(rdd.callSite()) : "";
         return new Operator(name, OperatorKind.of(name, ""), callSite);
     }
 
