@@ -72,7 +72,8 @@ record SqlAdvice(
                         PLAIN,
                         Map.of("a", "50000 if(id < 900, 0, id)", "b", "50000 if(id < 900, 0, id)"),
                         "SELECT sum(work(a.v * b.v, 20)) FROM a JOIN b ON a.k = b.k",
-                        "<> 'yourHotKey'", List.of("sum(work(a.v * b.v, 20))"),
+                        "<> 'yourHotKey'",
+                        List.of("sum(work(a.v * b.v, 20))"),
                         "$"),
                 new SqlAdvice(
                         "a hot directory, salted",
@@ -401,7 +402,8 @@ record SqlAdvice(
                 .orElseThrow(() -> new AssertionError("the advice has no \"" + words + "\": " + advice));
         String text = statement
                 .replace("'yourHotKey'", "0")
-                .replace("yourGroup", "k").replace("yourBucket", "date_trunc('day', ts)")
+                .replace("yourGroup", "k")
+                .replace("yourBucket", "date_trunc('day', ts)")
                 .replace("(list)", "(k)")
                 .replace("yourCostlyStep(v)", "work(v, 300)");
         for (String gap : filled) {

@@ -26,8 +26,8 @@ class SqlAdviceTest {
     @TempDir
     Path directory;
 
-/** The rows of each query that ran. */
-private final List<List<Row>> results = new ArrayList<>();
+    /** The rows of each query that ran. */
+    private final List<List<Row>> results = new ArrayList<>();
 
     static Stream<SqlAdvice> advice() {
         return SqlAdvice.all().stream();
@@ -51,20 +51,24 @@ private final List<List<Row>> results = new ArrayList<>();
         assertThat(Diagnosis.isGone(before, after))
                 .as("%s, after %s", after.text("explanation"), words)
                 .isTrue();
-// Finding keys is another query, and a LIMIT without an order may return any rows.
-boolean comparable = advice.remedy() != RemedyKind.FIND_KEYS && advice.remedy() != RemedyKind.DIVIDE_BEHIND_LIMIT;
-if (comparable && before.object("remedy").fields().get("warning") == null) {
-  assertThat(results.get(1)).as("advice without a warning keeps the result").containsExactlyInAnyOrderElementsOf(results.get(0));
-}
-}
+        // Finding keys is another query, and a LIMIT without an order may return any rows.
+        boolean comparable =
+                advice.remedy() != RemedyKind.FIND_KEYS && advice.remedy() != RemedyKind.DIVIDE_BEHIND_LIMIT;
+        if (comparable && before.object("remedy").fields().get("warning") == null) {
+            assertThat(results.get(1))
+                    .as("advice without a warning keeps the result")
+                    .containsExactlyInAnyOrderElementsOf(results.get(0));
+        }
+    }
 
-/** The worst stage of a query that runs in an application of its own. */
+    /** The worst stage of a query that runs in an application of its own. */
     private Json worst(String name, SqlAdvice advice, Function<SparkSession, String> query) throws IOException {
         Path place = Files.createDirectories(directory.resolve(name));
         Path logs = Files.createDirectories(place.resolve("logs"));
         try (SparkSession spark = SqlSession.start(advice.atStart(), name, logs, place.resolve("scratch"))) {
             String text = query.apply(spark);
-            results.add(spark.sql(text.replace("OUT", place.resolve("out").toString())).collectAsList());
+            results.add(spark.sql(text.replace("OUT", place.resolve("out").toString()))
+                    .collectAsList());
         }
         return Diagnosis.worst(logs);
     }

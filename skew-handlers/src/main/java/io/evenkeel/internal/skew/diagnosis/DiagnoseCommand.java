@@ -49,26 +49,26 @@ public final class DiagnoseCommand implements Command {
         PATH is a log file (plain, lz4, zstd, snappy, lzf, gzip or zip), a rolling or Databricks log directory,
         a directory of many logs, or '-' for standard input.
 
-          --format text|json|html             how to write the report (text)
-          -o, --output FILE                   where to write it (standard output)
+          --format text|json|html             format of the report (text)
+          -o, --output FILE                   file to write it to (standard output)
           --compare BEFORE AFTER              what changed between two runs
           --fail-on minor|moderate|severe     exit code 4 if an application reaches it; a failure is severe
           --data                              the files are CSV, JSON lines or Parquet: how their keys would spread
-          --key COLUMN                        whose values are the keys; of nested ones parts are joined by dots
-          --charset NAME                      of data files that don't show it, such as windows-1252
-          --packing NAME                      the same, such as gzip, or none
-          --separator CHARACTER               of CSV whose rows don't show it; or tab
-          --quote CHARACTER                   around fields of CSV; or none
-          --escape CHARACTER                  before quotes that are part of a field
+          --key COLUMN                        the key column; a dotted path for a nested one
+          --charset NAME                      charset, if it is not detected, such as windows-1252
+          --packing NAME                      compression, if it is not detected, such as gzip or none
+          --separator CHARACTER               CSV delimiter, or tab
+          --quote CHARACTER                   CSV quote character, or none
+          --escape CHARACTER                  CSV escape character
           --comment CHARACTER                 starts lines of CSV that are skipped
-          --skip-lines N                      that stand above the header
-          --skip-last N                       that stand below the last row
+          --skip-lines N                      lines to skip before the header
+          --skip-last N                       lines to skip at the end
           --header yes|no                     whether CSV has one; else there are column1, column2, …
-          --null WORD                         for nothing, beside empty fields
+          --null WORD                         string that means null, besides an empty field
           --short-rows fail|fill              what happens to rows of CSV with too few fields; fill adds nulls
           --bad-rows fail|skip                what happens to rows of CSV that can't be read
           --partitions N                      partitions of the join or aggregation (200)
-          --redact-keys                       hashes in place of hot keys
+          --redact-keys                       hashes instead of hot keys
           --max-line SIZE                     longer lines are skipped (32m)
           --max-tasks N                       tasks measured per application (1000000)
 

@@ -154,7 +154,7 @@ class DiagnoseCommandTest {
     }
 
     @Test
-    void aLineOverTheLimitIsPassedOverAndSaid() throws IOException {
+    void aLineOverTheLimitIsSkippedAndReported() throws IOException {
         LogBuilder log = StageLogs.skewed("long");
         log.line("{\"Event\":\"SparkListenerJobStart\",\"Job ID\":1,\"x\":\"" + "y".repeat(100_000) + "\"}");
 

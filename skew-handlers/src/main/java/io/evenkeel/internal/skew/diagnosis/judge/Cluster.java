@@ -1,6 +1,4 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
-import java.util.Map;
-import java.util.HashMap;
 
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.log.ExecutorLog;
@@ -10,18 +8,20 @@ import io.evenkeel.internal.skew.diagnosis.log.TaskTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The executors of an application over time: which lived when, and how busy they were. Confined to one thread. */
 final class Cluster {
 
     private static final long MAX_CORES = 100_000;
     private static final double BUSY_IDLE_SHARE = 0.2;
-private static final long COLD_START_FACTOR = 6;
+    private static final long COLD_START_FACTOR = 6;
 
     private final ApplicationLog application;
     private final int coresPerTask;
-private final Map<String, Long> loopMillis = new HashMap<>();
+    private final Map<String, Long> loopMillis = new HashMap<>();
     private final List<ExecutorLog> byArrival;
     /** When the first task started on each executor. */
     private final long[] firstLaunch;
@@ -48,7 +48,7 @@ private final Map<String, Long> loopMillis = new HashMap<>();
                 to = Math.max(to, launched + tasks.durationMillis(row));
             }
             busy.add(new Busy(tasks, from, to));
-loopMillis.merge(stage.declaredTasks() + " " + stage.name(), tasks.rows() == 0 ? 0 : to - from, Long::sum);
+            loopMillis.merge(stage.declaredTasks() + " " + stage.name(), tasks.rows() == 0 ? 0 : to - from, Long::sum);
         }
     }
 
@@ -77,19 +77,25 @@ loopMillis.merge(stage.declaredTasks() + " " + stage.name(), tasks.rows() == 0 ?
     }
 
     /**
- * Returns a generous bound on a cold start, of Spark SQL or of Python workers, on this machine. The time that the first executor
- * took to register is the log's only measure of the machine's speed.
- */
-long coldStartMillis() {
-  return byArrival.isEmpty() || application.started() == 0 ? 0 : COLD_START_FACTOR * Math.max(0, firstExecutor() - application.started());
-}
+     * Returns a generous bound on a cold start, of Spark SQL or of Python workers, on this machine. The time that the first executor
+     * took to register is the log's only measure of the machine's speed.
+     */
+    long coldStartMillis() {
+        return byArrival.isEmpty() || application.started() == 0
+                ? 0
+                : COLD_START_FACTOR * Math.max(0, firstExecutor() - application.started());
+    }
 
-boolean isLocal() { return byArrival.size() == 1 && byArrival.get(0).id().equals("driver"); }
+    boolean isLocal() {
+        return byArrival.size() == 1 && byArrival.get(0).id().equals("driver");
+    }
 
-/** Returns how long all stages with the name and the number of tasks of this one took, as those of a loop have. */
-long loopMillis(StageLog stage) { return loopMillis.getOrDefault(stage.declaredTasks() + " " + stage.name(), 0L); }
+    /** Returns how long all stages with the name and the number of tasks of this one took, as those of a loop have. */
+    long loopMillis(StageLog stage) {
+        return loopMillis.getOrDefault(stage.declaredTasks() + " " + stage.name(), 0L);
+    }
 
-/** Returns when the first executor was added; 0 if the log lacks it. */
+    /** Returns when the first executor was added; 0 if the log lacks it. */
     long firstExecutor() {
         return byArrival.isEmpty() ? 0 : byArrival.get(0).added();
     }

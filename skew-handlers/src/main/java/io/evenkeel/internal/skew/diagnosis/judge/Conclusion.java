@@ -35,8 +35,12 @@ record Conclusion(
         Optional<Failure> failure = search.find();
         List<Integer> aborted = failure.map(Failure::stages).orElse(List.of());
         Findings collector = new Findings(replay, timeline, remedies);
-        stages.forEach(stage ->
-                collector.addStage(stage, aborted.contains(stage.verdict().stageId()) || (failure.isPresent() && stage.verdict().tasks().failed() == 0 && !stage.verdict().failureReason().isEmpty())));
+        stages.forEach(stage -> collector.addStage(
+                stage,
+                aborted.contains(stage.verdict().stageId())
+                        || (failure.isPresent()
+                                && stage.verdict().tasks().failed() == 0
+                                && !stage.verdict().failureReason().isEmpty())));
         collector.addRepeats(repeats);
         List<Finding> findings = new ArrayList<>(stages.isEmpty() ? List.of() : collector.finish(observations));
         long saving = collector.savingMillis();

@@ -137,7 +137,9 @@ final class DataSkewRule {
                 return Optional.of(candidate);
             }
         }
-        if (exceedsCoalescedSize() && isSlowest(bytes) && isSlower(bytes, bytes.ratio >= WEAK_RATIO ? NOTICEABLE : SLOWER)) {
+        if (exceedsCoalescedSize()
+                && isSlowest(bytes)
+                && isSlower(bytes, bytes.ratio >= WEAK_RATIO ? NOTICEABLE : SLOWER)) {
             return Optional.of(records.task == bytes.task && records.ratio > bytes.ratio ? records : bytes);
         }
         boolean contradicted = second.most() > 0 && second.ratio < EVEN_RATIO;

@@ -18,27 +18,29 @@ final class DriverTime {
     private static final int MANY_GAPS = 40;
 
     private static final double MANY_SHARE = 0.4;
-    
-/** They also count if the program's own code on the driver takes most of the time. */
-private static final double MOST = 0.6;
 
-private static final int NAMED_GAPS = 3;
+    /** They also count if the program's own code on the driver takes most of the time. */
+    private static final double MOST = 0.6;
+
+    private static final int NAMED_GAPS = 3;
 
     private DriverTime() {}
 
     static Optional<Finding> find(Timeline timeline, Remedies remedies) {
         long millis = 0;
-long outsideQueries = 0;
+        long outsideQueries = 0;
         for (Timeline.Gap gap : timeline.gaps()) {
             long outside = gap.millis() - gap.queryMillis();
-outsideQueries += outside;
+            outsideQueries += outside;
             millis += (outside >= LONG_GAP_MILLIS ? outside : 0)
                     + (gap.queryMillis() >= LONG_QUERY_GAP_MILLIS ? gap.queryMillis() : 0);
         }
         long all = timeline.millis(TimePart.DRIVER);
         boolean many =
                 timeline.gaps().size() >= MANY_GAPS && all >= MANY_SHARE * timeline.activeMillis() && millis < all / 2;
-        millis = many ? all : outsideQueries >= MOST * timeline.activeMillis() ? Math.max(millis, outsideQueries) : millis;
+        millis = many
+                ? all
+                : outsideQueries >= MOST * timeline.activeMillis() ? Math.max(millis, outsideQueries) : millis;
         if (millis < Math.max(MIN_MILLIS, MIN_SHARE * timeline.activeMillis())) {
             return Optional.empty();
         }

@@ -40,9 +40,13 @@ final class FailureSearch {
                 .sorted(Comparator.comparing((JobLog job) -> FailureChain.isCancellation(error(job)))
                         .thenComparingLong(JobLog::ended))
                 .toList();
-        Optional<JobLog> last = failed.stream().filter(job -> job.ended() > lastSuccess).findFirst();
-// A query that fails on the driver cancels its jobs, so its error goes before theirs.
-return last.filter(job -> !FailureChain.isCancellation(error(job))).map(job -> ofJob(job, Outcome.FAILED)).or(this::ofQuery).or(() -> last.map(job -> ofJob(job, Outcome.FAILED)))
+        Optional<JobLog> last =
+                failed.stream().filter(job -> job.ended() > lastSuccess).findFirst();
+        // A query that fails on the driver cancels its jobs, so its error goes before theirs.
+        return last.filter(job -> !FailureChain.isCancellation(error(job)))
+                .map(job -> ofJob(job, Outcome.FAILED))
+                .or(this::ofQuery)
+                .or(() -> last.map(job -> ofJob(job, Outcome.FAILED)))
                 .or(this::ofUnfinishedJob)
                 .or(this::ofExitCode)
                 .or(() -> failed.stream().findFirst().map(job -> ofJob(job, Outcome.CONTINUED_AFTER_FAILURE)));

@@ -199,7 +199,12 @@ final class Findings {
                         .sum()
                 : replay.saving(changes(causes));
         boolean waits = kind == FindingKind.GARBAGE_COLLECTION || kind == FindingKind.FETCH_WAIT;
-        return millis >= (waits ? WARM_UP_MILLIS : kind == FindingKind.STRAGGLER || kind == FindingKind.FAILED_ATTEMPTS ? NOISE_MILLIS : MIN_MILLIS)
+        return millis
+                        >= (waits
+                                ? WARM_UP_MILLIS
+                                : kind == FindingKind.STRAGGLER || kind == FindingKind.FAILED_ATTEMPTS
+                                        ? NOISE_MILLIS
+                                        : MIN_MILLIS)
                 && (kind == FindingKind.DATA_SKEW
                         ? millis >= LONG_MIN_SHARE * timeline.activeMillis()
                         : isLargeShare(millis));

@@ -99,13 +99,16 @@ final class PartitionRule {
     }
 
     /** Returns whether one line of the program ran several such stages, which take long together. */
-private boolean isInLongLoop() {
-  boolean named = !facts.plan().callSite().isEmpty() && facts.stage().name().endsWith(facts.plan().callSite());
-  long all = facts.cluster().loopMillis(facts.stage());
-  return named && all >= FEW_MILLIS && all >= SHORT_FEW_SHARE * facts.cluster().lifeMillis();
-}
+    private boolean isInLongLoop() {
+        boolean named = !facts.plan().callSite().isEmpty()
+                && facts.stage().name().endsWith(facts.plan().callSite());
+        long all = facts.cluster().loopMillis(facts.stage());
+        return named
+                && all >= FEW_MILLIS
+                && all >= SHORT_FEW_SHARE * facts.cluster().lifeMillis();
+    }
 
-/** Returns whether a shorter stage is still most of its application, and not slow from a cold JVM alone. */
+    /** Returns whether a shorter stage is still most of its application, and not slow from a cold JVM alone. */
     private boolean runsLong() {
         long longest = Arrays.stream(tasks.column(Measure.RUN_MILLIS)).max().orElse(0);
         return longest >= SHORT_FEW_MILLIS

@@ -68,7 +68,7 @@ final class RemedyCatalog {
                 field.apply("reason").replace('\n', ' '),
                 saving,
                 field.apply("evenkeel"),
-                sql ? "" : lines(field.apply("rdd"), settings),
+                lines(sql ? "" : field.apply("rdd"), settings),
                 sql ? lines(field.apply("sql"), settings) : "",
                 field.apply("limits").lines().toList());
     }

@@ -1,10 +1,10 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
-import java.util.Arrays;
 
 import io.evenkeel.internal.skew.diagnosis.log.RddInfo;
 import io.evenkeel.internal.skew.diagnosis.log.StageLog;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlans;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -31,8 +31,8 @@ final class RepeatedDatasets {
     private static final long MIN_PYTHON_TASK_MILLIS = 500;
 
     private static final long MIN_WORKER_START_MILLIS = 700;
-private static final long MAX_WORKER_START_MILLIS = 3_000;
-private static final Set<String> CHEAP =
+    private static final long MAX_WORKER_START_MILLIS = 3_000;
+    private static final Set<String> CHEAP =
             Set.of("filter", "keys", "values", "keyBy", "sample", "sortByKey", "sortBy", "saveAsTextFile");
 
     private RepeatedDatasets() {}
@@ -82,11 +82,12 @@ private static final Set<String> CHEAP =
                 .anyMatch(each -> each.name().equals("PythonRDD")
                         || (!python
                                 && !each.parents().isEmpty()
-                                && !each.name().matches("Shuffled.*|CoGrouped.*|Union.*|Coalesced.*") && !each.operator().equals(source)));
-        String name = (rdd.operator().isEmpty() ? rdd.name() : rdd.operator()) + Headline.inParentheses(rdd.callSite());
+                                && !each.name().matches("Shuffled.*|CoGrouped.*|Union.*|Coalesced.*")
+                                && !each.operator().equals(source)));
+        String name = !rdd.callSite().isEmpty() ? rdd.callSite() : rdd.operator().isEmpty() ? rdd.name() : rdd.operator();
         String users = Words.stages(
                 stages.stream().map(stage -> stage.verdict().stageId()).toList());
-        String text = users + " each compute the RDD of " + name;
+        String text = users + " each compute the result of " + name;
         if (sharesFunction && stages.stream().anyMatch(stage -> !runsAction(stage) && addsLittle(stage, id))) {
             return Optional.of(Repeat.measured(stages, text));
         }
@@ -112,14 +113,21 @@ private static final Set<String> CHEAP =
     }
 
     private static boolean areAlike(List<JudgedStage> stages, boolean python) {
-        double[] shortest = stages.stream().mapToDouble(stage -> stage.verdict().durations().min()).toArray();
-// If the first stage had one wave of tasks, each of them may also have started a Python worker.
-StageFacts first = stages.get(0).facts();
-if (python && first.tasks().count() <= first.cores() && shortest[0] > shortest[1]) {
-  shortest[0] = Math.max(shortest[1], shortest[0] - Math.min(MAX_WORKER_START_MILLIS, MIN_WORKER_START_MILLIS + first.cluster().coldStartMillis()));
-}
-Arrays.sort(shortest);
-double longest = shortest[shortest.length > 2 ? shortest.length - 2 : 1];
+        double[] shortest = stages.stream()
+                .mapToDouble(stage -> stage.verdict().durations().min())
+                .toArray();
+        // If the first stage had one wave of tasks, each of them may also have started a Python worker.
+        StageFacts first = stages.get(0).facts();
+        if (python && first.tasks().count() <= first.cores() && shortest[0] > shortest[1]) {
+            shortest[0] = Math.max(
+                    shortest[1],
+                    shortest[0]
+                            - Math.min(
+                                    MAX_WORKER_START_MILLIS,
+                                    MIN_WORKER_START_MILLIS + first.cluster().coldStartMillis()));
+        }
+        Arrays.sort(shortest);
+        double longest = shortest[shortest.length > 2 ? shortest.length - 2 : 1];
         return shortest[0] >= ALIKE * longest && (!python || shortest[0] >= MIN_PYTHON_TASK_MILLIS);
     }
 

@@ -71,10 +71,12 @@ final class RepeatedWork {
         boolean isSame(Work other) {
             double shorter = Math.min(stage.millis(), other.stage.millis());
             double longer = Math.max(stage.millis(), other.stage.millis());
-            boolean sharesCalls = stage.plan().ownSteps().sharesCalls(other.stage.plan().ownSteps());
-// The earlier stage, which is this one, may also have started Python workers and compiled code.
-double least = sharesCalls && stage.millis() > other.stage.millis() ? SAME_TIME / 2 : SAME_TIME;
-return shorter >= least * longer && (sharesCalls || steps.isLike(other.steps))
+            boolean sharesCalls =
+                    stage.plan().ownSteps().sharesCalls(other.stage.plan().ownSteps());
+            // The earlier stage, which is this one, may also have started Python workers and compiled code.
+            double least = sharesCalls && stage.millis() > other.stage.millis() ? SAME_TIME / 2 : SAME_TIME;
+            return shorter >= least * longer
+                    && (sharesCalls || steps.isLike(other.steps))
                     && (!steps.isGenerated() || (isLater(other) && steps.computesSame(other.steps)))
                     && stage.records().sum() <= 2 * other.stage.records().sum()
                     && other.stage.records().sum() <= 2 * stage.records().sum()

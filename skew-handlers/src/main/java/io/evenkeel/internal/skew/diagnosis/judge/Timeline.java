@@ -25,8 +25,6 @@ import java.util.stream.Stream;
  */
 public record Timeline(Map<TimePart, Long> parts, List<Gap> gaps) {
 
-    
-
     private static final long MIN_STARTUP_MILLIS = 4_000;
     private static final long MAX_STARTUP_MILLIS = 30_000;
     private static final Set<String> SHELLS = Set.of(
@@ -71,8 +69,9 @@ public record Timeline(Map<TimePart, Long> parts, List<Gap> gaps) {
                 replay.phases().isEmpty() ? end : replay.phases().get(0).start();
         long executors = cluster.firstExecutor() > firstStage ? 0 : Math.max(0, cluster.firstExecutor() - start);
         // On a cluster, the first executor may be late because of a queue, which says nothing about the machine.
-long cold = cluster.isLocal() ? cluster.coldStartMillis() : Math.min(MAX_STARTUP_MILLIS, cluster.coldStartMillis());
-long allowance = Math.max(MIN_STARTUP_MILLIS, cold);
+        long cold =
+                cluster.isLocal() ? cluster.coldStartMillis() : Math.min(MAX_STARTUP_MILLIS, cluster.coldStartMillis());
+        long allowance = Math.max(MIN_STARTUP_MILLIS, cold);
         List<Gap> gaps = new ArrayList<>();
         Optional<StageVerdict> previous = Optional.empty();
         long from = start;
@@ -119,9 +118,10 @@ long allowance = Math.max(MIN_STARTUP_MILLIS, cold);
     private static String place(Optional<StageVerdict> stage) {
         return stage.map(found -> "stage " + found.label()
                         + Headline.inParentheses(Words.fileName(found.plan().callSite())))
-                .orElse(""); }
+                .orElse("");
+    }
 
-public long millis(TimePart part) {
+    public long millis(TimePart part) {
         return parts.getOrDefault(part, 0L);
     }
 

@@ -100,9 +100,11 @@ public final class Words {
     }
 
     /** Returns a call site without the directories that PySpark puts before it. */
-public static String fileName(String callSite) { return callSite.substring(callSite.lastIndexOf('/') + 1); }
+    public static String fileName(String callSite) {
+        return callSite.substring(callSite.lastIndexOf('/') + 1);
+    }
 
-/** Returns {@code stage 4}, or {@code stages 4 and 6}. */
+    /** Returns {@code stage 4}, or {@code stages 4 and 6}. */
     public static String stages(List<Integer> ids) {
         return (ids.size() == 1 ? "stage " : "stages ") + list(ids);
     }

@@ -54,7 +54,7 @@ public final class LogReader {
                 if (input.damage().isPresent()) {
                     cut = true;
                     notes.add(
-                            "the compressed stream of " + part.name() + " is cut or damaged after " + input.bytesRead()
+                            "the compressed stream of " + part.name() + " is truncated or corrupt after " + input.bytesRead()
                                     + " bytes of text (" + input.damage().get() + ")");
                 }
             }

@@ -19,10 +19,10 @@ public record Report(List<ApplicationVerdict> applications, List<Refusal> refuse
         refused = List.copyOf(refused);
     }
 
-    /** The applications, those first in which most time can be saved. */
+    /** Returns the applications by severity, failures first, then by the time that can be saved. */
     public List<ApplicationVerdict> ranked() {
         return applications.stream()
-                .sorted(Comparator.comparing(ApplicationVerdict::severity)
+                .sorted(Comparator.comparing(ApplicationVerdict::severity).thenComparing(application -> application.failure().isPresent())
                         .thenComparingLong(ApplicationVerdict::recoverableMillis)
                         .reversed()
                         .thenComparing(ApplicationVerdict::source))
