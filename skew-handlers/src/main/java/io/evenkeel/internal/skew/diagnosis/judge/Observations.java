@@ -181,7 +181,8 @@ final class Observations {
         int said = 0;
         for (StageVerdict stage : verdicts) {
             boolean grouped = stage.plan().kind() == OperatorKind.GROUP_BY_KEY
-                    && !stage.plan().sql() && !stage.plan().parents().isEmpty();
+                    && !stage.plan().sql()
+                    && !stage.plan().parents().isEmpty();
             if (grouped && stage.stageClass() != StageClass.DATA_SKEW && said++ < MAX_OF_A_KIND) {
                 found.add(new Observation(
                         ObservationKind.GROUP_BY_KEY,

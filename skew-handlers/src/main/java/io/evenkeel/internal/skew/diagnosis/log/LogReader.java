@@ -53,9 +53,9 @@ public final class LogReader {
                 longLines += input.skippedLines();
                 if (input.damage().isPresent()) {
                     cut = true;
-                    notes.add(
-                            "the compressed stream of " + part.name() + " is truncated or corrupt after " + input.bytesRead()
-                                    + " bytes of text (" + input.damage().get() + ")");
+                    notes.add("the compressed stream of " + part.name() + " is truncated or corrupt after "
+                            + input.bytesRead() + " bytes of text ("
+                            + input.damage().get() + ")");
                 }
             }
         }

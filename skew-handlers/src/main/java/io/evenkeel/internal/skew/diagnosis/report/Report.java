@@ -22,7 +22,8 @@ public record Report(List<ApplicationVerdict> applications, List<Refusal> refuse
     /** Returns the applications by severity, failures first, then by the time that can be saved. */
     public List<ApplicationVerdict> ranked() {
         return applications.stream()
-                .sorted(Comparator.comparing(ApplicationVerdict::severity).thenComparing(application -> application.failure().isPresent())
+                .sorted(Comparator.comparing(ApplicationVerdict::severity)
+                        .thenComparing(application -> application.failure().isPresent())
                         .thenComparingLong(ApplicationVerdict::recoverableMillis)
                         .reversed()
                         .thenComparing(ApplicationVerdict::source))
