@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,31 @@ class RoundTripTest {
         check(
                 Integer.getInteger("evenkeel.test.programs", 20),
                 singleValues(1).stream().map(SampleColumn::type).collect(Collectors.toSet()));
+    }
+
+    record Name(String name) {}
+
+    record Amount(@Nullable String region, String name, int amount) {}
+
+    @Test
+    void csvRowsThatLookLikeDecorationAreData() {
+        try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
+            assertCsvRoundTrip(session, Name.class, List.of(new Name("---"), new Name("x")));
+            assertCsvRoundTrip(
+                    session,
+                    Name.class,
+                    Stream.of("a;b;c", "1;2;3", "4;5;6").map(Name::new).toList());
+            assertCsvRoundTrip(
+                    session,
+                    Amount.class,
+                    List.of(new Amount("north", "a", 1), new Amount("south", "b", 2), new Amount(null, "Total", 3)));
+        }
+    }
+
+    private <T> void assertCsvRoundTrip(EngineSession session, Class<T> type, List<T> rows) {
+        String out = directory.resolve("out" + outputs++).toString();
+        FileFormat.CSV.write(session.of(rows).coalesce(1), type, out);
+        assertThat(FileFormat.CSV.read(session, type, out).collect()).isEqualTo(rows);
     }
 
     private static List<SampleColumn> singleValues(int nanos) {

@@ -85,6 +85,9 @@ public final class CsvFormat<T> implements RowFormat<T> {
         private final StringBuilder line = new StringBuilder();
         private long rows;
 
+        /** False while the header is written. */
+        private boolean isData;
+
         Rows(LineWriter lines, List<String> columns, FieldReader.Opened<T> fields, CsvQuoting quoting) {
             this.lines = lines;
             this.columns = columns;
@@ -99,12 +102,14 @@ public final class CsvFormat<T> implements RowFormat<T> {
                         ErrorCode.INVALID_ARGUMENT,
                         "row " + rows + " of the partition is null, which a CSV file can't hold");
             }
+            isData = true;
             writeFields(fields.read(row));
             rows++;
         }
 
         private void writeFields(@Nullable Object[] values) throws IOException {
             line.setLength(0);
+            boolean isFirstValue = true;
             for (int i = 0; i < values.length; i++) {
                 if (i > 0) {
                     line.append(quoting.separator());
@@ -113,10 +118,24 @@ public final class CsvFormat<T> implements RowFormat<T> {
                         ? values[i]
                         : TypeMapping.storedForm(values[i]);
                 if (value != null) {
-                    quoting.append(line, text(value, i));
+                    String text = text(value, i);
+                    quoting.append(line, text, isFirstValue && !(value instanceof Number) && couldBeMisread(text, i));
+                    isFirstValue &= text.isBlank();
                 }
             }
             lines.write(line.toString());
+        }
+
+        /** Whether the reader's detection could take a row that starts with this value for something other than data. */
+        private boolean couldBeMisread(String text, int column) {
+            if (text.isEmpty()) {
+                return false;
+            }
+
+            return (columns.size() == 1 && SeparatorFinder.hasCandidate(text))
+                    || (isData && rows == 0 && CsvHeader.isDashes(text))
+                    || (isData && column == 0 && columns.size() > 1 && text.equals(columns.get(0)))
+                    || (isData && columns.size() > 1 && TableEnd.isTotalTitle(text));
         }
 
         private String text(Object value, int column) {

@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -37,7 +39,7 @@ record CsvHead(FoundText file, byte[] head, boolean isWhole, CsvOptions options)
      * One of the first rows; empty lines are none.
      *
      * @param fields their texts, empty for nothing
-     * @param hasQuotes whether one of them stands in quotes
+     * @param quoted the indexes of those in quotes
      * @param hasBlanks whether one behind the first begins with a blank
      * @param lacksBlanks whether one behind the first does not, though nothing stands around it and it is not empty
      * @param isWrong whether its quotes are
@@ -45,10 +47,14 @@ record CsvHead(FoundText file, byte[] head, boolean isWhole, CsvOptions options)
     record Row(
             long line,
             List<String> fields,
-            boolean hasQuotes,
+            Set<Integer> quoted,
             boolean hasBlanks,
             boolean lacksBlanks,
             boolean isWrong) {
+
+        boolean hasQuotes() {
+            return !quoted.isEmpty();
+        }
 
         int count() {
             return fields.size();
@@ -200,7 +206,7 @@ record CsvHead(FoundText file, byte[] head, boolean isWhole, CsvOptions options)
 
     private static Row row(CsvParser parser) {
         List<String> fields = new ArrayList<>(parser.fields());
-        boolean hasQuotes = false;
+        Set<Integer> quoted = new HashSet<>();
         boolean hasBlanks = false;
         boolean lacksBlanks = false;
         for (int i = 0; i < parser.fields(); i++) {
@@ -211,7 +217,9 @@ record CsvHead(FoundText file, byte[] head, boolean isWhole, CsvOptions options)
                 text = "\uFFFD"; // which whoever reads the row says
             }
             fields.add(text == null ? "" : text);
-            hasQuotes |= parser.isQuoted(i);
+            if (parser.isQuoted(i)) {
+                quoted.add(i);
+            }
             if (i > 0 && text != null && !parser.isQuoted(i)) {
                 hasBlanks |= text.startsWith(" ");
                 lacksBlanks |= !text.startsWith(" ");
@@ -220,7 +228,7 @@ record CsvHead(FoundText file, byte[] head, boolean isWhole, CsvOptions options)
         return new Row(
                 parser.line(),
                 fields,
-                hasQuotes,
+                quoted,
                 hasBlanks,
                 lacksBlanks,
                 parser.problem().isPresent());

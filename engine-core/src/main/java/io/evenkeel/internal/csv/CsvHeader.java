@@ -127,6 +127,11 @@ record CsvHeader(List<String> names, int own, long bytes, long lines, int rowLen
         return at > from && at < head.length;
     }
 
+    /** Whether a field could be part of a line that is drawn below the header. */
+    static boolean isDashes(String field) {
+        return RULE.matcher(field).matches();
+    }
+
     /** Whether a row is a line drawn below the header, as programs for databases and texts do: {@code ----,------}. */
     private static boolean isRule(CsvParser parser) {
         boolean hasDashes = false;
@@ -138,7 +143,7 @@ record CsvHeader(List<String> names, int own, long bytes, long lines, int rowLen
                 return false;
             }
             if (text != null && !text.isBlank()) {
-                if (parser.isQuoted(i) || !RULE.matcher(text).matches()) {
+                if (parser.isQuoted(i) || !isDashes(text)) {
                     return false;
                 }
                 hasDashes = true;

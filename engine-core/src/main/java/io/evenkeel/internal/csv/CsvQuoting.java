@@ -21,12 +21,12 @@ record CsvQuoting(char separator, boolean isSparkCompatible, boolean isSpreadshe
         return isSparkCompatible && (text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0);
     }
 
-    /** Appends a field, in quotes if it could not be read back without them. */
-    void append(StringBuilder line, String text) {
+    /** Appends a field, in quotes if it could not be read back without them, or if the caller forces them. */
+    void append(StringBuilder line, String text, boolean forcesQuotes) {
         boolean isFormula = isSpreadsheetSafe && isFormula(text);
         // Readers that detect comments, such as DuckDB's, would drop the line.
         boolean startsComment = line.isEmpty() && text.startsWith("#");
-        if (!isFormula && !startsComment && !needsQuotes(text)) {
+        if (!forcesQuotes && !isFormula && !startsComment && !needsQuotes(text)) {
             line.append(text);
             return;
         }

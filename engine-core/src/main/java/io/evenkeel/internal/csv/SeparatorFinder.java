@@ -30,6 +30,16 @@ final class SeparatorFinder {
         }
     }
 
+    /** Whether a string contains a character that could be detected as the separator. */
+    static boolean hasCandidate(String text) {
+        for (char separator : KNOWN) {
+            if (text.indexOf(separator) >= 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     static Found find(CsvHead head, CsvDialect dialect) {
         Candidate best = null;
         Candidate other = null;

@@ -13,6 +13,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Finds out where the rows of a file end, above lines that are none, and refuses files whose last row looks like a total until
@@ -42,6 +44,9 @@ final class TableEnd {
             "total général",
             "totale",
             "suma");
+
+    private static final String TOTAL_INITIALS =
+            TOTALS.stream().map(title -> title.substring(0, 1)).distinct().collect(Collectors.joining());
 
     private TableEnd() {}
 
@@ -161,7 +166,7 @@ final class TableEnd {
             last--;
         }
         boolean isRemark = isRemark(rows.get(last), rows.subList(0, last));
-        if (isRemark || (last > 1 && isTotal(rows.get(last), rows.subList(1, last)))) {
+        if (isRemark || (last > 1 && isTotal(rows.get(last), rows.subList(0, last)))) {
             long count = tail.lines(from) + 1 - rows.get(last).line();
             throw new EngineException(
                     ErrorCode.MALFORMED_INPUT,
@@ -192,14 +197,14 @@ final class TableEnd {
     }
 
     /** Whether a row is called a total and has nothing in a column in which all rows above have something. */
-    private static boolean isTotal(CsvHead.Row row, List<CsvHead.Row> above) {
-        String title = row.fields().stream()
-                .map(String::strip)
-                .filter(text -> !text.isEmpty())
+    private static boolean isTotal(CsvHead.Row row, List<CsvHead.Row> withFirst) {
+        // The first row may be the header.
+        List<CsvHead.Row> above = withFirst.subList(1, withFirst.size());
+        int title = IntStream.range(0, row.count())
+                .filter(column -> !row.fields().get(column).isBlank())
                 .findFirst()
-                .orElse("")
-                .toLowerCase(Locale.ROOT);
-        if (!TOTALS.contains(title.endsWith(":") ? title.substring(0, title.length() - 1) : title)) {
+                .orElse(0);
+        if (!isTotalTitle(row.fields().get(title)) || isQuotedAsData(row, title, withFirst)) {
             return false;
         }
         for (int column = 0; column < row.count(); column++) {
@@ -213,6 +218,27 @@ final class TableEnd {
             }
         }
         return isSum(row, above);
+    }
+
+    /** Whether the first value of a row may call it a total. */
+    static boolean isTotalTitle(String text) {
+        // The writer asks for every row, so most strings are rejected without allocating.
+        if (!text.isEmpty()
+                && text.charAt(0) > ' '
+                && TOTAL_INITIALS.indexOf(Character.toLowerCase(text.charAt(0))) < 0) {
+            return false;
+        }
+        String title = text.strip().toLowerCase(Locale.ROOT);
+        return TOTALS.contains(title.endsWith(":") ? title.substring(0, title.length() - 1) : title);
+    }
+
+    /** The engine's writer quotes such a title, unlike other strings, to mark the row as data. */
+    private static boolean isQuotedAsData(CsvHead.Row row, int title, List<CsvHead.Row> above) {
+        return row.quoted().contains(title)
+                && above.stream()
+                        .anyMatch(other -> other.count() > title
+                                && !other.quoted().contains(title)
+                                && !other.fields().get(title).isBlank());
     }
 
     /** Whether a column has the sum of the numbers above it. */
