@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -31,10 +30,6 @@ public record ConfigurationLayer(String origin, Map<String, String> values) {
 
     /** The origin of {@link #ofSparkProperties}. */
     static final String SPARK_PROPERTIES = "Spark's system properties";
-
-    /** Spark settings that change results and are implemented, as aliases. */
-    private static final Set<String> HONOURED =
-            Set.of("spark.sql.sources.partitionOverwriteMode", "spark.sql.session.timeZone");
 
     /** Copies the values. */
     public ConfigurationLayer {
@@ -100,10 +95,7 @@ public record ConfigurationLayer(String origin, Map<String, String> values) {
     public static ConfigurationLayer ofSparkProperties(Properties properties) {
         Map<String, String> values = new TreeMap<>();
         for (String key : properties.stringPropertyNames()) {
-            boolean changesOperation = SparkResultSettings.find(key)
-                    .filter(rule -> rule.use() != SparkResultSettings.Use.START)
-                    .isPresent();
-            if (changesOperation || HONOURED.contains(key)) {
+            if (SparkResultSettings.changesOperation(key)) {
                 values.put(key, properties.getProperty(key));
             }
         }

@@ -62,6 +62,10 @@ public final class SparkResultSettings {
     private static final Set<ErrorCode> BAD_INPUT_CODES =
             Set.of(ErrorCode.INPUT_NOT_FOUND, ErrorCode.INPUT_UNREADABLE, ErrorCode.MALFORMED_INPUT);
 
+    /** The settings that change results and are implemented, as aliases of the engine's own. */
+    private static final Set<String> HONOURED =
+            Set.of("spark.sql.sources.partitionOverwriteMode", "spark.sql.session.timeZone");
+
     private static final List<Rule> RULES = List.of(
             rule(
                     "hadoop.fs.defaultFS hadoop.fs.default.name",
@@ -189,6 +193,12 @@ public final class SparkResultSettings {
     /** Returns the rule for a setting, if it has one. */
     public static Optional<Rule> find(String name) {
         return RULES.stream().filter(rule -> rule.names().contains(name)).findFirst();
+    }
+
+    /** Returns whether a setting is honoured, or is rejected by an operation. */
+    static boolean changesOperation(String name) {
+        return HONOURED.contains(name)
+                || find(name).filter(rule -> rule.use() != Use.START).isPresent();
     }
 
     /**
