@@ -53,11 +53,8 @@ final class CsvParser implements AutoCloseable {
     private final long end;
 
     private final CsvFields fields;
+    private final CsvFieldScanner scanner;
     private int rowLength;
-    private @Nullable String problem;
-
-    /** Whether the field that is being taken is in quotes. */
-    private boolean isQuoted;
 
     /** On which line the row at hand starts, and the one behind it. */
     private long line;
@@ -100,12 +97,8 @@ final class CsvParser implements AutoCloseable {
         this.comment = marks.comment() == CsvMarks.NONE ? END : marks.comment();
         this.maxFields = HeapLimit.lineBytes() / BYTES_PER_FIELD;
         this.lineByte = lineByte(dialect);
-        this.input = new CsvBuffer(
-                bytes,
-                offset,
-                bufferBytes,
-                options.maxRowBytes(),
-                () -> malformed(CsvProblems.tooLong(isQuoted, options)));
+        this.input = new CsvBuffer(bytes, offset, bufferBytes, options.maxRowBytes(), this::tooLong);
+        this.scanner = new CsvFieldScanner(input, fields, marks, lineByte);
     }
 
     /** What ends lines in a file: carriage returns do where nothing else does. */
@@ -168,17 +161,16 @@ final class CsvParser implements AutoCloseable {
     boolean advance() throws IOException {
         input.consume(rowLength);
         rowLength = 0;
-        fields.clear();
-        problem = null;
+        scanner.startRow();
         if (!skipComments()) {
             return false;
         }
         int at = 0;
         while (true) {
-            int first = byteAt(at);
-            at = first == quote && first != END ? quotedField(at) : plainField(at, at, CsvFields.PLAIN);
+            at = scanner.field(at);
             int stop = byteAt(at);
             if (stop != separator) {
+                nextLine += scanner.lineBreaks();
                 rowLength = at + lineEnd(at, stop);
                 return true;
             }
@@ -263,124 +255,6 @@ final class CsvParser implements AutoCloseable {
         return stop == '\r' ? 2 : 1;
     }
 
-    /** Takes a field to its separator or line end, from {@code at} on; gives where that is. */
-    private int plainField(int start, int at, byte kind) throws IOException {
-        if (escapesPlain) {
-            return plainFieldWithEscapes(start, at);
-        }
-        int i = input.start() + at;
-        while (true) {
-            i = endOfPlain(i);
-            int reached = i - input.start();
-            if (i < input.limit()) {
-                fields.add(start, reached - start, kind);
-                return reached;
-            }
-            if (!input.fill(reached)) {
-                fields.add(start, reached - start, kind);
-                return reached;
-            }
-            i = input.start() + reached;
-        }
-    }
-
-    /** Where in the buffer the next separator or line end stands, or its end. */
-    private int endOfPlain(int from) {
-        byte[] read = input.bytes();
-        int end = input.limit();
-        byte between = separator;
-        int i = from;
-        while (i < end) {
-            byte value = read[i];
-            if (value == between || value == '\n' || value == '\r') {
-                break;
-            }
-            i++;
-        }
-        return i;
-    }
-
-    private int plainFieldWithEscapes(int start, int from) throws IOException {
-        byte kind = CsvFields.PLAIN;
-        int at = from;
-        int value = byteAt(at);
-        while (value != END && value != separator && value != '\n' && value != '\r') {
-            if (value == escape) {
-                kind = CsvFields.ESCAPED_PLAIN;
-                at++;
-                nextLine += byteAt(at) == lineByte ? 1 : 0;
-            }
-            at += byteAt(at) == END ? 0 : 1;
-            value = byteAt(at);
-        }
-        fields.add(start, at - start, kind);
-        return at;
-    }
-
-    /** Takes a field whose quote stands at {@code start}; gives where its separator or line end is. */
-    private int quotedField(int start) throws IOException {
-        byte kind = CsvFields.QUOTED;
-        isQuoted = true;
-        int i = input.start() + start + 1;
-        while (true) {
-            i = endOfQuoted(i);
-            int at = i - input.start();
-            if (at + input.start() == input.limit() && !input.fill(at)) {
-                isQuoted = false;
-                problem = CsvProblems.NOT_CLOSED;
-                fields.add(start, at - start, CsvFields.PLAIN);
-                return at;
-            }
-            if (input.bytes()[input.start() + at] == escape) {
-                kind = CsvFields.ESCAPED;
-                int escaped = byteAt(at + 1);
-                nextLine += escaped == lineByte ? 1 : 0;
-                at += escaped == END ? 1 : 2;
-            } else if (input.bytes()[input.start() + at] == quote) {
-                int following = byteAt(at + 1);
-                if (following != quote) {
-                    return close(start, at, kind, following);
-                }
-                kind = kind == CsvFields.ESCAPED ? CsvFields.ESCAPED : CsvFields.DOUBLED;
-                at += 2;
-            }
-            i = input.start() + at;
-        }
-    }
-
-    /** Where in the buffer the next quote or escape character stands, or its end. */
-    private int endOfQuoted(int from) {
-        byte[] read = input.bytes();
-        int end = input.limit();
-        int closing = quote;
-        int escaping = escape;
-        byte ending = lineByte;
-        int lines = 0;
-        int i = from;
-        while (i < end) {
-            byte value = read[i];
-            if (value == closing || value == escaping) {
-                break;
-            }
-            lines += value == ending ? 1 : 0;
-            i++;
-        }
-        nextLine += lines;
-        return i;
-    }
-
-    private int close(int start, int at, byte kind, int following) throws IOException {
-        isQuoted = false;
-        if (following == END || following == separator || following == '\n' || following == '\r') {
-            fields.add(start + 1, at - start - 1, kind);
-            return at + 1;
-        }
-        problem = escape == END && at > start + 1 && input.bytes()[input.start() + at - 1] == '\\'
-                ? CsvProblems.TEXT_AFTER_ESCAPED_QUOTE
-                : CsvProblems.TEXT_AFTER_QUOTE;
-        return plainField(start, at + 1, CsvFields.PLAIN);
-    }
-
     /** The byte at a place in the row, as its value from -128 to 127; a value that no byte has behind the end. */
     private int byteAt(int at) throws IOException {
         return input.byteAt(at);
@@ -434,13 +308,13 @@ final class CsvParser implements AutoCloseable {
 
     /** What is wrong with the row at hand, empty if nothing is. */
     Optional<String> problem() {
-        return Optional.ofNullable(problem);
+        return Optional.ofNullable(scanner.problem());
     }
 
     /** The same for a row that must have so many fields. */
     Optional<String> problem(int columns) {
         int count = fields.count();
-        if (problem != null || count == columns || (count < columns && options.fillsShortRows())) {
+        if (scanner.problem() != null || count == columns || (count < columns && options.fillsShortRows())) {
             return problem();
         }
         return Optional.of(CsvProblems.fieldCount(count, columns, input.bytes()[input.start()] == '#'));
@@ -548,6 +422,10 @@ final class CsvParser implements AutoCloseable {
                 "it has bytes that are no " + dialect.text().charsetName()
                         + ", which malformed(Malformed.REPLACE) reads as \uFFFD; if the file has another charset, say"
                         + " it by charset(…), or on the command line --charset");
+    }
+
+    private EngineException tooLong() {
+        return malformed(CsvProblems.tooLong(scanner.isQuoted(), options));
     }
 
     private EngineException malformed(String reason) {
