@@ -254,6 +254,17 @@ class StageClassesTest {
     }
 
     @Test
+    void aRunTimeUnderAMillisecondLeavesOnlyOverhead() {
+        LogBuilder log = log(4);
+        for (int i = 0; i < 400; i++) {
+            log.task(0, i).at(i / 4 * 3L).took(3).waited(3).add();
+        }
+
+        assertThat(Verdicts.stage(log.stage(0, "filter", 400, 300).end(400)).stageClass())
+                .isEqualTo(StageClass.TOO_MANY_TASKS);
+    }
+
+    @Test
     void emptyPartitionsAreNoInfiniteSkew() {
         LogBuilder log = log(4);
         for (int i = 0; i < 20; i++) {

@@ -47,7 +47,7 @@ final class RepeatedDatasets {
                     && !verdict.plan().streaming()
                     && verdict.attempt() == 0
                     && stage.facts().stage().succeeded()
-                    && !stage.facts().isPartial();
+                    && runsMostPartitions(stage);
             for (RddInfo rdd : counts ? computed(stage.facts().stage(), cached) : List.<RddInfo>of()) {
                 stagesOf.computeIfAbsent(rdd.id(), key -> new ArrayList<>()).add(stage);
             }
@@ -107,6 +107,12 @@ final class RepeatedDatasets {
     /** Returns whether the action itself is a function that may take all the time. */
     private static boolean runsAction(JudgedStage stage) {
         return stage.verdict().name().startsWith("foreach");
+    }
+
+    /** Unlike take, zipWithIndex runs all partitions but the last. */
+    private static boolean runsMostPartitions(JudgedStage stage) {
+        int tasks = stage.facts().stage().declaredTasks();
+        return !stage.facts().isPartial() || rdds(stage).stream().allMatch(rdd -> rdd.partitions() < 2 * tasks);
     }
 
     private static boolean addsLittle(JudgedStage stage, int shared) {

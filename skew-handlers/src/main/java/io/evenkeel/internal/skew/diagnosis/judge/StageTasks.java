@@ -24,6 +24,8 @@ final class StageTasks {
     /** A task that was stopped earlier tells nothing of how long it would have taken. */
     static final long TELLING_MILLIS = 5_000;
 
+    private static final long SHORT_MILLIS = 100;
+
     private final TaskTable table;
     private final int[] rows;
     private final boolean reads;
@@ -212,9 +214,12 @@ final class StageTasks {
 
     /** Returns each task's time outside its own code; zeros where the log has no run times. */
     long[] overhead() {
-        return column(row -> table.get(row, Measure.RUN_MILLIS) == 0
-                ? 0
-                : Math.max(0, table.durationMillis(row) - table.get(row, Measure.RUN_MILLIS)));
+        boolean known = any(column(Measure.RUN_MILLIS));
+        // A run time of 0 is real if the task's code took under a millisecond.
+        return column(row ->
+                table.outcome(row) == TaskOutcome.SUCCEEDED && (known || table.durationMillis(row) <= SHORT_MILLIS)
+                        ? Math.max(0, table.durationMillis(row) - table.get(row, Measure.RUN_MILLIS))
+                        : 0);
     }
 
     boolean readsShuffle() {
