@@ -3,6 +3,7 @@ package io.evenkeel.internal.file;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.BadRow;
+import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.stats.CollectionAccumulator;
 import io.evenkeel.stats.LongAccumulator;
 import java.io.Serializable;
@@ -23,9 +24,14 @@ public sealed interface BadRows extends Serializable {
     record Refuse() implements BadRows {
         @Override
         public void take(BadRow row) {
+            // Skipping rows that only lack a value would lose data.
+            boolean hasAdvice = row.reason().contains(RecordColumns.BOXED_TYPE_ADVICE);
             throw new EngineException(
                     ErrorCode.MALFORMED_INPUT,
-                    row + "; mend it, or leave such rows out by skipBadRows(), on the command line --bad-rows skip");
+                    hasAdvice
+                            ? row.toString()
+                            : row
+                                    + "; mend it, or leave such rows out by skipBadRows(), on the command line --bad-rows skip");
         }
     }
 

@@ -20,6 +20,9 @@ import java.util.OptionalInt;
  */
 public final class RecordColumns {
 
+    /** Starts the advice for a primitive property without a value. */
+    public static final String BOXED_TYPE_ADVICE = "to read it as null, declare the component with the boxed type, ";
+
     private static final int SHOWN = 50;
     private static final int SEVERAL = -1;
 
@@ -165,7 +168,7 @@ public final class RecordColumns {
 
     /** What helps where a primitive property has no value. */
     public static String boxedTypeAdvice(Class<?> primitive) {
-        return "to read it as null, declare the component with the boxed type, "
+        return BOXED_TYPE_ADVICE
                 + MethodType.methodType(primitive).wrap().returnType().getSimpleName() + " instead of " + primitive;
     }
 

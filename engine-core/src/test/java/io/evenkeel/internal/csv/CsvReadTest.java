@@ -278,6 +278,15 @@ class CsvReadTest {
 
     record Holder(Object held) {}
 
+    record Discount(long id, double discount) {}
+
+    @Test
+    void anEmptyCellAdvisesTheBoxedType() {
+        assertThatThrownBy(() -> read(file("id,discount\n1,0.5\n2,\n"), Discount.class))
+                .hasMessageContaining("Double instead of double")
+                .hasMessageNotContaining("skipBadRows");
+    }
+
     @Test
     void withoutHeaderComponentsAreTakenInOrder() throws Exception {
         CsvOptions options =
