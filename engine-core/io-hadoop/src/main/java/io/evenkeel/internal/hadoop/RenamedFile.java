@@ -82,9 +82,9 @@ final class RenamedFile extends NewFile {
         }
     }
 
-    /** Creates the directory of a file that is still pending. */
+    /** Creates the directory of a file that is still pending. S3 needs none. */
     static void createParent(FileSystem system, PendingFile file) throws IOException {
-        if (system.exists(FileSystems.path(system, URI.create(file.ticket())))) {
+        if (!Uploads.isS3(system) && system.exists(FileSystems.path(system, URI.create(file.ticket())))) {
             boolean unused =
                     system.mkdirs(FileSystems.path(system, file.place()).getParent()); // the rename shows a failure
         }

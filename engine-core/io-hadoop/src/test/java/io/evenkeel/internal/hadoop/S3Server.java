@@ -4,6 +4,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.SessionBuilder;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.gaul.s3proxy.nio2blob.TransientNio2BlobApiMetadata;
 import org.jclouds.ContextBuilder;
 import org.jclouds.blobstore.BlobStore;
 import org.jclouds.blobstore.BlobStoreContext;
+import org.jclouds.blobstore.domain.Blob;
 import org.jclouds.rest.AuthorizationException;
 
 /** A server with the protocol of S3 on this machine, with files in memory. Whoever starts it closes it. */
@@ -26,7 +28,7 @@ final class S3Server implements AutoCloseable {
     static final String KEY = "evenkeel-test";
     static final String SECRET = "hush-hush-hush";
 
-    private static final Pattern CHANGE = Pattern.compile("put|copy|remove|initiate|upload|complete|abort");
+    private static final Pattern CHANGE = Pattern.compile("put|copy|remove|initiate|upload|complete");
 
     private final BlobStoreContext context;
     private final S3Proxy proxy;
@@ -59,7 +61,7 @@ final class S3Server implements AutoCloseable {
     /** Also makes each request atomic, as it is in S3 and is not in S3Proxy's store. */
     private static BlobStore guarded(BlobStore store, KillSwitch clients, AtomicInteger failingLists) {
         InvocationHandler handler = (self, method, arguments) -> {
-            if (CHANGE.matcher(method.getName()).lookingAt() && clients.isDead()) {
+            if (startsChange(method, arguments) && clients.isDead()) {
                 throw new AuthorizationException("the process is dead");
             }
             if (method.getName().equals("list") && failingLists.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
@@ -75,6 +77,13 @@ final class S3Server implements AutoCloseable {
         };
         return (BlobStore)
                 Proxy.newProxyInstance(BlobStore.class.getClassLoader(), new Class<?>[] {BlobStore.class}, handler);
+    }
+
+    /** A request must fail as a whole: S3Proxy ends an initiation by writing a stub, and starts an abort by removing it. */
+    private static boolean startsChange(Method method, Object[] arguments) {
+        return CHANGE.matcher(method.getName()).lookingAt()
+                && !(arguments[1] instanceof Blob blob
+                        && blob.getMetadata().getName().matches("[0-9a-f-]{36}"));
     }
 
     /** The number of next listings that are rejected. */

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** S3, by uploads that are completed. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class S3StoreTest extends StoreContract {
+
+    private static final int ROUNDS = Integer.getInteger("evenkeel.test.rounds", 100);
 
     private final CommitChecks checks = new CommitChecks(this::directory);
     private S3Server server;
@@ -67,13 +67,13 @@ class S3StoreTest extends StoreContract {
     @Test
     @Tag("faults")
     void ofTwoThreadsOneCommitsInEveryRound() throws Exception {
-        checks.raceThreads(100);
+        checks.raceThreads(ROUNDS);
     }
 
     @Test
     @Tag("faults")
     void ofTwoProcessesOneCommitsInEveryRound() throws Exception {
-        checks.raceProcesses(100, server.settings(S3Server.SECRET));
+        checks.raceProcesses(ROUNDS, server.settings(S3Server.SECRET));
     }
 
     @Test
@@ -82,10 +82,31 @@ class S3StoreTest extends StoreContract {
         checks.readDuringCommits(10);
     }
 
-    @ParameterizedTest
+    @Test
     @Tag("faults")
-    @CsvSource({"OVERWRITE,true", "OVERWRITE_PARTITIONS,true", "APPEND,true", "OVERWRITE_PARTITIONS,false"})
-    void aDailyJobKilledAtAnyPointLeavesEveryDayOnce(SaveMode mode, String multipart) throws Exception {
+    void aKilledOverwriteCanBeRerun() throws Exception {
+        killAtEveryChange(SaveMode.OVERWRITE, "true");
+    }
+
+    @Test
+    @Tag("faults")
+    void aKilledPartitionOverwriteCanBeRerun() throws Exception {
+        killAtEveryChange(SaveMode.OVERWRITE_PARTITIONS, "true");
+    }
+
+    @Test
+    @Tag("faults")
+    void aKilledAppendCanBeRerun() throws Exception {
+        killAtEveryChange(SaveMode.APPEND, "true");
+    }
+
+    @Test
+    @Tag("faults")
+    void aKilledJobWithoutMultipartUploadsCanBeRerun() throws Exception {
+        killAtEveryChange(SaveMode.OVERWRITE_PARTITIONS, "false");
+    }
+
+    private void killAtEveryChange(SaveMode mode, String multipart) throws Exception {
         String setting = "spark.hadoop.fs.s3a.multipart.uploads.enabled";
         System.setProperty(setting, multipart);
         try {
