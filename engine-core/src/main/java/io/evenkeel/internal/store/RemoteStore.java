@@ -15,7 +15,7 @@ public interface RemoteStore extends FileStore {
     boolean supports(String scheme);
 
     /**
-     * Starts a file that is invisible until it is published. Until then it is an upload, or a file in a subdirectory of the
+     * Starts a file that is invisible until it is published. Until then it is an upload, or a file below the
      * output's {@code _temporary}.
      *
      * @param output the directory of the job's output

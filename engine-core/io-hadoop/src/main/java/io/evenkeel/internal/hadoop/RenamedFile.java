@@ -38,7 +38,9 @@ final class RenamedFile extends NewFile {
     }
 
     static RenamedFile create(FileSystem system, FilePath output, String name) throws IOException {
-        FilePath waiting = output.resolve(DIRECTORY).resolve(UUID.randomUUID().toString());
+        // S3A would leave a marker object for the subdirectory when it becomes empty.
+        String directory = Uploads.isS3(system) ? TEMPORARY : DIRECTORY;
+        FilePath waiting = output.resolve(directory).resolve(UUID.randomUUID().toString());
         return new RenamedFile(
                 system,
                 output.resolve(name),
