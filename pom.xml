@@ -79,7 +79,7 @@
     <!-- Which JVM runs the tests; the profile jdk25 points it elsewhere. -->
     <test.jvm>${java.home}/bin/java</test.jvm>
     <!-- Test groups left out of the ordinary build; each has a profile that runs it. -->
-    <test.excludedGroups>slow,faults,fuzz,shared-logs,labelled,screenshots,hdfs,kafka,installed,spark-versions</test.excludedGroups>
+    <test.excludedGroups>slow,faults,fuzz,shared-logs,labelled,screenshots,hdfs,kafka,databases,installed,spark-versions</test.excludedGroups>
     <test.groups/>
     <!-- Test JVMs that run at the same time. The two largest modules use two. -->
     <test.forks>1</test.forks>
@@ -537,6 +537,14 @@
       <id>kafka</id>
       <properties>
         <test.groups>kafka</test.groups>
+        <test.excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Reads and writes PostgreSQL and MariaDB servers that it starts: mvn verify -Pdatabases -->
+      <id>databases</id>
+      <properties>
+        <test.groups>databases</test.groups>
         <test.excludedGroups/>
       </properties>
     </profile>

@@ -12,7 +12,6 @@ import io.evenkeel.jdbc.ConnectionFactory;
 import io.evenkeel.jdbc.SqlBinder;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -63,7 +62,8 @@ public final class JdbcWriter<T> {
 
     /**
      * Writes without a ledger, for accounts that may not have one. Where a connection is lost while it commits, the rows of
-     * that partition may then be there twice.
+     * that partition may then be there twice. This also permits tables without transactions, such as MyISAM, which keep the rows
+     * of failed attempts.
      */
     public JdbcWriter<T> withoutLedger() {
         return with(Optional.empty(), choices.run(), choices.zones());
@@ -102,7 +102,7 @@ public final class JdbcWriter<T> {
      */
     public long insert(String table, Class<T> type) {
         CallSite site = CallSites.of("insert");
-        return run(table.toLowerCase(Locale.ROOT), "", site, () -> {
+        return run(table, "", site, () -> {
             return RowStatement.insertInto(connections, table, type, choices.zones());
         });
     }
@@ -131,6 +131,7 @@ public final class JdbcWriter<T> {
             return 0;
         }
         RowStatement<T> each = statement.get();
+        write.check(each);
         List<PartitionIndex> missing = missing(write);
         if (missing.isEmpty()) {
             return 0; // Another program has finished the run in the meantime.
@@ -169,10 +170,17 @@ public final class JdbcWriter<T> {
                     names + " was written in part by an earlier start, which is noted now: start the program again");
         }
         RowStatement<T> each = statement.get();
-        positions.commitWith(Optional.empty());
+        write.check(each);
         AtomicLong written = new AtomicLong();
-        PlanNode together = rows.node.partitions() == 1 ? rows.node : rows.dealtOut(site, 1);
-        rows.session.run(together, write.action(each), site, (partition, count) -> written.addAndGet(count));
+        try {
+            write.claim();
+            positions.commitWith(Optional.empty());
+            PlanNode together = rows.node.partitions() == 1 ? rows.node : rows.dealtOut(site, 1);
+            rows.session.run(together, write.action(each), site, (partition, count) -> written.addAndGet(count));
+        } catch (RuntimeException | Error e) {
+            write.fail(e);
+            throw e;
+        }
         write.forget(positions.moveOn());
         return written.get();
     }

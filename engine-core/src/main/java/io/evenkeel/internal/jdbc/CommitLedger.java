@@ -1,12 +1,14 @@
 package io.evenkeel.internal.jdbc;
 
 import java.io.Serializable;
+import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A table that says which partitions of a run are written. Its row is written in the transaction of the partition's rows, so
@@ -14,8 +16,32 @@ import java.util.List;
  *
  * @param table its name
  * @param run names the run, among all that write to the database; at most 36 characters
+ * @param claim if present, a note that the driver has written and that the task's transaction must delete. A run that reads since
+ *     the last run is forgotten once its position has advanced. Another program may still be writing the same run then, and the
+ *     missing claim stops it.
  */
-record CommitLedger(String table, String run) implements Serializable {
+record CommitLedger(String table, String run, @Nullable Integer claim) implements Serializable {
+
+    CommitLedger(String table, String run) {
+        this(table, run, null);
+    }
+
+    CommitLedger withNewClaim() {
+        return new CommitLedger(table, run, RunNote.CLAIM.with(new SecureRandom().nextInt()));
+    }
+
+    /** Deletes the claim, and returns false if it was gone. */
+    boolean releaseClaim(Connection connection) throws SQLException {
+        if (claim == null) {
+            return true;
+        }
+        try (PreparedStatement statement =
+                connection.prepareStatement("DELETE FROM " + table + " WHERE run = ? AND part = ?")) {
+            statement.setString(1, run);
+            statement.setInt(2, claim);
+            return statement.executeUpdate() > 0;
+        }
+    }
 
     boolean holds(Connection connection, int partition) throws SQLException {
         try (PreparedStatement statement =

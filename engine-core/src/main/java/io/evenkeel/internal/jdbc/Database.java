@@ -1,14 +1,20 @@
 package io.evenkeel.internal.jdbc;
 
+import static io.evenkeel.internal.jdbc.Database.Trait.ADAPTIVE_FETCH;
 import static io.evenkeel.internal.jdbc.Database.Trait.BATCHES_CHANGE_TIMES;
+import static io.evenkeel.internal.jdbc.Database.Trait.BOOLEAN_IS_INTEGER;
 import static io.evenkeel.internal.jdbc.Database.Trait.DIGITS_IN_PRECISION;
 import static io.evenkeel.internal.jdbc.Database.Trait.DIGITS_IN_SCALE;
 import static io.evenkeel.internal.jdbc.Database.Trait.EMPTY_TEXT_IS_NULL;
 import static io.evenkeel.internal.jdbc.Database.Trait.KEEPS_SENDING;
+import static io.evenkeel.internal.jdbc.Database.Trait.QUESTION_MARK_OPERATORS;
+import static io.evenkeel.internal.jdbc.Database.Trait.SHIFTS_SKIPPED_TIMES;
 import static io.evenkeel.internal.jdbc.Database.Trait.TABLES_WITHOUT_TRANSACTIONS;
+import static io.evenkeel.internal.jdbc.Database.Trait.TABLE_NAMES_ARE_FILES;
 import static io.evenkeel.internal.jdbc.Database.Trait.TEXT_FOR_ANY_TYPE;
 import static io.evenkeel.internal.jdbc.Database.Trait.TIMESTAMP_IS_MOMENT;
 import static io.evenkeel.internal.jdbc.Database.Trait.TIMES_AS_TEXT;
+import static io.evenkeel.internal.jdbc.Database.Trait.TIME_IS_DURATION;
 import static io.evenkeel.internal.jdbc.Database.Trait.TYPES_OF_VALUES;
 
 import java.sql.Connection;
@@ -27,8 +33,19 @@ enum Database {
     HSQLDB("HSQL", 1_000, DIGITS_IN_SCALE, TIMES_AS_TEXT),
     DERBY("Apache Derby", 1_000, DIGITS_IN_SCALE, BATCHES_CHANGE_TIMES),
     SQLITE("SQLite", 1_000, TYPES_OF_VALUES),
-    POSTGRESQL("PostgreSQL", 1_000, DIGITS_IN_SCALE, TEXT_FOR_ANY_TYPE),
-    MARIADB("MariaDB", 1_000, DIGITS_IN_SCALE, KEEPS_SENDING, TIMESTAMP_IS_MOMENT, TABLES_WITHOUT_TRANSACTIONS),
+    POSTGRESQL("PostgreSQL", 4, DIGITS_IN_SCALE, TEXT_FOR_ANY_TYPE, QUESTION_MARK_OPERATORS, ADAPTIVE_FETCH),
+    /** The server streams rows unasked, so a small fetch size costs no round trips. */
+    MARIADB(
+            "MariaDB",
+            4,
+            DIGITS_IN_SCALE,
+            KEEPS_SENDING,
+            TIMESTAMP_IS_MOMENT,
+            TABLES_WITHOUT_TRANSACTIONS,
+            TABLE_NAMES_ARE_FILES,
+            TIME_IS_DURATION,
+            BOOLEAN_IS_INTEGER,
+            SHIFTS_SKIPPED_TIMES),
     /** Its driver takes any other fetch size for none, unless the URL says {@code useCursorFetch}. */
     MYSQL(
             "MySQL",
@@ -36,7 +53,10 @@ enum Database {
             DIGITS_IN_PRECISION,
             KEEPS_SENDING,
             TIMESTAMP_IS_MOMENT,
-            TABLES_WITHOUT_TRANSACTIONS),
+            TABLES_WITHOUT_TRANSACTIONS,
+            TABLE_NAMES_ARE_FILES,
+            TIME_IS_DURATION,
+            BOOLEAN_IS_INTEGER),
     SQL_SERVER("Microsoft", 1_000, DIGITS_IN_SCALE, KEEPS_SENDING),
     ORACLE("Oracle", 1_000, DIGITS_IN_SCALE, EMPTY_TEXT_IS_NULL),
     OTHER("", 1_000);
@@ -61,6 +81,18 @@ enum Database {
         TYPES_OF_VALUES,
         /** A server may be set up to make tables that keep what is rolled back, unless their engine is said. */
         TABLES_WITHOUT_TRANSACTIONS,
+        /** Whether the case of a table's name matters depends on the server's file system, not on quotes. */
+        TABLE_NAMES_ARE_FILES,
+        /** A {@code TIME} may be negative or longer than a day. */
+        TIME_IS_DURATION,
+        /** The driver reports {@code TINYINT(1)} as a boolean, though it holds any small integer. */
+        BOOLEAN_IS_INTEGER,
+        /** The driver shifts a {@code DATETIME} that daylight saving time skips in the JVM's zone, unless it is given a calendar. */
+        SHIFTS_SKIPPED_TIMES,
+        /** Some operators contain a question mark, which a prepared statement would take for a parameter. */
+        QUESTION_MARK_OPERATORS,
+        /** Each fetch is a round trip, and its size can be changed while the result is read. */
+        ADAPTIVE_FETCH,
         /** A text without characters is kept as null. */
         EMPTY_TEXT_IS_NULL
     }

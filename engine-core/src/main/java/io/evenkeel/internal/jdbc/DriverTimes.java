@@ -1,9 +1,12 @@
 package io.evenkeel.internal.jdbc;
 
+import io.evenkeel.internal.jdbc.Database.Trait;
+import java.sql.Connection;
 import java.sql.Date;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.Instant;
@@ -12,6 +15,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
 import java.util.Calendar;
@@ -28,7 +32,31 @@ import org.jspecify.annotations.Nullable;
 final class DriverTimes {
 
     private final Calendar calendar = isoCalendar();
+    private final Database database;
     private boolean isWithoutClasses;
+    private @Nullable SessionZone sessionZone;
+
+    DriverTimes(Database database) {
+        this.database = database;
+    }
+
+    Database database() {
+        return database;
+    }
+
+    /** Asks for what reading needs, because some drivers can run no other statement while a result is open. */
+    void prepareReading(Connection connection) throws SQLException {
+        if (database.has(Trait.TIMESTAMP_IS_MOMENT)) {
+            sessionZone = SessionZone.of(connection);
+        }
+    }
+
+    private SessionZone sessionZone(Statement statement) throws SQLException {
+        if (sessionZone == null) {
+            sessionZone = SessionZone.of(statement.getConnection());
+        }
+        return sessionZone;
+    }
 
     private static Calendar isoCalendar() {
         GregorianCalendar iso = new GregorianCalendar(TimeZone.getTimeZone("UTC"));
@@ -81,22 +109,53 @@ final class DriverTimes {
 
     @Nullable
     LocalDateTime timestamp(ResultSet result, int place) throws SQLException {
-        return read(result, place, LocalDateTime.class, () -> {
-            Timestamp timestamp = result.getTimestamp(place, calendar);
-            return timestamp == null ? null : local(timestamp.getTime(), timestamp.getNanos());
-        });
+        LocalDateTime given = read(result, place, LocalDateTime.class, () -> timestampByCalendar(result, place));
+        // The first read stays, because only it rejects invalid dates such as 2026-00-00.
+        return given != null && database.has(Trait.SHIFTS_SKIPPED_TIMES) ? timestampByCalendar(result, place) : given;
+    }
+
+    private @Nullable LocalDateTime timestampByCalendar(ResultSet result, int place) throws SQLException {
+        Timestamp timestamp = result.getTimestamp(place, calendar);
+        return timestamp == null ? null : local(timestamp.getTime(), timestamp.getNanos());
     }
 
     @Nullable
     OffsetDateTime moment(ResultSet result, int place) throws SQLException {
+        SessionZone zone = sessionZone;
+        if (zone != null) {
+            LocalDateTime local = timestampByCalendar(result, place);
+            return local == null ? null : zone.instantOf(local);
+        }
         return read(result, place, OffsetDateTime.class, () -> {
             Timestamp timestamp = result.getTimestamp(place, calendar);
             return timestamp == null ? null : timestamp.toInstant().atOffset(ZoneOffset.UTC);
         });
     }
 
-    /** Sets a question mark to a {@code java.time} value. */
+    /** Sets a parameter to the bound of a range. */
+    void setBound(PreparedStatement statement, int place, Temporal bound) throws SQLException {
+        boolean isInSession = bound instanceof OffsetDateTime && database.has(Trait.TIMESTAMP_IS_MOMENT);
+        send(statement, place, isInSession ? sessionZone(statement).boundOf(Instant.from(bound)) : bound);
+    }
+
+    /** Sets a parameter to a {@code java.time} value. */
     void set(PreparedStatement statement, int place, Temporal value) throws SQLException {
+        boolean isInSession = value instanceof OffsetDateTime && database.has(Trait.TIMESTAMP_IS_MOMENT);
+        send(statement, place, isInSession ? sessionZone(statement).localTimeOf(Instant.from(value)) : value);
+    }
+
+    private void send(PreparedStatement statement, int place, Temporal value) throws SQLException {
+        if (database == Database.MYSQL && (value instanceof LocalDateTime || value instanceof LocalTime)) {
+            // MariaDB 10 announces itself as MySQL 5.5, to which this driver sends no fractional seconds.
+            statement.setString(
+                    place,
+                    value instanceof LocalTime
+                            ? DateTimeFormatter.ISO_LOCAL_TIME.format(value)
+                            : DateTimeFormatter.ISO_LOCAL_DATE_TIME
+                                    .format(value)
+                                    .replace('T', ' '));
+            return;
+        }
         if (isWithoutClasses) {
             setByCalendar(statement, place, value);
             return;

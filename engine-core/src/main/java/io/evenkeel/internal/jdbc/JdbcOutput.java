@@ -1,5 +1,7 @@
 package io.evenkeel.internal.jdbc;
 
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.jdbc.Database.Trait;
 import io.evenkeel.internal.operator.PartitionAction;
 import io.evenkeel.internal.record.Records;
@@ -38,6 +40,11 @@ record JdbcOutput<T>(
                 long written = write(rows, connection, context);
                 for (CommitLedger ledger : ledgers) {
                     ledger.add(connection, partition);
+                    if (!ledger.releaseClaim(connection)) {
+                        throw new EngineException(
+                                ErrorCode.OUTPUT_NOT_WRITABLE,
+                                "another run of the same name has written these rows; this one has written nothing");
+                    }
                 }
                 context.requireCommit();
                 connection.commit();
@@ -48,6 +55,7 @@ record JdbcOutput<T>(
                 throw e;
             }
         } catch (SQLException e) {
+            context.checkCancelled();
             throw JdbcFailures.of("writing partition " + partition + " by " + sql, e);
         }
     }
@@ -71,30 +79,42 @@ record JdbcOutput<T>(
         return count[0];
     }
 
+    @SuppressWarnings("try") // the canceller only has to be open
     private long write(Records<T> rows, Connection connection, TaskContext context) throws Exception {
-        int together = Database.of(connection).has(Trait.BATCHES_CHANGE_TIMES) ? 1 : batchRows;
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        Database database = Database.of(connection);
+        boolean isBatched = batchRows > 1 && !database.has(Trait.BATCHES_CHANGE_TIMES);
+        try (PreparedStatement statement = connection.prepareStatement(sql);
+                StatementCanceller canceller = StatementCanceller.of(statement, database, context)) {
             long[] written = {0};
+            int[] pending = {0};
             rows.forEachRemaining(row -> {
                 binder.bind(row, statement);
                 written[0]++;
-                if (together == 1) {
-                    statement.executeUpdate();
-                } else {
+                if (isBatched) {
                     statement.addBatch();
-                    if (written[0] % together == 0) {
-                        statement.executeBatch();
-                    }
+                } else {
+                    statement.executeUpdate();
                 }
-                if (written[0] % batchRows == 0) {
+                if (++pending[0] == batchRows || (binder instanceof RecordBinder<?> records && records.isBatchFull())) {
+                    endBatch(statement, isBatched);
+                    pending[0] = 0;
                     context.checkCancelled();
                 }
                 return true;
             });
-            if (together > 1 && written[0] % together != 0) {
-                statement.executeBatch();
+            if (pending[0] > 0) {
+                endBatch(statement, isBatched);
             }
             return written[0];
+        }
+    }
+
+    private void endBatch(PreparedStatement statement, boolean isBatched) throws SQLException {
+        if (isBatched) {
+            statement.executeBatch();
+        }
+        if (binder instanceof RecordBinder<?> records) {
+            records.startBatch();
         }
     }
 

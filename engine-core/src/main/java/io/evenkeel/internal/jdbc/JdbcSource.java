@@ -33,7 +33,8 @@ public record JdbcSource<R>(ConnectionFactory connections, String query, QueryCu
         ResultMaker<R> maker = new ResultMaker.OfRecords<>(type, zones);
         if (RecordField.of(type).stream().anyMatch(field -> field.elements().isPresent())) {
             // Only the database knows whether their columns are arrays.
-            QueryColumns.of(connections, query).ifPresent(maker::bind);
+            QueryColumns.of(connections, query)
+                    .ifPresent(columns -> maker.bind(columns, new DriverTimes(Database.OTHER)));
         }
         return new JdbcSource<>(connections, query, cut, maker);
     }

@@ -39,11 +39,16 @@ public final class JdbcWrite {
      * @throws io.evenkeel.error.EngineException if that can't be done
      */
     public static JdbcWrite once(ConnectionFactory connections, String ledgerTable) {
-        return once(connections, ledgerTable, List.of(UUID.randomUUID().toString()));
+        new LedgerTable(ledgerTable).prepare(connections);
+        return new JdbcWrite(
+                connections,
+                List.of(new CommitLedger(ledgerTable, UUID.randomUUID().toString())),
+                null);
     }
 
     /**
-     * The same for runs that have names, and are not many: their sources ask which of them are {@link #written}.
+     * The same for runs that have names, and are not many: their sources ask which of them are {@link #written}. The
+     * job needs a {@link #claim}.
      *
      * @param runs of at most 36 characters each
      */
@@ -51,7 +56,9 @@ public final class JdbcWrite {
         new LedgerTable(ledgerTable).prepare(connections);
         return new JdbcWrite(
                 connections,
-                runs.stream().map(run -> new CommitLedger(ledgerTable, run)).toList(),
+                runs.stream()
+                        .map(run -> new CommitLedger(ledgerTable, run).withNewClaim())
+                        .toList(),
                 null);
     }
 
@@ -59,15 +66,19 @@ public final class JdbcWrite {
      * A job that writes each partition once, however often its program is started.
      *
      * @param run names it
-     * @param target what it writes to: jobs of the same name that write to others are others
+     * @param target the table that it inserts into, or empty; jobs of the same name that write to other tables are other runs
      * @param statement by which it writes
      * @param ledgerTable as in {@link #once(ConnectionFactory, String)}
      */
     public static JdbcWrite once(
             ConnectionFactory connections, String ledgerTable, String run, String target, String statement) {
         new LedgerTable(ledgerTable).prepare(connections);
-        NamedRun named = new NamedRun(run, target, statement, connections, ledgerTable);
-        return new JdbcWrite(connections, List.of(named.ledger()), named);
+        try {
+            NamedRun named = NamedRun.find(run, target, statement, connections, ledgerTable);
+            return new JdbcWrite(connections, List.of(named.ledger()), named);
+        } catch (SQLException e) {
+            throw failed(e);
+        }
     }
 
     /** Whether an earlier start of the program has written everything. */
@@ -100,7 +111,7 @@ public final class JdbcWrite {
         try (Connection connection = connections.open()) {
             connection.setAutoCommit(true);
             for (CommitLedger ledger : ledgers) {
-                if (!ledger.parts(connection).isEmpty()) {
+                if (ledger.parts(connection).stream().anyMatch(part -> part >= 0)) {
                     written.add(ledger.run());
                 }
             }
@@ -112,6 +123,25 @@ public final class JdbcWrite {
 
     private static RuntimeException failed(SQLException cause) {
         return JdbcFailures.of("looking for what an earlier start has written", cause);
+    }
+
+    /** Registers this program as a writer of its runs. Must precede noting them in the positions of their sources. */
+    public void claim() {
+        try (Connection connection = connections.open()) {
+            connection.setAutoCommit(true);
+            for (CommitLedger ledger : ledgers) {
+                ledger.add(connection, Objects.requireNonNull(ledger.claim()));
+            }
+        } catch (SQLException e) {
+            throw JdbcFailures.of("writing to the ledger", e);
+        }
+    }
+
+    /** Checks before the job that the rows of a failed attempt can be rolled back. */
+    public void check(RowStatement<?> statement) {
+        if (!ledgers.isEmpty()) {
+            TableEngine.requireTransactions(connections, statement.sql());
+        }
     }
 
     /** What each task does with its rows. */
@@ -148,6 +178,13 @@ public final class JdbcWrite {
         try {
             if (named != null) {
                 named.forgetIfUnwritten();
+            } else if (ledgers.stream().anyMatch(ledger -> ledger.claim() != null)) {
+                try (Connection connection = connections.open()) {
+                    connection.setAutoCommit(true);
+                    for (CommitLedger ledger : ledgers) {
+                        ledger.releaseClaim(connection);
+                    }
+                }
             }
         } catch (SQLException e) {
             failure.addSuppressed(e);

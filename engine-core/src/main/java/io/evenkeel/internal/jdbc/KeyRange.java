@@ -5,10 +5,13 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.jdbc.Database.Trait;
 import java.io.Serializable;
 import java.math.BigInteger;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,10 @@ record KeyRange(
         @Nullable String column,
         @Nullable Serializable from,
         @Nullable Serializable to) implements Serializable {
+
+    /** Semicolons at the end, and comments after them. A comment with a quote may really be the end of a literal. */
+    private static final Pattern TERMINATOR =
+            Pattern.compile(";(?:[\\s;]++|--[^\\n'\"`$]*+(?=\\n|\\z)|/\\*[^*'\"`$]*+\\*/)*+\\z");
 
     /**
      * Ranges of equal width between two values; the first and the last have no outer end, so that no row is left out.
@@ -62,23 +69,35 @@ record KeyRange(
     /** The query for these rows only; {@link #times} stand for its question marks. */
     String restrict(String query, Database database) {
         if (column == null || (from == null && to == null)) {
-            return query;
+            // PostgreSQL takes a comment after the semicolon for a second statement.
+            return database == Database.POSTGRESQL ? TERMINATOR.matcher(query).replaceFirst("") : query;
         }
-        String restricted = "SELECT * FROM (" + query + "\n) evenkeel WHERE ";
         if (from == null) {
-            return restricted + "(" + column + " < " + sql(to, database) + " OR " + column + " IS NULL)";
+            return where(query, "(" + column + " < " + sql(to, database) + " OR " + column + " IS NULL)");
         }
         String above = column + " >= " + sql(from, database);
-        return restricted + above + (to == null ? "" : " AND " + column + " < " + sql(to, database));
+        return where(query, above + (to == null ? "" : " AND " + column + " < " + sql(to, database)));
+    }
+
+    /** The rows of a query that satisfy a predicate. */
+    static String where(String query, String predicate) {
+        return "SELECT * FROM (" + TERMINATOR.matcher(query).replaceFirst("") + "\n) evenkeel WHERE " + predicate;
     }
 
     /** Numbers are written out: a question mark would have the type of the column, which may be too small for them. */
     private static String sql(@Nullable Serializable bound, Database database) {
-        if (bound instanceof Temporal) {
-            return "?";
+        if (bound instanceof Temporal time) {
+            return database.has(Trait.QUESTION_MARK_OPERATORS) ? literal(time) : "?";
         }
         // Without a type of its own a number would be compared with texts as a text.
         return database.has(Trait.TYPES_OF_VALUES) ? "CAST(" + bound + " AS INTEGER)" : String.valueOf(bound);
+    }
+
+    private static String literal(Temporal time) {
+        String type = time instanceof LocalDate
+                ? "DATE"
+                : time instanceof LocalDateTime ? "TIMESTAMP" : "TIMESTAMP WITH TIME ZONE";
+        return type + " '" + time + "'";
     }
 
     /** The values for the question marks, in order. */

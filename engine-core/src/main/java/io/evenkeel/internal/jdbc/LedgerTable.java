@@ -93,6 +93,6 @@ record LedgerTable(String name) {
         String schema = metadata.supportsSchemasInTableDefinitions() ? connection.getSchema() : connection.getCatalog();
         return schema == null || schema.isEmpty() || name.contains(".")
                 ? name
-                : TableColumns.inStatements(schema, metadata) + '.' + name;
+                : Identifiers.of(connection).inStatements(schema) + '.' + name;
     }
 }

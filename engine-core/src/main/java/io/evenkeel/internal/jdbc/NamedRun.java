@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -28,20 +29,43 @@ final class NamedRun {
     private final ConnectionFactory connections;
     private final CommitLedger ledger;
     private final int statement;
+    private final int table;
     private boolean isOurs;
 
-    /**
-     * A run.
-     *
-     * @param id the user's name of it
-     * @param target what it writes to: runs of the same name that write to others are others
-     * @param sql the statement that writes
-     */
-    NamedRun(String id, String target, String sql, ConnectionFactory connections, String ledgerTable) {
+    private NamedRun(String id, ConnectionFactory connections, CommitLedger ledger, int statement, int table) {
         this.id = id;
         this.connections = connections;
-        this.ledger = new CommitLedger(ledgerTable, key(id, target));
-        this.statement = sql.hashCode();
+        this.ledger = ledger;
+        this.statement = statement;
+        this.table = table;
+    }
+
+    /**
+     * Finds a run in the ledger, or where it will be. Its key has the table's name in lower case, as in all releases. If a table whose
+     * name differs only in case has taken that key, the run uses a second one with the exact name.
+     *
+     * @param id the user's name of it
+     * @param target the table that it inserts into, as statements name it; empty for another statement
+     * @param sql the statement that writes
+     */
+    static NamedRun find(String id, String target, String sql, ConnectionFactory connections, String ledgerTable)
+            throws SQLException {
+        try (Connection connection = connections.open()) {
+            connection.setAutoCommit(true);
+            String identity = Identifiers.of(connection).identity(target);
+            CommitLedger usual = new CommitLedger(ledgerTable, key(id, target.toLowerCase(Locale.ROOT)));
+            CommitLedger exact = new CommitLedger(ledgerTable, key(id, "\n" + identity));
+            boolean needsExact =
+                    !exact.parts(connection).isEmpty() || isOfOtherTable(usual.parts(connection), identity.hashCode());
+            return new NamedRun(id, connections, needsExact ? exact : usual, sql.hashCode(), identity.hashCode());
+        }
+    }
+
+    private static boolean isOfOtherTable(List<Integer> parts, int table) {
+        return RunNote.TABLE
+                .find(parts)
+                .filter(noted -> noted != RunNote.kept(table))
+                .isPresent();
     }
 
     /** Begins so that people find the run, and ends so that databases that ignore the case of letters tell it from others. */
@@ -125,7 +149,14 @@ final class NamedRun {
     private List<Integer> parts() throws SQLException {
         try (Connection connection = connections.open()) {
             connection.setAutoCommit(true);
-            return ledger.parts(connection);
+            List<Integer> parts = ledger.parts(connection);
+            if (isOfOtherTable(parts, table)) {
+                throw new EngineException(
+                        ErrorCode.OUTPUT_NOT_WRITABLE,
+                        "the run '" + id + "' has just been started for a table whose name differs only in case;"
+                                + " start this program again");
+            }
+            return parts;
         }
     }
 
@@ -138,6 +169,7 @@ final class NamedRun {
                 ledger.add(connection, RunNote.PARTITIONS.with(partitions));
                 ledger.add(connection, RunNote.PLAN.with(plan));
                 ledger.add(connection, RunNote.STATEMENT.with(statement));
+                ledger.add(connection, RunNote.TABLE.with(table));
                 connection.commit();
                 return true;
             } catch (SQLException e) {

@@ -9,6 +9,7 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -82,6 +83,15 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
                 || value instanceof MonthDay
                 || (value instanceof Duration && kind != ColumnKind.OTHER)) {
             return value.toString();
+        }
+        if (value instanceof Timestamp moment && kind == ColumnKind.MOMENT && database.has(Trait.TIMESTAMP_IS_MOMENT)) {
+            return kept(moment.toInstant());
+        }
+        if (value instanceof Number number && kind == ColumnKind.TRUTH && database.has(Trait.TEXT_FOR_ANY_TYPE)) {
+            if (number.doubleValue() != 0 && number.doubleValue() != 1) {
+                throw new ArithmeticException("only 0 and 1 are booleans");
+            }
+            return Integer.toString(number.intValue());
         }
         if (value instanceof Temporal time) {
             return new ColumnTime(column, database, zones).of(time);

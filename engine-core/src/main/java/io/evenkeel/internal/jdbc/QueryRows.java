@@ -1,5 +1,6 @@
 package io.evenkeel.internal.jdbc;
 
+import io.evenkeel.error.Closing;
 import io.evenkeel.internal.column.BatchedRows;
 import io.evenkeel.internal.column.OpenRecords;
 import io.evenkeel.internal.jdbc.Database.Trait;
@@ -8,10 +9,9 @@ import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.temporal.Temporal;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a query that is running. Confined to the task's thread; closes the connection. */
@@ -22,11 +22,9 @@ final class QueryRows<R> implements Records<R> {
     /** A batch ends early where its texts and bytes are so long together. */
     private static final int MOST_BATCH_LENGTH = 1 << 22;
 
-    private final Connection connection;
-    private final Database database;
-    private final String query;
-    private final PreparedStatement statement;
+    private final RunningQuery query;
     private final ResultSet result;
+    private final @Nullable FetchSize fetchSize;
     private final ResultMaker.Bound<R> maker;
     private final TaskContext context;
     /** Null where rows are no records that can be taken apart. */
@@ -36,19 +34,12 @@ final class QueryRows<R> implements Records<R> {
     private boolean ended;
     private boolean closed;
 
-    private QueryRows(
-            Connection connection,
-            Database database,
-            String query,
-            PreparedStatement statement,
-            ResultSet result,
-            ResultMaker.Bound<R> maker,
-            TaskContext context) {
-        this.connection = connection;
-        this.database = database;
+    private QueryRows(RunningQuery query, List<SqlColumn> columns, ResultMaker.Bound<R> maker, TaskContext context) {
         this.query = query;
-        this.statement = statement;
-        this.result = result;
+        this.result = query.result();
+        this.fetchSize = query.database().has(Trait.ADAPTIVE_FETCH)
+                ? new FetchSize(result, columns, query.database().fetchRows())
+                : null;
         this.maker = maker;
         this.context = context;
         this.batches = maker instanceof ResultMaker.BoundRecords<R> records
@@ -61,21 +52,14 @@ final class QueryRows<R> implements Records<R> {
             Connection connection, String query, KeyRange range, ResultMaker<R> maker, TaskContext context)
             throws SQLException {
         Database database = Database.of(connection);
-        connection.setAutoCommit(false); // Without a transaction some drivers fetch all rows at once.
-        String restricted = range.restrict(query, database);
-        PreparedStatement statement = connection.prepareStatement(restricted);
-        statement.setFetchSize(database.fetchRows());
-        DriverTimes times = new DriverTimes();
-        int place = 0;
-        for (Temporal time : range.times()) {
-            times.set(statement, ++place, time);
-        }
-        ResultSet result = statement.executeQuery();
+        DriverTimes times = new DriverTimes(database);
+        times.prepareReading(connection);
+        RunningQuery running = RunningQuery.start(connection, database, query, range, times, context);
         try {
-            ResultMaker.Bound<R> bound = maker.bind(SqlColumn.of(result.getMetaData(), database));
-            return new QueryRows<>(connection, database, restricted, statement, result, bound, context);
-        } catch (RuntimeException e) {
-            close(connection, database, statement, result, false);
+            List<SqlColumn> columns = SqlColumn.of(running.result().getMetaData(), database);
+            return new QueryRows<>(running, columns, maker.bind(columns, times), context);
+        } catch (SQLException | RuntimeException e) {
+            Closing.after(e, () -> running.close(false));
             throw e;
         }
     }
@@ -86,8 +70,12 @@ final class QueryRows<R> implements Records<R> {
         }
         try {
             ended = !result.next();
+            if (!ended && fetchSize != null) {
+                fetchSize.observeRow();
+            }
         } catch (SQLException e) {
-            throw JdbcFailures.of("the query " + query, e);
+            context.checkCancelled();
+            throw JdbcFailures.of("the query " + query.sql(), e);
         }
         if (!ended) {
             context.counters().addRead(1, 0);
@@ -130,7 +118,7 @@ final class QueryRows<R> implements Records<R> {
         try {
             return of.make(result);
         } catch (SQLException e) {
-            throw JdbcFailures.of("reading row " + rows + " of the query " + query, e);
+            throw JdbcFailures.of("reading row " + rows + " of the query " + query.sql(), e);
         }
     }
 
@@ -163,24 +151,9 @@ final class QueryRows<R> implements Records<R> {
         }
         closed = true;
         try {
-            close(connection, database, statement, result, ended);
+            query.close(ended);
         } catch (SQLException e) {
             throw new IOException("a connection can't be closed: " + e.getMessage(), e);
-        }
-    }
-
-    /** Some drivers can do nothing else while a result is open, and some close it only when all rows have come. */
-    private static void close(
-            Connection connection, Database database, PreparedStatement statement, ResultSet result, boolean ended)
-            throws SQLException {
-        try (connection) {
-            if (!ended && database.has(Trait.KEEPS_SENDING)) {
-                connection.abort(Runnable::run);
-            } else {
-                result.close();
-                statement.close();
-                connection.rollback(); // Nothing was written; it ends the reading transaction.
-            }
         }
     }
 }

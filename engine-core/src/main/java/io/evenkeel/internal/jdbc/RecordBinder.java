@@ -12,9 +12,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordBinder<T> implements SqlBinder<T> {
 
+    /** A batch ends early when its strings and byte arrays have this total length, because the driver holds all of it. */
+    private static final long MAX_BATCH_LENGTH = 8 << 20;
+
     private final Class<T> type;
     private final List<ParameterValue> parameters;
+    private final Database database;
     private transient @Nullable Access access;
+    private transient long batchLength;
 
     private record Access(List<RecordField> fields, DriverTimes times) {}
 
@@ -23,7 +28,8 @@ final class RecordBinder<T> implements SqlBinder<T> {
      *
      * @param parameters one for each component
      */
-    RecordBinder(Class<T> type, List<ParameterValue> parameters) {
+    RecordBinder(Class<T> type, List<ParameterValue> parameters, Database database) {
+        this.database = database;
         this.type = type;
         this.parameters = List.copyOf(parameters);
     }
@@ -32,17 +38,24 @@ final class RecordBinder<T> implements SqlBinder<T> {
     public void bind(T row, PreparedStatement statement) throws SQLException {
         Access found = access;
         if (found == null) {
-            found = new Access(RecordField.of(type), new DriverTimes());
+            found = new Access(RecordField.of(type), new DriverTimes(database));
             access = found;
         }
         for (int i = 0; i < found.fields().size(); i++) {
-            parameters
-                    .get(i)
-                    .set(
-                            statement,
-                            i + 1,
-                            found.fields().get(i).value(row, parameters.get(i).column()),
-                            found.times());
+            ParameterValue parameter = parameters.get(i);
+            Object value = found.fields().get(i).value(row, parameter.column());
+            batchLength +=
+                    value instanceof String text ? text.length() : value instanceof byte[] bytes ? bytes.length : 0;
+            parameter.set(statement, i + 1, value, found.times());
         }
+    }
+
+    /** Whether the rows bound since {@link #startBatch} are large enough to be sent. */
+    boolean isBatchFull() {
+        return batchLength >= MAX_BATCH_LENGTH;
+    }
+
+    void startBatch() {
+        batchLength = 0;
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 sealed interface ResultMaker<R> extends Serializable {
 
     /** Finds its columns. */
-    Bound<R> bind(List<SqlColumn> columns);
+    Bound<R> bind(List<SqlColumn> columns, DriverTimes times);
 
     /** The same for one result. Confined to one thread. */
     @FunctionalInterface
@@ -56,15 +56,16 @@ sealed interface ResultMaker<R> extends Serializable {
 
         @Override
         @SuppressWarnings("NullAway") // nothing is null, as the type's users are told
-        public Bound<Map<String, Object>> bind(List<SqlColumn> columns) {
+        public Bound<Map<String, Object>> bind(List<SqlColumn> columns, DriverTimes times) {
             ColumnReader[] readers = new ColumnReader[columns.size()];
             columns.forEach(column -> column.requireUniqueIn(columns));
-            DriverTimes times = new DriverTimes();
             Arrays.setAll(readers, i -> new ColumnReader(columns.get(i), i + 1, times));
             return result -> {
                 Map<String, Object> row = new LinkedHashMap<>();
                 for (ColumnReader reader : readers) {
-                    row.put(reader.column().name(), withJavaTime ? reader.read(result) : reader.readAsGiven(result));
+                    row.put(
+                            reader.column().name(),
+                            withJavaTime ? reader.readJavaTime(result) : reader.readAsGiven(result));
                 }
                 return Collections.unmodifiableMap(row);
             };
@@ -84,9 +85,8 @@ sealed interface ResultMaker<R> extends Serializable {
         }
 
         @Override
-        public Bound<R> bind(List<SqlColumn> columns) {
+        public Bound<R> bind(List<SqlColumn> columns, DriverTimes times) {
             List<RecordField> fields = RecordField.of(type);
-            DriverTimes times = new DriverTimes();
             RowClass rowClass = RowClass.of(type);
             List<ColumnReader.Getter> readers = new ArrayList<>();
             ColumnValue[] values = new ColumnValue[fields.size()];

@@ -50,7 +50,7 @@ public record RowStatement<T>(String sql, SqlBinder<T> binder) {
                 }
                 parameters.add(new ParameterValue(field.name(), column, database, zones));
             }
-            return new RowStatement<>(sql(table, quote, parameters), new RecordBinder<>(type, parameters));
+            return new RowStatement<>(sql(table, quote, parameters), new RecordBinder<>(type, parameters, database));
         } catch (SQLException e) {
             throw JdbcFailures.of("looking at the table " + table, e);
         }
@@ -58,7 +58,7 @@ public record RowStatement<T>(String sql, SqlBinder<T> binder) {
 
     private static String sql(String table, String quote, List<ParameterValue> parameters) {
         String columns = parameters.stream()
-                .map(parameter -> quote + parameter.column().name() + quote)
+                .map(parameter -> Identifiers.quoted(parameter.column().name(), quote))
                 .collect(Collectors.joining(", "));
         String marks = parameters.stream().map(parameter -> "?").collect(Collectors.joining(", "));
         return "INSERT INTO " + table + " (" + columns + ") VALUES (" + marks + ")";

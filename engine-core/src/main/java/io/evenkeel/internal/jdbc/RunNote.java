@@ -19,7 +19,11 @@ enum RunNote {
     /** A hash of how its rows are computed, and from what. */
     PLAN(2),
     /** A hash of the statement that writes them. */
-    STATEMENT(3);
+    STATEMENT(3),
+    /** A hash of the table's exact name, which the run's key has in lower case. Missing in ledgers of earlier releases. */
+    TABLE(4),
+    /** A random number for each program that may write the run; see {@link CommitLedger#claim}. */
+    CLAIM(5);
 
     private static final int VALUE_BITS = 28;
     private static final int MOST = (1 << VALUE_BITS) - 1;

@@ -11,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -127,6 +128,10 @@ final class ServerDriver {
             case "setAutoCommit" -> commitsByItself = (boolean) given[0];
             case "setFetchSize" -> setFetchSize((int) given[0]);
             case "executeQuery" -> {
+                if (given.length > 0 && given[0].toString().contains("@@time_zone")) {
+                    return new ServerDriver(product, new Column("VARCHAR", Types.VARCHAR, 6, 0, "+01:00")).rows();
+                }
+                rowsLeft = given.length > 0 ? ROWS : rowsLeft;
                 if (product.holdsAllRows(commitsByItself, fetchRows)) {
                     calls.add("all rows are held");
                 }
@@ -142,6 +147,7 @@ final class ServerDriver {
             default -> {
                 return switch (method) {
                     case "createStatement" -> proxy(Statement.class);
+                    case "getConnection" -> proxy(Connection.class);
                     case "getSchema" -> product.schema;
                     case "getCatalog" -> "Shop";
                     case "executeUpdate" -> 1;
@@ -151,6 +157,11 @@ final class ServerDriver {
             }
         }
         return null;
+    }
+
+    private ResultSet rows() {
+        rowsLeft = ROWS;
+        return proxy(ResultSet.class);
     }
 
     private void setFetchSize(int rows) throws SQLException {
@@ -196,6 +207,7 @@ final class ServerDriver {
                 }
                 yield column.value();
             }
+            case "getString" -> column.value().toString();
             case "close" -> null;
             default -> throw new SQLException(method + " can't read a " + column.title());
         };

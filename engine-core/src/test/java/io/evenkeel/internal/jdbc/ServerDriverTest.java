@@ -16,12 +16,15 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TimeZone;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -90,12 +93,12 @@ class ServerDriverTest {
                 Arguments.of(Product.MYSQL, column("TIME", Types.TIME, 10, 0, CLOCK), "02:30"),
                 Arguments.of(Product.MYSQL, column("DATETIME", Types.TIMESTAMP, 26, 0, LEFT_OUT), local),
                 Arguments.of(Product.MYSQL, column("DATETIME", Types.TIMESTAMP, 19, 0, LEFT_OUT), "2026-03-29T02:30"),
-                Arguments.of(Product.MYSQL, column("TIMESTAMP", Types.TIMESTAMP, 26, 0, MOMENT), moment + "+01:00"),
+                Arguments.of(Product.MYSQL, column("TIMESTAMP", Types.TIMESTAMP, 26, 0, MOMENT), moment),
                 // mariadb-connector-j, ColumnDecoder.getDecimals.
                 Arguments.of(Product.MARIADB, column("DATE", Types.DATE, 10, 0, DAY), day),
                 Arguments.of(Product.MARIADB, column("TIME", Types.TIME, 17, 6, CLOCK), clock),
                 Arguments.of(Product.MARIADB, column("DATETIME", Types.TIMESTAMP, 26, 6, LEFT_OUT), local),
-                Arguments.of(Product.MARIADB, column("TIMESTAMP", Types.TIMESTAMP, 26, 6, MOMENT), moment + "+01:00"),
+                Arguments.of(Product.MARIADB, column("TIMESTAMP", Types.TIMESTAMP, 26, 6, MOMENT), moment),
                 // mssql-jdbc, SQLServerResultSet.getObject(int, Class); the server keeps seven digits.
                 Arguments.of(Product.SQL_SERVER, column("date", Types.DATE, 10, 0, DAY), day),
                 Arguments.of(Product.SQL_SERVER, column("time", Types.TIME, 16, 7, CLOCK), clock + "700"),
@@ -117,12 +120,19 @@ class ServerDriverTest {
                         moment + "+01:00"));
     }
 
+    /** The times of MySQL and MariaDB are read in other ways, which {@code MariaDbTest} tests against a server. */
+    static Stream<Arguments> columnsReadByClass() {
+        return columns()
+                .filter(each -> !Set.of(Product.MYSQL, Product.MARIADB).contains((Product) each.get()[0])
+                        || ((Column) each.get()[1]).type() == Types.DATE);
+    }
+
     private static JdbcSource<Map<String, Object>> maps(ServerDriver driver) {
         return JdbcSource.ofMaps(driver.connections(), "SELECT v FROM t", QueryCut.none(), true);
     }
 
     @ParameterizedTest
-    @MethodSource("columns")
+    @MethodSource("columnsReadByClass")
     void timesAreReadInTheClassThatTheDriverHasForThem(Product product, Column column) throws Exception {
         ServerDriver driver = new ServerDriver(product, column);
         JdbcSource<Map<String, Object>> source = maps(driver);
@@ -135,6 +145,13 @@ class ServerDriverTest {
         }
         assertThat(driver.calls())
                 .containsOnlyOnce("getObject(1, " + column.value().getClass().getSimpleName() + ")");
+    }
+
+    /** The call that sends a time of day or a timestamp. MySQL's driver gets a string with seconds. */
+    private static String call(Product product, String time) {
+        return product == Product.MYSQL
+                ? "setString(1, " + time.replace('T', ' ') + (time.contains(".") ? "" : ":00") + ")"
+                : "setObject(1, " + time + ")";
     }
 
     private static <T extends Record> List<String> written(ServerDriver driver, Class<T> type, T row) throws Exception {
@@ -165,7 +182,8 @@ class ServerDriverTest {
         } else {
             calls = written(driver, Offsets.class, new Offsets((OffsetDateTime) value));
         }
-        assertThat(calls).containsOnlyOnce("setObject(1, " + sent + ")");
+        assertThat(calls)
+                .containsOnlyOnce(value instanceof LocalDate ? "setObject(1, " + sent + ")" : call(product, sent));
     }
 
     @ParameterizedTest
@@ -174,9 +192,11 @@ class ServerDriverTest {
         Instants row = new Instants(Instant.parse("2026-03-29T01:30:00Z"));
         String title = product == Product.MYSQL || product == Product.MARIADB ? "DATETIME" : "timestamp";
         ServerDriver plain = new ServerDriver(product, column(title, Types.TIMESTAMP, 26, 6, LEFT_OUT));
-        assertThat(written(plain, Instants.class, row)).containsOnlyOnce("setObject(1, 2026-03-29T01:30)");
+        assertThat(written(plain, Instants.class, row)).containsOnlyOnce(call(product, "2026-03-29T01:30"));
         ServerDriver zoned = new ServerDriver(product, column("x", Types.TIMESTAMP_WITH_TIMEZONE, 26, 6, MOMENT));
-        assertThat(written(zoned, Instants.class, row)).containsOnlyOnce("setObject(1, 2026-03-29T01:30Z)");
+        assertThat(written(zoned, Instants.class, row))
+                .as("MySQL and MariaDB take it in the session's zone")
+                .containsOnlyOnce(call(product, title.equals("DATETIME") ? "2026-03-29T02:30" : "2026-03-29T01:30Z"));
     }
 
     @ParameterizedTest
@@ -191,7 +211,8 @@ class ServerDriverTest {
             // MySQL, MariaDB and SQL Server send on, and their drivers read all of it when a result is closed.
             boolean keepsSending = product != Product.POSTGRESQL && product != Product.ORACLE;
             assertThat(driver.calls())
-                    .contains("setAutoCommit(false)", "executeQuery()")
+                    .contains("setAutoCommit(false)")
+                    .anyMatch(call -> call.startsWith("executeQuery("))
                     .doesNotContain("all rows are held")
                     .endsWith("close()");
             assertThat(driver.calls().stream().anyMatch(call -> call.startsWith("abort(")))
@@ -212,6 +233,19 @@ class ServerDriverTest {
                         "executeUpdate()",
                         "commit()",
                         "close()");
+    }
+
+    record Texts(String v) {}
+
+    @Test
+    void wideRowsAreSentInSmallBatches() throws Exception {
+        ServerDriver driver = new ServerDriver(Product.SQL_SERVER, column("text", Types.VARCHAR, 0, 0, ""));
+        RowStatement<Texts> insert =
+                RowStatement.insertInto(driver.connections(), "t", Texts.class, Zones.unlessSaid());
+        List<Texts> rows = Collections.nCopies(5, new Texts("x".repeat(4 << 20)));
+        new JdbcOutput<>(driver.connections(), insert.sql(), insert.binder(), List.of(), 1_000)
+                .run(new IteratorRecords<>(rows.iterator()), new RecordedTask(0, 0));
+        assertThat(Collections.frequency(driver.calls(), "executeBatch()")).isEqualTo(3);
     }
 
     @ParameterizedTest

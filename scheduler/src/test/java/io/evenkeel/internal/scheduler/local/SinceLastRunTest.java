@@ -9,12 +9,16 @@ import io.evenkeel.file.SaveMode;
 import io.evenkeel.internal.scheduler.local.NumbersSinceLastRun.End;
 import io.evenkeel.storage.StorageLevel;
 import io.evenkeel.testing.Seeds;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -188,6 +192,35 @@ class SinceLastRunTest {
         Dataset<Long> third = session.read(orders.start(0, End.WELL)).union(session.read(returns.start(0, End.WELL)));
         assertThat(third.map(Row::new).writeJdbc(database.connections()).insert("numbers", Row.class))
                 .isEqualTo(5);
+    }
+
+    /** The second program repeats the first one's run, finishes it and clears the ledger while the first is still computing. */
+    @Test
+    void aSlowProgramDoesNotRepeatARunThatAnotherHasFinished() throws Exception {
+        TestDatabase database = TestDatabase.all(directory).get(0);
+        database.execute("CREATE TABLE numbers (n BIGINT)");
+        NumbersSinceLastRun numbers = new NumbersSinceLastRun("report");
+        Path started = directory.resolve("started");
+        String[] flags = {started.toString(), directory.resolve("released").toString()};
+        Dataset<Row> slow = session.read(numbers.start(10, End.WELL)).map(n -> {
+            if (n == 0) {
+                Files.createFile(Path.of(flags[0]));
+                Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(Path.of(flags[1])));
+            }
+            return new Row(n);
+        });
+        CompletableFuture<Long> first = CompletableFuture.supplyAsync(
+                () -> slow.writeJdbc(database.connections()).insert("numbers", Row.class));
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(started));
+        assertThat(session.read(numbers.start(0, End.WELL))
+                        .map(Row::new)
+                        .writeJdbc(database.connections())
+                        .insert("numbers", Row.class))
+                .isEqualTo(10);
+        Files.createFile(Path.of(flags[1]));
+        assertThatThrownBy(first::get).hasMessageContaining("another run of the same name has written");
+        assertThat(database.number("SELECT count(*) FROM numbers")).isEqualTo(10);
+        assertThat(database.query("SELECT * FROM evenkeel_commits")).isEmpty();
     }
 
     @Test

@@ -1,0 +1,230 @@
+package io.evenkeel.internal.scheduler.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.JdbcReader;
+import io.evenkeel.dataset.JdbcWriter;
+import io.evenkeel.testing.Seeds;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.Year;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.TimeZone;
+import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A real MariaDB in a time zone other than the JVM's, through its own driver and through MySQL's. */
+@Tag("databases")
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class MariaDbTest {
+
+    private static final ZoneId SERVER_ZONE = ZoneId.of("America/New_York");
+
+    private final TimeZone before = TimeZone.getDefault();
+    private final DatabaseServer server = DatabaseServer.mariaDb(SERVER_ZONE.getId());
+    private final EngineSession session =
+            EngineSession.builder().master("local[2]").build();
+
+    record Text(String v) {}
+
+    record Int(int v) {}
+
+    record Moment(Instant v) {}
+
+    record Legacy(Timestamp v) {}
+
+    record Clock(LocalTime v) {}
+
+    MariaDbTest() throws Exception {
+        TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        TimeZone.setDefault(before);
+        try (server) {
+            session.close();
+        }
+    }
+
+    private TestDatabase database(String driver, String options) throws SQLException {
+        String name = "d" + UUID.randomUUID().toString().replace("-", "");
+        TestDatabase.embedded(driver, server.url(driver, "?user=root")).execute("create database " + name);
+        return TestDatabase.embedded(driver, server.url(driver, name + "?user=root" + options));
+    }
+
+    private JdbcReader query(TestDatabase database, String sql) {
+        return session.jdbc(database.connections(), sql);
+    }
+
+    /** Random ones, and the seconds around a change to daylight saving time; none in a repeated hour. */
+    private static List<Instant> instants(long seed) {
+        Instant change = Instant.parse("2026-03-08T07:00:00Z");
+        return Stream.concat(
+                        Stream.of(change.minusSeconds(1), change),
+                        new Random(seed)
+                                .longs(200, 1, Integer.MAX_VALUE)
+                                .mapToObj(second -> Instant.ofEpochSecond(second, 123_456_000)))
+                .filter(instant -> SERVER_ZONE
+                                .getRules()
+                                .getValidOffsets(LocalDateTime.ofInstant(instant, SERVER_ZONE))
+                                .size()
+                        == 1)
+                .sorted()
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mariadb,''",
+        "mysql,''",
+        "mariadb,&sessionVariables=time_zone='-03:30'&useServerPrepStmts=true",
+        "mysql,&sessionVariables=time_zone='-03:30'&useServerPrepStmts=true",
+        "mariadb,&connectionTimeZone=America/New_York&preserveInstants=true",
+        "mysql,&connectionTimeZone=America/New_York"
+    })
+    void timestampsAreInstantsWhateverTheZones(String driver, String options) {
+        Seeds.each("MariaDbTest#timestampsAreInstantsWhateverTheZones", 1, seed -> {
+            TestDatabase database = database(driver, options);
+            database.execute("create table t (v timestamp(6) null)", "create table legacy (v timestamp(6) null)");
+            List<Instant> instants = instants(seed);
+            session.of(instants)
+                    .map(Moment::new)
+                    .writeJdbc(database.connections())
+                    .insert("t", Moment.class);
+            session.of(instants)
+                    .map(Timestamp::from)
+                    .map(Legacy::new)
+                    .writeJdbc(database.connections())
+                    .insert("legacy", Legacy.class);
+            for (String table : List.of("t", "legacy")) {
+                assertThat(database.query("select floor(unix_timestamp(v)) s from " + table + " order by s"))
+                        .map(row -> ((Number) row.get(0)).longValue())
+                        .isEqualTo(
+                                instants.stream().map(Instant::getEpochSecond).toList());
+            }
+            JdbcReader all = query(database, "select v from t").cut("v", Instant.EPOCH, instants.get(100), 3);
+            assertThat(all.records(Moment.class).map(Moment::v).collect())
+                    .containsExactlyInAnyOrderElementsOf(instants);
+            assertThat(all.records(Legacy.class).map(row -> row.v().toInstant()).collect())
+                    .containsExactlyInAnyOrderElementsOf(instants);
+            assertThat(all.maps()
+                            .map(row -> ((Timestamp) Objects.requireNonNull(row.get("v"))).toInstant())
+                            .collect())
+                    .containsExactlyInAnyOrderElementsOf(instants);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mariadb", "mysql"})
+    void theRepeatedHourNeedsAUtcSession(String driver) throws SQLException {
+        TestDatabase local = database(driver, "");
+        TestDatabase utc = TestDatabase.embedded(driver, local.url() + "&sessionVariables=time_zone='-00:00'");
+        local.execute("create table t (v timestamp null)");
+        Moment moment = new Moment(Instant.parse("2026-11-01T06:30:00Z"));
+        Dataset<Moment> rows = session.of(List.of(moment));
+        assertThatThrownBy(() -> rows.writeJdbc(local.connections()).insert("t", Moment.class))
+                .hasMessageContaining("2026-11-01T01:30 is ambiguous");
+        rows.writeJdbc(utc.connections()).insert("t", Moment.class);
+        assertThatThrownBy(() ->
+                        query(local, "select v from t").records(Moment.class).collect())
+                .hasMessageContaining("sessionVariables=time_zone='-00:00'");
+        assertThat(query(utc, "select v from t").records(Moment.class).collect())
+                .containsExactly(moment);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mariadb,false", "mariadb,true", "mysql,false", "mysql,true"})
+    void valuesKeepAllThatTheyHave(String driver, boolean isBinary) throws SQLException {
+        TestDatabase database = database(driver, "&useServerPrepStmts=" + isBinary);
+        database.execute(
+                "create table t (tiny tinyint(1), yes tinyint(1), y year, long_time time, negative time(3), skipped datetime)",
+                "insert into t values (5, 1, 2026, '30:00:00', '-00:30:00.5', '2026-03-29 02:30:00')");
+        assertThat(query(database, "select * from t").javaTime().maps().first())
+                .isEqualTo(Map.of(
+                        "tiny", 5,
+                        "yes", true,
+                        "y", Year.of(2026),
+                        "long_time", Duration.ofHours(30),
+                        "negative", Duration.ofMillis(-1_800_500),
+                        "skipped", LocalDateTime.parse("2026-03-29T02:30")));
+        assertThat(query(database, "select tiny, long_time from t").maps().first())
+                .isEqualTo(Map.of("tiny", 5, "long_time", Duration.ofHours(30)));
+        Map.of("tiny", "5", "y", "2026", "long_time", "30:00:00", "negative", "-00:30:00.5")
+                .forEach((column, text) -> assertThat(query(database, "select " + column + " v from t")
+                                .records(Text.class)
+                                .first()
+                                .v())
+                        .isEqualTo(text));
+        assertThat(query(database, "select y v from t")
+                        .records(Int.class)
+                        .first()
+                        .v())
+                .isEqualTo(2026);
+        assertThatThrownBy(() -> query(database, "select long_time v from t")
+                        .records(Clock.class)
+                        .first())
+                .hasMessageContaining("PT30H");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mariadb", "mysql"})
+    void aTableWithoutTransactionsIsRejectedBeforeTheJob(String driver) throws SQLException {
+        TestDatabase database = database(driver, "");
+        database.execute("create table `old.table` (v int) engine=MyISAM");
+        JdbcWriter<Int> writer = session.of(List.of(new Int(1))).writeJdbc(database.connections());
+        assertThatThrownBy(() -> writer.insert("`old.table`", Int.class)).hasMessageContaining("MyISAM");
+        assertThatThrownBy(() -> writer.execute(
+                        "insert into `old.table` values (?)", (row, insert) -> insert.setInt(1, row.v())))
+                .hasMessageContaining("withoutLedger()");
+        assertThat(writer.withoutLedger().insert("`old.table`", Int.class)).isEqualTo(1);
+        assertThat(database.number("select count(*) from `old.table`")).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mariadb", "mysql"})
+    void tablesThatDifferInCaseHaveRunsOfTheirOwn(String driver) throws SQLException {
+        TestDatabase database = database(driver, "");
+        database.execute("create table Orders (v int)", "create table orders (v int)");
+        JdbcWriter<Int> writer = session.of(List.of(new Int(1)))
+                .writeJdbc(database.connections())
+                .runId("r");
+        assertThat(Stream.of("Orders", "orders", "`orders`", "Orders").map(table -> writer.insert(table, Int.class)))
+                .containsExactly(1L, 1L, 0L, 0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mariadb", "mysql"})
+    void aCancelledJobCancelsItsQuery(String driver) throws SQLException {
+        TestDatabase database = database(driver, "");
+        String running = "select count(*) from information_schema.processlist where state = 'User sleep'";
+        Future<Long> count =
+                query(database, "select sleep(600) v").records(Int.class).countAsync();
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> database.number(running) == 1);
+        session.cancelJobs("test");
+        assertThatThrownBy(count::get).hasMessageContaining("cancelled");
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> database.number(running) == 0);
+    }
+}

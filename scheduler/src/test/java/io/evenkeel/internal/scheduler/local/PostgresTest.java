@@ -1,0 +1,157 @@
+package io.evenkeel.internal.scheduler.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.JdbcReader;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+
+/** Types, statements and cursors of a real PostgreSQL. */
+@Tag("databases")
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PostgresTest {
+
+    private final DatabaseServer server = DatabaseServer.postgres();
+    private final TestDatabase database =
+            TestDatabase.embedded("PostgreSQL", server.url("postgresql", "postgres?user=test"));
+    private final EngineSession session =
+            EngineSession.builder().master("local[2]").build();
+
+    record Text(String v) {}
+
+    record Int(int v) {}
+
+    record Decimal(BigDecimal v) {}
+
+    PostgresTest() throws Exception {}
+
+    @AfterAll
+    void stop() throws IOException {
+        try (server) {
+            session.close();
+        }
+    }
+
+    private JdbcReader query(String sql) {
+        return session.jdbc(database.connections(), sql);
+    }
+
+    private static Object value(JdbcReader reader) {
+        return Objects.requireNonNull(
+                reader.maps().repartition(2).collect().get(0).get("v"));
+    }
+
+    @Test
+    void valuesKeepAllThatTheyHave() {
+        Map<String, Object> expected = Map.of(
+                "'12:00+02'::timetz", OffsetTime.parse("12:00+02:00"),
+                "'12:00:00.123456'::time", LocalTime.parse("12:00:00.123456"),
+                "(-1234.5)::money", -1234.5,
+                "92233720368547758.07::money", new BigDecimal("92233720368547758.07"),
+                "array[1, null, 3]", Arrays.asList(1, null, 3),
+                "array[[1, 2], [3, 4]]", List.of(List.of(1, 2), List.of(3, 4)));
+        expected.forEach((sql, value) -> {
+            assertThat(value(query("select " + sql + " v"))).as(sql).isEqualTo(value);
+            assertThat(value(query("select " + sql + " v").javaTime())).as(sql).isEqualTo(value);
+        });
+        assertThat(value(query("select array[['2026-03-29 02:30:00.123456'::timestamp]] v")
+                        .javaTime()))
+                .isEqualTo(List.of(List.of(LocalDateTime.parse("2026-03-29T02:30:00.123456"))));
+        assertThat(query("select 1234.5::money v")
+                        .records(Decimal.class)
+                        .first()
+                        .v())
+                .isEqualTo("1234.50");
+        assertThat(query("select '12:00+02'::timetz v")
+                        .records(Text.class)
+                        .first()
+                        .v())
+                .isEqualTo("12:00+02:00");
+        assertThat(query("select true v").records(Int.class).first().v()).isEqualTo(1);
+        assertThat(query("select B'101' v").records(Int.class).first().v()).isEqualTo(5);
+    }
+
+    @Test
+    void zeroAndOneAreWrittenAsBooleans() throws SQLException {
+        database.execute("create table flags (v boolean)");
+        session.of(List.of(new Int(1), new Int(0)))
+                .writeJdbc(database.connections())
+                .insert("flags", Int.class);
+        assertThat(database.query("select v from flags order by v")).containsExactly(List.of(false), List.of(true));
+        assertThatThrownBy(() -> session.of(List.of(new Int(5)))
+                        .writeJdbc(database.connections())
+                        .insert("flags", Int.class))
+                .hasMessageContaining("only 0 and 1");
+    }
+
+    @Test
+    void partitionedQueriesKeepTheirOperatorsAndLabels() throws SQLException {
+        database.execute(
+                "create table t (v int, \"orderId\" int, j jsonb, at timestamptz)",
+                "insert into t select g, g, '{\"a\":1}', '2026-01-01'::timestamptz + g * interval '1 day'"
+                        + " from generate_series(1, 100) g");
+        String sql = "select * from t where j ? 'a' and j ?? 'a'; -- all of them\n";
+        LocalDate day = LocalDate.of(2026, 1, 1);
+        Instant instant = Instant.parse("2026-01-01T00:00:00Z");
+        for (JdbcReader reader : List.of(
+                query(sql),
+                query(sql).cut("orderId", 1, 100, 3),
+                query(sql).cut("at", day, day.plusDays(100), 3),
+                query(sql).cut("at", day.atStartOfDay(), day.plusDays(100).atStartOfDay(), 3),
+                query(sql).cut("at", instant, instant.plus(Duration.ofDays(100)), 3))) {
+            assertThat(reader.records(Int.class).map(Int::v).collect())
+                    .containsExactlyInAnyOrderElementsOf(
+                            IntStream.rangeClosed(1, 100).boxed().toList());
+        }
+    }
+
+    /** The sequence shows how far the server has advanced the cursor. */
+    @Test
+    void wideRowsAreFetchedFewAtATime() throws SQLException {
+        database.execute("create sequence fetched");
+        String rows = "select nextval('fetched') v, repeat('x', %d) unread from generate_series(1, 5000)";
+        assertThat(query(rows.formatted(1_000_000)).maps().take(30)).hasSize(30);
+        assertThat(database.number("select last_value from fetched")).isBetween(30L, 40L);
+        database.execute("alter sequence fetched restart");
+        assertThat(query(rows.formatted(1)).maps().take(400)).hasSize(400);
+        assertThat(database.number("select last_value from fetched")).isGreaterThan(1000);
+    }
+
+    @Test
+    void aCancelledJobCancelsItsQuery() throws SQLException {
+        // The second one sleeps in a later fetch of the cursor.
+        for (int row : new int[] {1, 50}) {
+            String running = "select count(*) from pg_stat_activity where wait_event = 'PgSleep'";
+            Future<Long> count = query("select g v, pg_sleep(case g when " + row + " then 600 else 0 end)"
+                            + " from generate_series(1, 100) g")
+                    .records(Int.class)
+                    .countAsync();
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> database.number(running) == 1);
+            session.cancelJobs("test");
+            assertThatThrownBy(count::get).hasMessageContaining("cancelled");
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> database.number(running) == 0);
+        }
+    }
+}
