@@ -9,11 +9,11 @@ import io.evenkeel.internal.combine.SameValue;
 import java.io.Serializable;
 
 /**
- * How many values become one result: what is taken from each value, how it is combined, in any order and in parts, and
- * what is made of it in the end. {@link Aggregators} has the usual ones. Immutable.
+ * An aggregate function. It extracts an input from each value, combines the inputs into partial results in any order,
+ * and converts the merged result into the final one. {@link Aggregators} provides the common functions. Immutable.
  *
- * @param <V> the values
- * @param <R> the result
+ * @param <V> the value type
+ * @param <R> the result type
  */
 public final class Aggregator<V, R> implements Serializable {
 
@@ -33,15 +33,15 @@ public final class Aggregator<V, R> implements Serializable {
     }
 
     /**
-     * An aggregator of the program's own. What is combined may be changed and given back by {@code add} and by {@code
-     * merge}, whose first argument it is; what {@code create} gives must be new. Example: {@code Aggregator.of(word ->
-     * new StringBuilder(word), StringBuilder::append, StringBuilder::append, StringBuilder::toString)}.
+     * Returns a user-defined aggregator. {@code add} and {@code merge} may modify and return their first argument, and
+     * {@code create} must return a new object. Example: {@code Aggregator.of(word -> new StringBuilder(word),
+     * StringBuilder::append, StringBuilder::append, StringBuilder::toString)}.
      *
-     * @param create the combined form of the first value
-     * @param add takes in one value more
-     * @param merge takes in what was combined elsewhere; associative
-     * @param finish the result
-     * @param <A> what values are combined to; a codec must take it
+     * @param create creates the aggregation state from the first value
+     * @param add adds one value to a state
+     * @param merge merges two states; must be associative
+     * @param finish converts the final state to the result
+     * @param <A> the type of the state, which a codec must be able to serialize
      */
     public static <V, A, R> Aggregator<V, R> of(
             SerializableFunction<V, A> create,
@@ -51,37 +51,37 @@ public final class Aggregator<V, R> implements Serializable {
         return of(SameValue.function(), new ObjectCombiner<>(create, add, merge), finish);
     }
 
-    /** One that is made of a combiner; what {@code input} takes from a value is what it combines. */
+    /** Returns an aggregator that applies a combiner to the inputs that {@code input} extracts from the values. */
     static <V, I, A, R> Aggregator<V, R> of(
             SerializableFunction<V, I> input, Combiner<I, A> combiner, SerializableFunction<A, R> finish) {
         return new Aggregator<>(untyped(input), Combiners.untyped(combiner), untyped(finish));
     }
 
-    /** The same on what a function takes from other values. */
+    /** Returns an aggregator that applies a function to each value before aggregating it. */
     public <W> Aggregator<W, R> on(SerializableFunction<? super W, ? extends V> function) {
         SerializableFunction<Object, Object> first = untyped(function);
         SerializableFunction<Object, Object> then = input;
         return new Aggregator<>(value -> then.apply(first.apply(value)), combiner, finish);
     }
 
-    /** The same with another result, made of this one. */
+    /** Returns an aggregator that applies a function to the result of this one. */
     public <S> Aggregator<V, S> mapped(SerializableFunction<? super R, ? extends S> function) {
         SerializableFunction<Object, Object> first = finish;
         SerializableFunction<Object, Object> then = untyped(function);
         return new Aggregator<>(input, combiner, combined -> then.apply(first.apply(combined)));
     }
 
-    /** What is taken from each value before it is combined. */
+    /** Returns the function that extracts the combiner's input from each value. */
     public SerializableFunction<Object, Object> input() {
         return input;
     }
 
-    /** Combines what is taken. */
+    /** Returns the combiner of the extracted inputs. */
     public Combiner<Object, Object> combiner() {
         return combiner;
     }
 
-    /** Makes the result of what was combined. */
+    /** Returns the function that converts the final state to the result. */
     public SerializableFunction<Object, Object> finish() {
         return finish;
     }

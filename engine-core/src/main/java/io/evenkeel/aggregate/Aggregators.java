@@ -28,30 +28,31 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The usual aggregators, for {@code keyed.aggregate(…)} and {@code rows.summarize(…)}. Those of numbers keep primitive
- * numbers; {@link #count} and {@link #sumLong} run on bytes where keys allow it. Those that keep values ({@link
- * #collectToList}, {@link #distinct}) grow with their number, and spill between keys, not within one. Holds no state.
+ * The built-in aggregate functions, for {@code keyed.aggregate(…)} and {@code rows.summarize(…)}. Numeric aggregators
+ * use primitive state; {@link #count} and {@link #sumLong} run on serialized data if the key type allows it. The state
+ * of aggregators that retain values ({@link #collectToList}, {@link #distinct}) grows with the number of values. They
+ * spill to disk between keys, so the state of one key must fit in memory. Stateless.
  */
 public final class Aggregators {
 
     private Aggregators() {}
 
-    /** How many values there are. */
+    /** Counts the values. */
     public static Aggregator<Object, Long> count() {
         return Aggregator.of(SameValue.function(), new LongCombiner<>(LongCombiner.Kind.COUNT), SameValue.function());
     }
 
-    /** The sum of a long of each value; overflows as {@code +} does. */
+    /** Sums a {@code long} field. Overflow wraps around, as with {@code +}. */
     public static <V> Aggregator<V, Long> sumLong(SerializableToLongFunction<? super V> number) {
         return longs(LongCombiner.Kind.SUM, number);
     }
 
-    /** The smallest long of the values. */
+    /** Computes the minimum of a {@code long} field. */
     public static <V> Aggregator<V, Long> minLong(SerializableToLongFunction<? super V> number) {
         return longs(LongCombiner.Kind.MIN, number);
     }
 
-    /** The largest long of the values. */
+    /** Computes the maximum of a {@code long} field. */
     public static <V> Aggregator<V, Long> maxLong(SerializableToLongFunction<? super V> number) {
         return longs(LongCombiner.Kind.MAX, number);
     }
@@ -60,38 +61,38 @@ public final class Aggregators {
         return Aggregator.of(value -> number.applyAsLong(value), new LongCombiner<Long>(kind), SameValue.function());
     }
 
-    /** The sum of a double of each value; what is rounded off depends on the order they come in. */
+    /** Sums a {@code double} field. The rounding error depends on the order of the values. */
     public static <V> Aggregator<V, Double> sumDouble(SerializableToDoubleFunction<? super V> number) {
         return Aggregator.of(SameValue.function(), new MomentsCombiner<V>(Moments.SUM, number), element(0));
     }
 
-    /** The mean of a number of each value. */
+    /** Computes the mean of a numeric field. */
     public static <V> Aggregator<V, Double> average(SerializableToDoubleFunction<? super V> number) {
         return Aggregator.of(
                 SameValue.function(), new MomentsCombiner<V>(Moments.MEAN, number), element(Moments.MEAN_AT));
     }
 
-    /** The variance of a number of each value, taken as the whole population. */
+    /** Computes the population variance of a numeric field. */
     public static <V> Aggregator<V, Double> variance(SerializableToDoubleFunction<? super V> number) {
         return Aggregators.<V>statistics(number).mapped(Statistics::variance);
     }
 
-    /** Count, sum, mean, variance, least and largest of a number of each value, in one pass. */
+    /** Computes the count, sum, mean, variance, minimum and maximum of a numeric field in one pass. */
     public static <V> Aggregator<V, Statistics> statistics(SerializableToDoubleFunction<? super V> number) {
         return Aggregator.of(SameValue.function(), new MomentsCombiner<V>(Moments.ALL, number), Statistics::of);
     }
 
-    /** The smallest value. */
+    /** Selects the smallest value by a comparator. */
     public static <V> Aggregator<V, V> min(SerializableComparator<? super V> order) {
         return reducing((first, second) -> order.compare(second, first) < 0 ? second : first);
     }
 
-    /** The largest value. */
+    /** Selects the largest value by a comparator. */
     public static <V> Aggregator<V, V> max(SerializableComparator<? super V> order) {
         return reducing((first, second) -> order.compare(second, first) > 0 ? second : first);
     }
 
-    /** The value whose field is smallest. Example: {@code Aggregators.min(City::people)}. */
+    /** Selects the value with the smallest field. Example: {@code Aggregators.min(City::people)}. */
     public static <V, C extends Comparable<? super C>> Aggregator<V, V> min(
             SerializableFunction<? super V, ? extends C> field) {
         return LambdaAnalyzer.isPure(field)
@@ -101,7 +102,7 @@ public final class Aggregators {
                         .mapped(Pair::value);
     }
 
-    /** The value whose field is largest. */
+    /** Selects the value with the largest field. */
     public static <V, C extends Comparable<? super C>> Aggregator<V, V> max(
             SerializableFunction<? super V, ? extends C> field) {
         return LambdaAnalyzer.isPure(field)
@@ -111,7 +112,9 @@ public final class Aggregators {
                         .mapped(Pair::value);
     }
 
-    /** Some value: the first that comes to hand, which is the first in the data where nothing was shuffled. */
+    /**
+     * Selects the first value encountered. This is the first in the input if there was no shuffle, and otherwise any.
+     */
     public static <V> Aggregator<V, V> first() {
         return reducing((first, second) -> first);
     }
@@ -136,7 +139,7 @@ public final class Aggregators {
         return Aggregator.of(value -> value, function, function, value -> value);
     }
 
-    /** The largest values, largest first; of equal ones any. */
+    /** Selects the {@code count} largest values, in descending order. Ties are broken arbitrarily. */
     public static <V> Aggregator<V, List<V>> top(int count, SerializableComparator<? super V> order) {
         if (count < 1) {
             throw new IllegalArgumentException("the top of at least one value can be taken, not of " + count);
@@ -144,7 +147,10 @@ public final class Aggregators {
         return Aggregator.of(SameValue.function(), new TopCombiner<V>(count, order), SameValue.function());
     }
 
-    /** The values whose fields are largest, largest first. Example: {@code Aggregators.top(3, City::people)}. */
+    /**
+     * Selects the {@code count} values with the largest field, in descending order. Example:
+     * {@code Aggregators.top(3, City::people)}.
+     */
     public static <V, C extends Comparable<? super C>> Aggregator<V, List<V>> top(
             int count, SerializableFunction<? super V, ? extends C> field) {
         return LambdaAnalyzer.isPure(field)
@@ -154,12 +160,12 @@ public final class Aggregators {
                         .mapped(Aggregators::valuesOf);
     }
 
-    /** How many different values there are, compared as keys are; all of them are kept. */
+    /** Counts the distinct values exactly, comparing them like keys. Retains all distinct values. */
     public static <V> Aggregator<V, Long> countDistinct() {
         return Aggregators.<V>different().mapped(DistinctSet::size);
     }
 
-    /** The different values, compared as keys are, in no promised order. */
+    /** Collects the distinct values in unspecified order, comparing them like keys. */
     public static <V> Aggregator<V, List<V>> distinct() {
         return Aggregators.<V>different().mapped(DistinctSet::values);
     }
@@ -168,7 +174,10 @@ public final class Aggregators {
         return Aggregator.<V, Object[], Object[]>of(DistinctSet::of, DistinctSet::add, DistinctSet::merge, set -> set);
     }
 
-    /** About how many different values there are, within 2 % in two cases of three; four kilobytes, however many. */
+    /**
+     * Estimates the number of distinct values with HyperLogLog, in a fixed 4 KB of state. The error is within 2% in two
+     * of three cases.
+     */
     public static <V> Aggregator<V, Long> approxCountDistinct() {
         return Aggregator.<V, byte[], Long>of(
                 value -> HyperLogLog.add(HyperLogLog.empty(), value),
@@ -178,8 +187,8 @@ public final class Aggregators {
     }
 
     /**
-     * About the numbers that stand at these shares of the sorted numbers, such as 0.5 for the median; the rank of each is
-     * within 1 % of the number of values. Exact up to 1024 values.
+     * Estimates quantiles of a numeric field, such as 0.5 for the median. The rank error is within 1% of the number of
+     * values. The result is exact for up to 1024 values.
      */
     public static <V> Aggregator<V, double[]> quantiles(
             SerializableToDoubleFunction<? super V> number, double... shares) {
@@ -199,23 +208,23 @@ public final class Aggregators {
     }
 
     /**
-     * The number in the middle by size, or the mean of the two there: exact, so that all numbers of a result are kept. Where these are
-     * too many for the memory, {@link #quantiles} tells it nearly.
+     * Computes the exact median of a numeric field: the middle number, or the mean of the two middle numbers. Retains
+     * all numbers of a group; if they do not fit in memory, use {@link #quantiles} for an estimate.
      */
     public static <V> Aggregator<V, Double> median(SerializableToDoubleFunction<? super V> number) {
         return Aggregator.of(SameValue.function(), new AllNumbers<V>(number), AllNumbers::median);
     }
 
     /**
-     * How much two numbers of each value go together, from -1 to 1 (Pearson); NaN where one of them is always the same. Example: {@code
-     * Aggregators.correlation(City::people, City::cars)}.
+     * Computes the Pearson correlation of two numeric fields, from -1 to 1, or NaN if either is constant. Example:
+     * {@code Aggregators.correlation(City::people, City::cars)}.
      */
     public static <V> Aggregator<V, Double> correlation(
             SerializableToDoubleFunction<? super V> first, SerializableToDoubleFunction<? super V> second) {
         return Aggregator.of(SameValue.function(), new CoMomentsCombiner<V>(first, second), CoMoments::correlation);
     }
 
-    /** All values, in the order they came to hand. */
+    /** Collects all values into a list, in the order in which they are encountered. */
     public static <V> Aggregator<V, List<V>> collectToList() {
         return Aggregator.<V, List<V>, List<V>>of(
                 value -> new ArrayList<>(Collections.singletonList(ValueCopier.copy(value))),
@@ -230,7 +239,7 @@ public final class Aggregators {
                 values -> values);
     }
 
-    /** Two results in one pass. */
+    /** Computes two aggregates in one pass. */
     @SuppressWarnings("unchecked") // the parts give what their types say
     public static <V, A, B> Aggregator<V, Pair<A, B>> both(
             Aggregator<? super V, A> first, Aggregator<? super V, B> second) {
@@ -244,7 +253,7 @@ public final class Aggregators {
                 parts -> new Pair<>((A) ofLeft.apply(left.apply(parts)), (B) ofRight.apply(right.apply(parts))));
     }
 
-    /** Several results in one pass, in the order of their aggregators. */
+    /** Computes several aggregates in one pass. The results are in the order of the aggregators. */
     public static <V> Aggregator<V, List<Object>> allOf(List<? extends Aggregator<? super V, ?>> parts) {
         ArrayList<Aggregator<?, ?>> all = new ArrayList<>(parts);
         return Aggregator.of(SameValue.function(), Aggregators.<V>together(all), results -> finished(all, results));

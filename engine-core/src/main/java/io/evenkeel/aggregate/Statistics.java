@@ -3,25 +3,25 @@ package io.evenkeel.aggregate;
 import io.evenkeel.internal.combine.Moments;
 
 /**
- * What is known of numbers after one pass over them. Large means take nothing from small variances. Immutable.
+ * Summary statistics, computed in one pass. A small variance stays accurate even if the mean is large. Immutable.
  *
- * @param count how many there are; the rest is NaN where it is 0
- * @param sum may differ in what is rounded off, with the order they came in
- * @param variance of the whole population
+ * @param count the number of values; if it is 0, the sum is 0 and the other components are NaN
+ * @param sum the sum, whose rounding error depends on the order of the values
+ * @param variance the population variance
  */
 public record Statistics(long count, double sum, double mean, double variance, double min, double max) {
 
-    /** Those of no numbers. */
+    /** Returns the statistics of an empty input. */
     public static Statistics ofNothing() {
         return new Statistics(0, 0, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
     }
 
-    /** The square root of the variance. */
+    /** Returns the population standard deviation, the square root of the variance. */
     public double standardDeviation() {
         return Math.sqrt(variance);
     }
 
-    /** The variance where the numbers are a sample of others; NaN for a single one. */
+    /** Returns the sample variance, or NaN for fewer than two values. */
     public double sampleVariance() {
         return count < 2 ? Double.NaN : variance * count / (count - 1);
     }

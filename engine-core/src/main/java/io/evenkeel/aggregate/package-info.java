@@ -1,4 +1,4 @@
-/** Combining and grouping by key, in memory as long as it lasts, then on disk. */
+/** Aggregate functions, built-in and user-defined, for whole datasets and for the values of each key. */
 @NullMarked
 package io.evenkeel.aggregate;
 

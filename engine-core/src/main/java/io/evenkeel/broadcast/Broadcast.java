@@ -8,50 +8,50 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that functions in tasks read, and that travels to each executor once instead of with each task. A function
- * captures this handle; the first task that asks for the value fetches it for its executor. The value must not be changed:
- * tasks of one executor share it.
+ * A broadcast variable: a read-only value that is sent to each executor once instead of with each task. Functions
+ * capture this handle, and the first task that reads the value fetches it for its executor. The value must not be
+ * modified, because the tasks of an executor share it.
  *
  * <p>Thread-safe.
  *
- * @param <T> the value, which a codec must take
+ * @param <T> the value type, which a codec must be able to serialize
  */
 public final class Broadcast<T> implements Serializable {
 
     private final BroadcastId id;
     private final String createdAt;
 
-    /** At the driver; null in tasks. */
+    /** The driver's state; null in tasks. */
     private final transient @Nullable DriverSide<T> driver;
 
-    /** In tasks: gives the executor's copy. */
+    /** Provides the executor's copy in tasks. */
     private transient @Nullable BroadcastReader reader;
 
     private transient @Nullable T fetched;
 
-    /** What the program does with a broadcast. */
+    /** The engine operations behind the driver's handle. */
     public interface Control {
 
-        /** Drops the executors' copies. */
+        /** Removes the executors' copies. */
         void unpersist(BroadcastId id);
 
-        /** Drops everything, for ever. */
+        /** Removes all copies permanently. */
         void destroy(BroadcastId id, String destroyedAt);
 
-        /** Names the place in the user's program that is running. */
+        /** Returns the current call site in the application. */
         String callSite(String operation);
 
-        /** What is thrown when the value is asked for after that. */
+        /** Returns the exception for reading a destroyed broadcast. */
         EngineException destroyed(String createdAt, String destroyedAt);
     }
 
-    /** Of several threads that destroy it, the one whose place is set first does it. */
+    /** If several threads destroy the broadcast, the first to set {@code destroyedAt} performs the removal. */
     private record DriverSide<T>(T value, Control control, AtomicReference<String> destroyedAt) {}
 
     /**
-     * Makes the program's handle.
+     * Creates the driver's handle.
      *
-     * @param createdAt the call that made it
+     * @param createdAt the call site that created the broadcast
      */
     public Broadcast(BroadcastId id, String createdAt, T value, Control control) {
         this.id = id;
@@ -59,26 +59,26 @@ public final class Broadcast<T> implements Serializable {
         this.driver = new DriverSide<>(value, control, new AtomicReference<>());
     }
 
-    /** Unique in a session. */
+    /** Returns the id, which is unique within the session. */
     public int id() {
         return id.value();
     }
 
-    /** Which one it is, among those of all sessions. */
+    /** Returns the id that is unique across sessions. */
     public BroadcastId identity() {
         return id;
     }
 
-    /** In a task: says who gives the executor's copy. */
+    /** Sets the reader that provides the executor's copy. The engine calls this in a task. */
     public void attach(BroadcastReader executors) {
         reader = executors;
     }
 
     /**
-     * The value.
+     * Returns the value.
      *
-     * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if it was destroyed, naming where it was made and
-     *     where it was destroyed
+     * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if the broadcast was destroyed; the message names
+     *     the call sites that created and destroyed it
      */
     @SuppressWarnings({"unchecked", "NullAway"}) // what was broadcast is a T, and may be null
     public T value() {
@@ -105,12 +105,12 @@ public final class Broadcast<T> implements Serializable {
         return known;
     }
 
-    /** Drops the executors' copies; a task that asks later fetches the value again. Tasks that hold it go on. */
+    /** Removes the executors' copies. Later tasks fetch the value again, and tasks that already have it continue. */
     public void unpersist() {
         ofDriver("unpersist").control().unpersist(id);
     }
 
-    /** Drops the value for ever: whoever asks for it later fails. Tasks that hold it already go on. Idempotent. */
+    /** Removes the value permanently, so that later reads fail. Tasks that already have it continue. Idempotent. */
     public void destroy() {
         DriverSide<T> own = ofDriver("destroy");
         String here = own.control().callSite("destroy");

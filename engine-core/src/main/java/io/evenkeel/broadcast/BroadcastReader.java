@@ -2,14 +2,14 @@ package io.evenkeel.broadcast;
 
 import org.jspecify.annotations.Nullable;
 
-/** Gives tasks the values of broadcasts. */
+/** Provides tasks with the values of broadcast variables. */
 @FunctionalInterface
 public interface BroadcastReader {
 
     /**
-     * The executor's copy, fetched if it is not there.
+     * Returns the executor's copy, fetching it if necessary.
      *
-     * @param createdAt where the program made it, for messages
+     * @param createdAt the call site that created the broadcast, for messages
      */
     @Nullable
     Object read(int id, String createdAt);

@@ -1,4 +1,4 @@
-/** Values that the program gives to all tasks: encoded once, fetched once by each executor. */
+/** Broadcast variables: read-only values for all tasks, serialized once and fetched once per executor. */
 @NullMarked
 package io.evenkeel.broadcast;
 

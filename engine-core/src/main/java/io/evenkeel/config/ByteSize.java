@@ -4,19 +4,21 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A number of bytes, written as people write it: {@code 48m}, {@code 32k}, {@code 1g}, {@code 512}. Immutable. */
+/** A size in bytes, written as {@code 48m}, {@code 32k}, {@code 1g} or {@code 512}. Immutable. */
 public record ByteSize(long bytes) implements Comparable<ByteSize> {
 
     private static final Pattern FORM = Pattern.compile("(\\d+)\\s*(b|k|kb|m|mb|g|gb|t|tb|p|pb)?");
 
-    /** Refuses negative sizes. */
+    /** Rejects negative sizes. */
     public ByteSize {
         if (bytes < 0) {
             throw new IllegalArgumentException("size must not be negative: " + bytes);
         }
     }
 
-    /** Reads a size; a number without a unit is in {@code defaultUnit} ({@code b}, {@code k}, {@code m}, {@code g}). */
+    /**
+     * Parses a size. A number without a unit is in {@code defaultUnit} ({@code b}, {@code k}, {@code m} or {@code g}).
+     */
     public static ByteSize parse(String text, String defaultUnit) {
         Matcher matcher = FORM.matcher(text.strip().toLowerCase(Locale.ROOT));
         if (!matcher.matches()) {
@@ -52,7 +54,7 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
         return Long.compare(bytes, other.bytes);
     }
 
-    /** The largest unit that divides it without rest, such as {@code 48m}. */
+    /** Returns the size in the largest unit that divides it evenly, such as {@code 48m}. */
     @Override
     public String toString() {
         String units = "bkmgt";

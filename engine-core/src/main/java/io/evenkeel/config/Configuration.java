@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Values of settings, by key. Keys are those of {@link Setting#key()}: aliases and unknown keys are dealt with where text
- * comes in. Immutable.
+ * The values of settings, by canonical key ({@link Setting#key()}). Aliases and unknown keys are handled earlier, when
+ * the configuration is resolved. Immutable.
  */
 public final class Configuration {
 
@@ -25,7 +25,7 @@ public final class Configuration {
         return new Configuration(Map.of());
     }
 
-    /** The value that was set, or the default. */
+    /** Returns the configured value of a setting, or its default. */
     public <T> T get(Setting<T> setting) {
         String text = values.get(setting.key());
         return text == null ? setting.defaultValue() : setting.parse(text);
@@ -35,14 +35,14 @@ public final class Configuration {
         return values.containsKey(setting.key());
     }
 
-    /** The same with one value changed. */
+    /** Returns a copy with one value changed. */
     public Configuration with(String key, String value) {
         Map<String, String> changed = new TreeMap<>(values);
         changed.put(key, value);
         return new Configuration(changed);
     }
 
-    /** What was set, by key, sorted. */
+    /** Returns the explicitly configured values, sorted by key. */
     public Map<String, String> values() {
         return values;
     }

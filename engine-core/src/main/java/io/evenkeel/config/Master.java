@@ -4,22 +4,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a job runs: {@code local} (one task at a time), {@code local[N]} (N at a time) or {@code local[*]} (as many as
- * the machine has processors), in the program's own JVM. {@code local[N,F]} and {@code local[*,F]} say also how often a task
- * is tried there. Immutable.
+ * A local master, which runs jobs in the application's JVM: {@code local} (one task at a time), {@code local[N]} (N
+ * tasks) or {@code local[*]} (one task per processor). {@code local[N,F]} and {@code local[*,F]} also set the maximum
+ * number of attempts per task. Immutable.
  *
- * @param slots how many tasks run at a time; 0 means one per processor
+ * @param slots the number of concurrent tasks; 0 means one per processor
  */
 public record Master(int slots) {
 
-    /** What can be written, in words. */
+    /** A description of the accepted syntax, for messages. */
     public static final String FORM = "local, local[N] with N from 1 to 1024, or local[*]";
 
     private static final Pattern LOCAL =
             Pattern.compile("local(?:\\[(\\*|[0-9]{1,4})(?:\\s*,\\s*0*[1-9][0-9]{0,8})?\\])?");
     private static final int MAX_SLOTS = 1024;
 
-    /** Refuses a number of slots below 0 or above 1024. */
+    /** Rejects a slot count below 0 or above 1024. */
     public Master {
         if (slots < 0 || slots > MAX_SLOTS) {
             throw new IllegalArgumentException("slots must be from 1 to " + MAX_SLOTS + ", or 0: " + slots);
@@ -27,9 +27,9 @@ public record Master(int slots) {
     }
 
     /**
-     * Reads one of the forms.
+     * Parses a local master.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException if the string is not a local master
      */
     public static Master parse(String text) {
         Matcher matcher = LOCAL.matcher(text.strip());
@@ -50,7 +50,7 @@ public record Master(int slots) {
         return new Master(slots);
     }
 
-    /** How many tasks run at a time on a machine with this many processors. */
+    /** Returns the number of concurrent tasks on a machine with the given number of processors. */
     public int slotsOn(int processors) {
         return slots == 0 ? processors : slots;
     }

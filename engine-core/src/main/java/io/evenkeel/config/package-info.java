@@ -1,4 +1,4 @@
-/** Settings: declared once with key, default, bounds and description; parsed at the edge. */
+/** The configuration of a session, and value types of settings. */
 @NullMarked
 package io.evenkeel.config;
 

@@ -1,11 +1,11 @@
 package io.evenkeel.dataset;
 
 /**
- * How many rows there are, as far as it is known after some time. Immutable.
+ * A row count estimated from the partitions that finished before a timeout. Immutable.
  *
- * @param rows the best guess
- * @param atLeast the lower end of the range that holds the count in 95 of 100 cases, if partitions are alike
- * @param atMost its upper end
- * @param isComplete whether all rows were counted, so that the three are equal
+ * @param rows the estimate
+ * @param atLeast the lower bound of the 95% confidence interval, assuming that partitions are similar
+ * @param atMost the upper bound of that interval
+ * @param isComplete whether all rows were counted, in which case the three numbers are equal
  */
 public record ApproximateCount(long rows, long atLeast, long atMost, boolean isComplete) {}

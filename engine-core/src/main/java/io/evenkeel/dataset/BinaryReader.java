@@ -7,7 +7,10 @@ import io.evenkeel.internal.text.TextSettings;
 import io.evenkeel.internal.text.WholeTextSource;
 import io.evenkeel.text.Malformed;
 
-/** Says how files are read that are no lines; ends with one of its methods. Immutable: each call gives a new one. */
+/**
+ * Reads whole files or fixed-length records. Set options, then call {@link #files}, {@link #texts} or {@link #records}.
+ * Immutable: each option returns a new reader.
+ */
 public final class BinaryReader {
 
     private final EngineSession session;
@@ -24,20 +27,20 @@ public final class BinaryReader {
         this.minPartitions = minPartitions;
     }
 
-    /** How many partitions are wanted at least; small inputs, packed files and whole files give fewer. */
+    /** Sets the minimum number of partitions. Small inputs, compressed files and whole files can yield fewer. */
     public BinaryReader minPartitions(int partitions) {
         return new BinaryReader(session, path, partitions);
     }
 
-    /** Each file's path with its bytes, as they are. A file must fit into memory. */
+    /** Returns the path and the raw bytes of each file. Each file must fit in memory. */
     public KeyedDataset<String, byte[]> files() {
         CallSite site = CallSites.of("files");
         return KeyedDataset.ofPairs(session, session.source(whole(false), site).node);
     }
 
     /**
-     * Each file's path with its text, unpacked, in UTF-8 or the charset that the file shows. It must fit into memory. What
-     * happens to bytes that are no text is as {@code evenkeel.text.malformed} says.
+     * Returns the path and the decompressed text of each file, decoded with the detected charset or else UTF-8. Each
+     * file must fit in memory. {@code evenkeel.text.malformed} controls how invalid bytes are handled.
      */
     public KeyedDataset<String, String> texts() {
         CallSite site = CallSites.of("texts");
@@ -51,9 +54,9 @@ public final class BinaryReader {
     }
 
     /**
-     * Records of so many bytes each, one behind the other; packed files are unpacked.
+     * Returns consecutive records of {@code recordBytes} bytes each. Compressed files are decompressed.
      *
-     * @throws io.evenkeel.error.EngineException if the length of a file is no multiple of it
+     * @throws io.evenkeel.error.EngineException if the length of a file is not a multiple of {@code recordBytes}
      */
     public Dataset<byte[]> records(int recordBytes) {
         TextSettings settings = TextSettings.from(session.configuration());

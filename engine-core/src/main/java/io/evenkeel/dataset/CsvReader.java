@@ -29,11 +29,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Says how CSV is read; ends with {@link #records}, {@link #rows} or {@link #maps}. Immutable: each call gives a new one.
+ * Reads CSV files. Set options, then call {@link #records}, {@link #rows} or {@link #maps}. Immutable: each option
+ * returns a new reader.
  *
- * <p>An empty field without quotes is nothing (null), one with quotes is an empty text. Empty lines are left out, except in
- * files of one column, where they are rows. Files are cut like text files, wherever quotes and newlines stand; for that they
- * are read twice when they are larger than one partition reads.
+ * <p>An unquoted empty field is null, and a quoted one is the empty string. Empty lines are skipped, except in
+ * single-column files, where they are rows. Files are split like text files, even if quoted fields contain line breaks.
+ * To find the row boundaries, the engine reads a file twice if it is larger than one split.
  */
 public final class CsvReader {
 
@@ -76,71 +77,85 @@ public final class CsvReader {
         return new CsvReader(session, path, changed, badRows, numbers, where);
     }
 
-    /** What stands between fields; of comma, semicolon, tab and {@code |} that which fits each file's first rows, unless said. */
+    /**
+     * Sets the field delimiter. By default it is detected from the first rows of each file, among comma, semicolon, tab
+     * and {@code |}.
+     */
     public CsvReader separator(char separator) {
         return with(options.withSeparator(separator));
     }
 
-    /** What stands around fields, doubled inside; a double quote unless said. */
+    /** Sets the quote character, which is doubled inside a quoted field. The default is the double quote. */
     public CsvReader quote(char quote) {
         return with(options.withQuote(quote));
     }
 
-    /** Quotes are characters like any other. */
+    /** Disables quoting, so that quotes are ordinary characters. */
     public CsvReader withoutQuotes() {
         return with(options.withoutQuotes());
     }
 
     /**
-     * What stands before a quote that is part of a field, such as a backslash, and in files without quotes before separators and
-     * line ends. A quote says that only doubled quotes are part of fields.
+     * Sets the character, such as a backslash, that escapes a quote inside a field. In files without quoting it escapes
+     * delimiters and line breaks. Pass the quote character to accept only doubled quotes.
      */
     public CsvReader escape(char escape) {
         return with(options.withEscape(escape));
     }
 
     /**
-     * Skips every line that starts with this character, such as {@code '#'}, above the header and between rows. The character has
-     * no special meaning later in a line, nor at the start of a line inside a quoted field.
+     * Skips every line that starts with this character, such as {@code '#'}, above the header and between rows. The
+     * character has no special meaning later in a line, nor at the start of a line inside a quoted field.
      */
     public CsvReader comment(char comment) {
         return with(options.withComment(comment));
     }
 
-    /** How many lines stand above the names of the columns, or above the first row. */
+    /** Sets the number of lines to skip before the header, or before the first row if there is no header. */
     public CsvReader skipLines(int lines) {
         return with(options.withLinesAbove(lines));
     }
 
-    /** How many lines stand below the last row, such as a total. */
+    /** Sets the number of lines to skip after the last row, such as a line of totals. */
     public CsvReader skipLastLines(int lines) {
         return with(options.withLinesBelow(lines));
     }
 
     /**
-     * What stands before the decimals of numbers, {@code '.'} or {@code ','}; by default it is detected for each column.
-     * The other one may group digits.
+     * Sets the decimal separator, {@code '.'} or {@code ','}; the other character may group digits. By default it is
+     * detected for each column.
      */
     public CsvReader decimalMark(char mark) {
         return with(options.withDecimalMark(mark));
     }
 
-    /** Whether the day stands before the month in dates such as 1/2/2026; by default it is detected for each column. */
+    /**
+     * Sets whether the day precedes the month in dates such as 1/2/2026. By default this is detected for each column.
+     */
     public CsvReader dayFirst(boolean dayFirst) {
         return with(options.withDayFirst(dayFirst));
     }
 
-    /** Sets the pattern that dates are read in, as {@link java.time.format.DateTimeFormatter} defines it: {@code dd.MM.yyyy}. */
+    /**
+     * Sets the pattern that dates are read in, as {@link java.time.format.DateTimeFormatter} defines it:
+     * {@code dd.MM.yyyy}.
+     */
     public CsvReader dateFormat(String pattern) {
         return with(options.withTimes(options.times().withDates(pattern)));
     }
 
-    /** Sets the pattern that timestamps are read in: {@code dd.MM.yyyy HH:mm}. Without an offset they are in the time zone, or UTC. */
+    /**
+     * Sets the pattern for parsing timestamps, such as {@code dd.MM.yyyy HH:mm}. A timestamp without an offset is in
+     * the configured {@link #timeZone}, or else in UTC.
+     */
     public CsvReader timestampFormat(String pattern) {
         return with(options.withTimes(options.times().withTimestamps(pattern)));
     }
 
-    /** Reads numbers as timestamps that count {@code SECONDS}, {@code MILLIS}, {@code MICROS} or {@code NANOS} since 1970. */
+    /**
+     * Reads numbers as timestamps that count {@code SECONDS}, {@code MILLIS}, {@code MICROS} or {@code NANOS} since
+     * 1970.
+     */
     public CsvReader epochUnit(ChronoUnit unit) {
         return with(options.withTimes(options.times().withEpochUnit(unit)));
     }
@@ -150,33 +165,39 @@ public final class CsvReader {
         return with(options.withTimes(options.times().withZone(zone)));
     }
 
-    /** Refuses files whose columns are not those of the first one; else a row has null where its file has no such column. */
+    /**
+     * Rejects files whose columns differ from those of the first file. By default a column that a file lacks is null in
+     * its rows.
+     */
     public CsvReader sameColumns() {
         return with(options.withSameColumns(true));
     }
 
     /**
-     * Rows may have fewer fields than there are columns, as spreadsheets leave out empty cells at the end of a row: the last ones
-     * are null then. Else such rows are bad ones.
+     * Pads rows that have too few fields with nulls, because spreadsheets omit empty cells at the end of a row. By
+     * default such rows are bad rows.
      */
     public CsvReader fillShortRows() {
         return with(options.withShortRows(true));
     }
 
     /**
-     * Gives the numbers of these columns in {@link #rows} and {@link #maps} as Java and JSON write them, {@code 1234.5} for
-     * {@code 1.234,5}; a text that is no number stays as it is.
+     * Normalizes the numbers in these columns to Java and JSON notation in {@link #rows} and {@link #maps}, so that
+     * {@code 1.234,5} becomes {@code 1234.5}. A string that is not a number is unchanged.
      */
     public CsvReader plainNumbers(String... columns) {
         return new CsvReader(session, path, options, badRows, Set.copyOf(List.of(columns)), where);
     }
 
-    /** The files don't begin with the names of their columns, which are then {@code column1}, {@code column2} and so on. */
+    /** Reads files that have no header. The columns are named {@code column1}, {@code column2} and so on. */
     public CsvReader withoutHeader() {
         return with(options.withHeader(false));
     }
 
-    /** Adds a word for null, such as {@code NA}. In quotes it is null only for components that it is no value of. */
+    /**
+     * Adds a string that represents null, such as {@code NA}. When quoted, it is null only for properties whose type
+     * cannot parse it as a value.
+     */
     public CsvReader nullWord(String word) {
         return with(options.withNullWord(word));
     }
@@ -197,30 +218,35 @@ public final class CsvReader {
         return with(options.withText(options.text().withPacking(packing)));
     }
 
-    /** What a file's byte order mark or zero bytes tell, else UTF-8, unless said. */
+    /**
+     * Sets the charset. By default it is detected from a file's byte order mark or zero bytes, and is otherwise UTF-8.
+     */
     public CsvReader charset(Charset charset) {
         return with(options.withText(options.text().withCharset(charset)));
     }
 
-    /** What happens to bytes that are no text; as {@code evenkeel.text.malformed} says unless said. */
+    /** Sets how bytes that are invalid in the charset are handled. The default is {@code evenkeel.text.malformed}. */
     public CsvReader malformed(Malformed malformed) {
         return with(options.withText(options.text().withMalformed(malformed)));
     }
 
-    /** How many partitions are wanted at least; small inputs and packed files give fewer. */
+    /** Sets the minimum number of partitions. Small inputs and compressed files can yield fewer. */
     public CsvReader minPartitions(int partitions) {
         return with(options.withText(options.text().withMinPartitions(partitions)));
     }
 
     /**
-     * Leaves rows out that can't be read: with too few or too many fields, with a wrong quote, with a value that is not of
-     * the wanted type. They are counted among the malformed inputs of the job. Unless said, such a row fails the job.
+     * Skips bad rows: those with too few or too many fields, a misplaced quote, or a value of the wrong type. Skipped
+     * rows count as malformed inputs of the job. By default a bad row fails the job.
      */
     public CsvReader skipBadRows() {
         return new CsvReader(session, path, options, counted(new BadRows.Skip()), numbers, where);
     }
 
-    /** The same, and puts them into a list, with file, line, column, value and reason. */
+    /**
+     * Skips bad rows like {@link #skipBadRows}, and adds each to an accumulator with its file, line, column, value and
+     * reason.
+     */
     public CsvReader collectBadRows(CollectionAccumulator<BadRow> rows) {
         return new CsvReader(session, path, options, counted(new BadRows.Collect(rows)), numbers, where);
     }
@@ -230,9 +256,9 @@ public final class CsvReader {
     }
 
     /**
-     * Gives only the rows for which a condition holds; called again, those for which all of them do. Its columns stand in the files
-     * or in their paths: files whose paths say that they have no such rows are not read. A text that is compared with a number or a
-     * date, and is none, makes a bad row.
+     * Filters rows by a predicate on data columns or partition columns. Repeated calls are combined with AND. Files
+     * whose paths rule out a match are not read (partition pruning). A row is a bad row if a field is compared with a
+     * number or date and cannot be parsed as one.
      */
     public CsvReader where(Condition condition) {
         return new CsvReader(
@@ -245,20 +271,20 @@ public final class CsvReader {
     }
 
     /**
-     * The names of the columns of all files, those of the first one first. Reads the beginning of each file.
+     * Returns the column names of all files, starting with those of the first file. Reads the beginning of each file.
      *
-     * @throws io.evenkeel.error.EngineException if there is nothing to read, or it can't be read
+     * @throws io.evenkeel.error.EngineException if the input is missing or unreadable
      */
     public List<String> columns() {
         return CsvInput.of(path, options).columns();
     }
 
     /**
-     * The rows as instances of a record, a JavaBean or another row class: each property from the column of its name, or without
-     * a header from the column in its place. Properties are single values or optionals. An empty field is null, and a bad row
-     * for a primitive property. A row that the constructor or a setter rejects is a bad row.
+     * Returns the rows as instances of a record, a JavaBean or another row class. Properties are matched to columns by
+     * name, or by position if there is no header, and must be scalars or optionals. An empty field is null, which makes
+     * a bad row for a primitive property. A row that the constructor or a setter rejects is also a bad row.
      *
-     * @throws io.evenkeel.error.EngineException if there is nothing to read, it can't be read, or a file lacks a column
+     * @throws io.evenkeel.error.EngineException if the input is missing or unreadable, or a file lacks a column
      */
     public <R> Dataset<R> records(Class<R> type) {
         CallSite site = CallSites.of("records");
@@ -268,9 +294,9 @@ public final class CsvReader {
     }
 
     /**
-     * The rows as lists of texts, null where there is nothing.
+     * Returns the rows as lists of strings, with null for missing values.
      *
-     * @param columns which, in the wanted order; all that the files have, if none are named
+     * @param columns the columns to read, in order; if empty, all columns of all files
      */
     public Dataset<List<String>> rows(String... columns) {
         CallSite site = CallSites.of("rows");
@@ -279,7 +305,10 @@ public final class CsvReader {
                 new ListMaker(columns.length == 0 ? input.columns() : List.of(columns), numbers), input, where, site);
     }
 
-    /** The rows as maps from column to text, null where there is nothing; with a say in which columns. */
+    /**
+     * Returns the rows as maps from column name to string, with null for missing values. Selects columns like
+     * {@link #rows}.
+     */
     public Dataset<Map<String, String>> maps(String... columns) {
         CallSite site = CallSites.of("maps");
         CsvInput input = input(columns);
@@ -287,7 +316,7 @@ public final class CsvReader {
                 new MapMaker(columns.length == 0 ? input.columns() : List.of(columns), numbers), input, where, site);
     }
 
-    /** Where no columns are named, the rows have those of all files. */
+    /** Returns the input, with the columns of all files if none are named. */
     private CsvInput input(String... columns) {
         CsvInput input = CsvInput.of(path, options, where);
         return columns.length == 0 ? input.withAllColumns() : input;

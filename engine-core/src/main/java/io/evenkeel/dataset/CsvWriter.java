@@ -14,12 +14,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * Says how rows are written as CSV; ends with {@link #saveRecords} or {@link #saveRows}. Immutable: each call gives a new
- * one.
+ * Writes CSV files. Set options, then call {@link #saveRecords} or {@link #saveRows}. Immutable: each option returns a
+ * new writer.
  *
- * <p>Each file begins with the names of the columns. Null is an empty field, an empty text is one in quotes; other fields
- * have quotes only where they could not be read without. The directory is complete when it holds {@code _SUCCESS}; a job
- * that fails leaves nothing, and what it would have replaced stays as it was.
+ * <p>Each file starts with a header. Null is written as an empty field and the empty string as a quoted empty field;
+ * other fields are quoted only if necessary. The directory is complete when it contains {@code _SUCCESS}. A failed job
+ * leaves no output and does not change existing data.
  */
 public final class CsvWriter<T> {
 
@@ -38,20 +38,23 @@ public final class CsvWriter<T> {
         this.look = look;
     }
 
-    /** What happens to a directory that exists; by default it is an error. */
+    /** Sets the save mode, which applies if the directory exists. The default is {@link SaveMode#ERROR_IF_EXISTS}. */
     public CsvWriter<T> mode(SaveMode mode) {
         return new CsvWriter<>(save.withMode(mode), look);
     }
 
-    /** Short for {@link #mode} with {@link SaveMode#OVERWRITE}, or with {@link SaveMode#ERROR_IF_EXISTS} if false. */
+    /**
+     * Sets the {@link #mode} to {@link SaveMode#OVERWRITE} if true, and to {@link SaveMode#ERROR_IF_EXISTS} if false.
+     */
     public CsvWriter<T> overwrite(boolean replace) {
         return new CsvWriter<>(save.withOverwrite(replace), look);
     }
 
     /**
-     * Writes the values of these columns into the paths of the files and not into these, as Spark and Hive do: {@code
-     * dt=2026-12-01/country=DE/part-00000}. Rows are sorted by them, so that there are few files, and one at a time is open in a
-     * task. {@link EngineSession} reads the columns again from the directory.
+     * Partitions the output by these columns, as Spark and Hive do: their values are stored in the paths instead of in
+     * the files, as in {@code dt=2026-12-01/country=DE/part-00000}. Rows are sorted by these columns, so that there are
+     * few files and a task has one file open at a time. The readers of {@link EngineSession} restore the columns from
+     * the paths.
      */
     public CsvWriter<T> partitionBy(String... columns) {
         return new CsvWriter<>(save.withPartitionColumns(List.of(columns)), look);
@@ -62,27 +65,36 @@ public final class CsvWriter<T> {
         return save.explain();
     }
 
-    /** How the files are packed; not at all unless said. */
+    /** Sets the compression codec. By default files are not compressed. */
     public CsvWriter<T> compression(Compression compression) {
         return new CsvWriter<>(save.withCompression(compression), look);
     }
 
-    /** What stands between fields; a comma unless said. */
+    /** Sets the field delimiter. The default is a comma. */
     public CsvWriter<T> separator(char separator) {
         return new CsvWriter<>(save, look.withSeparator(separator));
     }
 
-    /** Sets the pattern that dates are written in, as {@link java.time.format.DateTimeFormatter} defines it: {@code dd.MM.yyyy}. */
+    /**
+     * Sets the pattern that dates are written in, as {@link java.time.format.DateTimeFormatter} defines it:
+     * {@code dd.MM.yyyy}.
+     */
     public CsvWriter<T> dateFormat(String pattern) {
         return new CsvWriter<>(save, look.withTimes(look.times().withDates(pattern)));
     }
 
-    /** Sets the pattern that timestamps are written in: {@code dd.MM.yyyy HH:mm}. Without an offset they are in the time zone, or UTC. */
+    /**
+     * Sets the pattern for formatting timestamps, such as {@code dd.MM.yyyy HH:mm}. If it has no offset, timestamps are
+     * written in the configured {@link #timeZone}, or else in UTC.
+     */
     public CsvWriter<T> timestampFormat(String pattern) {
         return new CsvWriter<>(save, look.withTimes(look.times().withTimestamps(pattern)));
     }
 
-    /** Writes timestamps as numbers that count {@code SECONDS}, {@code MILLIS}, {@code MICROS} or {@code NANOS} since 1970. */
+    /**
+     * Writes timestamps as numbers that count {@code SECONDS}, {@code MILLIS}, {@code MICROS} or {@code NANOS} since
+     * 1970.
+     */
     public CsvWriter<T> epochUnit(ChronoUnit unit) {
         return new CsvWriter<>(save, look.withTimes(look.times().withEpochUnit(unit)));
     }
@@ -92,34 +104,36 @@ public final class CsvWriter<T> {
         return new CsvWriter<>(save, look.withTimes(look.times().withZone(zone)));
     }
 
-    /** Files don't begin with the names of the columns. */
+    /** Omits the header from each file. */
     public CsvWriter<T> withoutHeader() {
         return new CsvWriter<>(save, look.withHeader(false));
     }
 
     /**
-     * Writes for the default options of Spark's CSV reader: a backslash escapes quotes and backslashes, and a line break in a field
-     * fails the job. Evenkeel reads such files with {@link CsvReader#escape}.
+     * Writes for the default options of Spark's CSV reader: a backslash escapes quotes and backslashes, and a line
+     * break in a field fails the job. Evenkeel reads such files with {@link CsvReader#escape}.
      */
     public CsvWriter<T> sparkCompatible() {
         return new CsvWriter<>(save, look.sparkCompatible());
     }
 
     /**
-     * Keeps spreadsheets from evaluating fields as formulas: a field or column name that starts with {@code =}, {@code +},
-     * {@code -}, {@code @}, a tab or a carriage return gets a leading apostrophe, unless it is a negative number. Other readers
-     * see the apostrophe as part of the value.
+     * Keeps spreadsheets from evaluating fields as formulas: a field or column name that starts with {@code =},
+     * {@code +}, {@code -}, {@code @}, a tab or a carriage return gets a leading apostrophe, unless it is a negative
+     * number. Other readers see the apostrophe as part of the value.
      */
     public CsvWriter<T> spreadsheetSafe() {
         return new CsvWriter<>(save, look.spreadsheetSafe());
     }
 
-    /** UTF-8 unless said. */
+    /** Sets the charset. The default is UTF-8. */
     public CsvWriter<T> charset(Charset charset) {
         return new CsvWriter<>(save, look.withCharset(charset));
     }
 
-    /** What happens to characters that the charset has no bytes for; as {@code evenkeel.text.malformed} says unless said. */
+    /**
+     * Sets how characters that the charset cannot encode are handled. The default is {@code evenkeel.text.malformed}.
+     */
     public CsvWriter<T> malformed(Malformed malformed) {
         return new CsvWriter<>(save, look.withMalformed(malformed));
     }
@@ -130,7 +144,7 @@ public final class CsvWriter<T> {
         save.run(CsvFormat.ofRecords(type, save.partitionColumns(), look), site);
     }
 
-    /** Runs the job that writes rows that are lists or arrays, with a value for each column, or maps, by name. */
+    /** Runs the job that writes lists or arrays, with one value per column, or maps, whose keys are column names. */
     public void saveRows(List<String> columns) {
         CallSite site = CallSites.of("saveRows");
         save.run(CsvFormat.ofRows(columns, save.partitionColumns(), look), columns, site);

@@ -56,13 +56,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * Rows, described and not yet computed: operations give new datasets at once, actions (those of {@link DatasetActions}, and
- * what saves) run a job. Unless an operation says otherwise, a second computation gives the same rows in the same order
- * if the rows it works on come so. Rows may be null. Immutable and thread-safe.
+ * A lazily computed, partitioned collection of rows, like Spark's RDD. Transformations return a new dataset
+ * immediately. Actions (the methods of {@link DatasetActions} and those that save) run a job. Unless a transformation
+ * states otherwise, recomputing it yields the same rows in the same order, provided that its input does. Rows may be
+ * null. Immutable and thread-safe.
  *
- * <p>Longer than most files, since it has every operation.
+ * <p>This file is long because it declares every transformation.
  *
- * @param <T> the rows
+ * @param <T> the row type
  */
 public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
 
@@ -70,15 +71,16 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
         super(session, node);
     }
 
-    /** One row for each row. Keeps partitions and order. */
+    /** Returns the result of applying a function to each row. Preserves partitions and order. */
     public <R> Dataset<R> map(SerializableFunction<? super T, ? extends R> function) {
         CallSite site = checked("map", function);
         return new Dataset<>(session, pipe(site, new MapOperator<>("map", function)));
     }
 
     /**
-     * Any number of rows for each row: those that the function hands to the consumer, within its call. Makes no collection
-     * on the way. Keeps partitions and order. Example: {@code lines.mapMulti((line, out) -> out.accept(line.trim()))}.
+     * Returns the rows that a function passes to its consumer, zero or more for each input row. The consumer is valid
+     * only during the call. Allocates no intermediate collection, and preserves partitions and order. Example:
+     * {@code lines.mapMulti((line, out) -> out.accept(line.trim()))}.
      */
     public <R> Dataset<R> mapMulti(SerializableBiConsumer<? super T, ? super Consumer<R>> function) {
         CallSite site = checked("mapMulti", function);
@@ -86,8 +88,8 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
     }
 
     /**
-     * What a function makes of all rows of a partition, pulled one by one. An iterator that is {@link AutoCloseable} is closed
-     * when its task needs no more of it, also where that fails. Keeps partitions.
+     * Returns the result of applying a function to an iterator over each partition. If the returned iterator is
+     * {@link AutoCloseable}, the task closes it when it needs no more rows, or when it fails. Preserves partitions.
      */
     public <R> Dataset<R> mapPartitions(SerializableFunction<? super Iterator<T>, ? extends Iterator<R>> function) {
         CallSite site = checked("mapPartitions", function);
@@ -96,7 +98,7 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
                 pipeInOrder(site, new PartitionOperator<T, R>("mapPartitions", (index, rows) -> function.apply(rows))));
     }
 
-    /** The same for a function that is given the number of the partition too. */
+    /** Works like {@link #mapPartitions}, and also passes the partition index to the function. */
     public <R> Dataset<R> mapPartitionsWithIndex(
             SerializableBiFunction<Integer, Iterator<T>, ? extends Iterator<R>> function) {
         CallSite site = checked("mapPartitionsWithIndex", function);
@@ -104,9 +106,9 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
     }
 
     /**
-     * One row for each row, from a function that answers later, such as a client that does input and output without
-     * blocking. A task waits while as many calls are outstanding as may be, and ends when all have answered; a call that
-     * fails or takes too long fails it, and the others are cancelled. Keeps partitions.
+     * Returns the result of applying an asynchronous function, such as a non-blocking I/O client, to each row. A task
+     * waits while the maximum number of calls is outstanding, and ends when all have completed. A call that fails or
+     * times out fails the task and cancels the other calls. Preserves partitions.
      */
     public <R> Dataset<R> mapAsync(
             SerializableFunction<? super T, ? extends CompletionStage<? extends R>> function, AsyncCalls calls) {
@@ -121,8 +123,8 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
     }
 
     /**
-     * One row for each row, from a function that waits, such as a query or a call of a service. Each task calls it on so many
-     * threads at a time, so it must be safe for that. Rows keep their order, and partitions are kept.
+     * Returns the result of applying a blocking function, such as a query or a service call, to each row. Each task
+     * calls the function from {@code threads} threads, so it must be thread-safe. Preserves partitions and order.
      */
     public <R> Dataset<R> mapBlocking(SerializableFunction<? super T, ? extends R> function, int threads) {
         if (threads < 1) {
@@ -132,7 +134,7 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
         return new Dataset<>(session, pipeInOrder(site, new BlockingMapOperator<T, R>(function, threads)));
     }
 
-    /** The rows of each partition as one list, which must fit into memory. Keeps partitions. */
+    /** Returns the rows of each partition as one list, which must fit in memory. Preserves partitions. */
     public Dataset<List<T>> glom() {
         CallSite site = CallSites.of("glom");
         return new Dataset<>(
@@ -141,39 +143,44 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
     }
 
     /**
-     * The lines that another program writes when it is given the rows as lines, their text in UTF-8. A process is started
-     * for each partition, on the executor; it fails the job when it ends with another code than 0. Keeps partitions.
+     * Pipes the rows through an external command, one UTF-8 line per row, and returns the lines of its output. The
+     * executor starts one process per partition. A non-zero exit code fails the job. Preserves partitions.
      */
     public Dataset<String> pipe(List<String> command) {
         CallSite site = CallSites.of("pipe");
         return new Dataset<>(session, pipeInOrder(site, new ProcessOperator<T>(command)));
     }
 
-    /** Any number of rows for each row: those of the iterable, which may be endless. Keeps partitions and order. */
+    /**
+     * Returns the elements of the iterable that a function returns for each row. The iterable may be infinite.
+     * Preserves partitions and order.
+     */
     public <R> Dataset<R> flatMap(SerializableFunction<? super T, ? extends Iterable<? extends R>> function) {
         CallSite site = checked("flatMap", function);
         return new Dataset<>(session, pipe(site, new FlatMapOperator<>(function)));
     }
 
-    /** The rows that pass the test. Keeps partitions and order. */
+    /** Returns the rows that satisfy a predicate. Preserves partitions and order. */
     public Dataset<T> filter(SerializablePredicate<? super T> predicate) {
         CallSite site = checked("filter", predicate);
         return new Dataset<>(session, pipe(site, new FilterOperator<>(predicate)));
     }
 
-    /** The rows as values under the key that the function gives. */
+    /** Returns a keyed dataset whose values are the rows and whose keys the function computes. */
     public <K> KeyedDataset<K, T> keyBy(SerializableFunction<? super T, ? extends K> key) {
         CallSite site = checked("keyBy", key);
         return KeyedDataset.projected(session, node, site, Projections.untyped(key), SameValue.function());
     }
 
-    /** The rows made pairs by a function. Keeps partitions and order. */
+    /** Returns a keyed dataset of the pairs that a function returns for the rows. Preserves partitions and order. */
     public <K, V> KeyedDataset<K, V> mapToPair(SerializableFunction<? super T, Pair<K, V>> function) {
         CallSite site = checked("mapToPair", function);
         return KeyedDataset.ofPairs(session, pipe(site, new MapOperator<>("mapToPair", function)));
     }
 
-    /** One pair per key with all rows that have it; {@link #keyBy} and {@link KeyedDataset#groupByKey} in one. */
+    /**
+     * Returns one pair per key with all rows of that key. Combines {@link #keyBy} and {@link KeyedDataset#groupByKey}.
+     */
     public <K> KeyedDataset<K, Iterable<T>> groupBy(SerializableFunction<? super T, ? extends K> key) {
         CallSite site = checked("groupBy", key);
         KeyedDataset<K, T> keyed =
@@ -181,7 +188,10 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
         return keyed.reduced(site, new ReduceOperator.Group(), Optional.empty());
     }
 
-    /** These rows and those of another dataset, duplicates kept: the partitions of both, one after the other. */
+    /**
+     * Returns the rows of both datasets, including duplicates. The partitions of {@code other} follow those of this
+     * dataset.
+     */
     public Dataset<T> union(Dataset<? extends T> other) {
         requireSameSession("union", other);
         CallSite site = CallSites.of("union");
@@ -189,29 +199,29 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
     }
 
     /**
-     * Every row once, however often it stands here; rows are compared as keys are. The order is not promised. Duplicates are
-     * dropped before the shuffle and after it.
+     * Returns the distinct rows, in unspecified order. Rows are compared like keys (see {@link KeyedDataset}).
+     * Duplicates are removed both before and after the shuffle.
      */
     public Dataset<T> distinct() {
         CallSite site = CallSites.of("distinct");
         return new Dataset<>(session, Distinct.of(session, node, site));
     }
 
-    /** The rows that both datasets have, each once; rows are compared as keys are, null among them. */
+    /** Returns the distinct rows that occur in both datasets. Rows are compared like keys, and null equals null. */
     public Dataset<T> intersection(Dataset<T> other) {
         requireSameSession("intersection", other);
         return new Dataset<>(session, Distinct.intersection(session, node, other.node, CallSites.of("intersection")));
     }
 
-    /** The rows that the other dataset has not, each as often as it stands here; rows are compared as keys are. */
+    /** Returns the rows that do not occur in {@code other}, including duplicates. Rows are compared like keys. */
     public Dataset<T> subtract(Dataset<T> other) {
         requireSameSession("subtract", other);
         return new Dataset<>(session, Distinct.subtract(session, node, other.node, CallSites.of("subtract")));
     }
 
     /**
-     * Each row here with each row there. Has as many partitions as the product of both; each task reads a partition of
-     * either side, and keeps the right one in memory or on disk.
+     * Returns the Cartesian product (cross join) of two datasets. Its partition count is the product of theirs. Each
+     * task reads one partition of each side and buffers the right one in memory or on disk.
      */
     public <U> KeyedDataset<T, U> cartesian(Dataset<U> other) {
         requireSameSession("cartesian", other);
@@ -221,15 +231,15 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
                 session, new MergeNode(session.newNode(), site, inputs, new MergeOperator.Cartesian()));
     }
 
-    /** These rows as an input that is read once for each partition of another dataset. */
+    /** Returns these rows as an input that is read once for each partition of another dataset. */
     private PlanNode readPerPartitionOf(Dataset<?> other, CallSite site) {
         return other.node.partitions() == 1 ? node : session.materializations().forCartesian(site, node);
     }
 
     /**
-     * The first row here with the first row there, the second with the second, and so on. Both must have as many
-     * partitions, and as many rows in each; a partition where that is not so fails the job. Above rows whose order may
-     * differ, pairs may differ too.
+     * Pairs the rows of two datasets by position. Both must have the same number of partitions and the same number of
+     * rows in each; a partition whose counts differ fails the job. If the order of an input is not deterministic,
+     * neither are the pairs.
      */
     public <U> KeyedDataset<T, U> zip(Dataset<U> other) {
         requireAsManyPartitions("zip", other);
@@ -237,8 +247,8 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
     }
 
     /**
-     * What a function makes of the rows of two partitions of the same number, as {@link #mapPartitions} does of one; both
-     * must have as many.
+     * Returns the result of applying a function to each pair of partitions with the same index, as
+     * {@link #mapPartitions} does to one. Both datasets must have the same number of partitions.
      */
     public <U, R> Dataset<R> zipPartitions(
             Dataset<U> other,
@@ -272,27 +282,31 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
     }
 
     /**
-     * Each row with its place among all rows, from 0. Where there is more than one partition, a job counts the rows of
-     * each at once, when this is called; a partition that has another number of rows later fails its job.
+     * Pairs each row with its index in the dataset, starting at 0. If there is more than one partition, this call
+     * immediately runs a job that counts the rows of each. A later job fails if a partition's count has changed.
      */
     public KeyedDataset<T, Long> zipWithIndex() {
         CallSite site = CallSites.of("zipWithIndex");
         return KeyedDataset.ofPairs(session, Numbering.byIndex(this, site));
     }
 
-    /** Each row with a number of its own, without a job: with n partitions, the k-th of partition p gets {@code k * n + p}. */
+    /**
+     * Pairs each row with a unique id, without running a job. With n partitions, row k of partition p gets
+     * {@code k * n + p}.
+     */
     public KeyedDataset<T, Long> zipWithUniqueId() {
         CallSite site = CallSites.of("zipWithUniqueId");
         return KeyedDataset.ofPairs(session, Numbering.unique(this, site));
     }
 
     /**
-     * Rows drawn at random, the same for the same seed however many tasks run at a time. Keeps partitions and order, but for
-     * rows of joins and others that come in no certain order: these are shuffled. What {@link #mapPartitions} and its like
-     * make is kept until nobody holds the sample, and counted by a job, as sorted and persisted rows are.
+     * Returns a random sample of the rows. The same seed yields the same sample at any parallelism. Preserves
+     * partitions and order, except that rows without a deterministic order, such as the output of a join, are shuffled.
+     * The output of {@link #mapPartitions} and similar operations is cached while the sample is reachable. A job counts
+     * such rows first, as it does sorted and persisted rows.
      *
-     * @param withReplacement whether a row may be drawn more than once
-     * @param fraction how probable it is that a row is drawn; with replacement, how often it is drawn on average
+     * @param withReplacement whether a row may be selected more than once
+     * @param fraction the probability that a row is selected; with replacement, the expected number of times
      */
     public Dataset<T> sample(boolean withReplacement, double fraction, long seed) {
         CallSite site = CallSites.of("sample");
@@ -304,8 +318,8 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
     }
 
     /**
-     * The rows dealt out at random to as many datasets as there are weights, in proportion to them; each row goes to one, to the
-     * same for the same seed as {@link #sample} has it.
+     * Splits the rows at random into one dataset per weight, in proportion to the weights. Each row goes to exactly one
+     * dataset. The seed makes the split reproducible, as in {@link #sample}.
      */
     public List<Dataset<T>> randomSplit(double[] weights, long seed) {
         CallSite site = CallSites.of("randomSplit");
@@ -330,8 +344,8 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
     }
 
     /**
-     * The same rows in fewer partitions: neighbours are read one after the other by one task. No row moves. With as many
-     * partitions as there are or more, nothing changes; {@link #repartition} makes more.
+     * Returns the rows in fewer partitions without a shuffle: each task reads adjacent partitions in sequence. Has no
+     * effect unless {@code partitions} is below the current count; use {@link #repartition} to increase it.
      */
     public Dataset<T> coalesce(int partitions) {
         return new Dataset<>(session, coalesced(partitions));
@@ -345,14 +359,14 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
                 : new MergeNode(session.newNode(), site, List.of(node), new MergeOperator.Coalesce(partitions));
     }
 
-    /** {@link #repartition} into the usual number of partitions: rows that lie unevenly are spread evenly. */
+    /** Spreads the rows evenly over the default number of shuffle partitions, like {@link #repartition}. */
     public Dataset<T> rebalance() {
         return new Dataset<>(session, dealtOut(CallSites.of("rebalance"), session.shufflePartitions(node)));
     }
 
     /**
-     * The rows spread evenly over so many partitions, by a shuffle. A row goes where its place in its partition says, so
-     * that a second computation gives the same partitions.
+     * Shuffles the rows round-robin into the given number of partitions. A row's target depends on its position in its
+     * input partition, so recomputation yields the same partitions.
      */
     public Dataset<T> repartition(int partitions) {
         return new Dataset<>(session, dealtOut(CallSites.of("repartition"), partitions));
@@ -371,14 +385,14 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
     }
 
     /**
-     * The rows in the natural order of a key, over all partitions: partition after partition, and within each. Rows with
-     * equal keys keep their order. A null key comes first. The first job on it samples the keys to cut the ranges.
+     * Sorts the rows globally by the natural order of a key, across partitions and within each. The sort is stable, and
+     * null keys come first. The first job on the result samples the keys to choose the range bounds.
      */
     public <K extends Comparable<? super K>> Dataset<T> sortBy(SerializableFunction<? super T, ? extends K> key) {
         return new Dataset<>(session, sorted(checked("sortBy", key), key, false));
     }
 
-    /** {@link #sortBy} in the opposite order: a null key comes last. */
+    /** Sorts like {@link #sortBy} in descending order, with null keys last. */
     public <K extends Comparable<? super K>> Dataset<T> sortByDescending(
             SerializableFunction<? super T, ? extends K> key) {
         return new Dataset<>(session, sorted(checked("sortByDescending", key), key, true));
@@ -392,7 +406,7 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
         return Reductions.plan(session, site, ReduceOperator.Sort.inOrder(isDescending), List.of(side), ranges);
     }
 
-    /** The rows with equal keys next to each other, in as many places as there are tasks for them; nothing is sampled for it. */
+    /** Returns a plan in which rows with equal keys are adjacent. Uses hash partitioning, so it needs no sampling. */
     final PlanNode gathered(CallSite site, SerializableFunction<?, ?> key) {
         Partitioning spread = new Partitioning.Hash(session.shufflePartitions(node));
         return reduce(
@@ -401,14 +415,14 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
                 exchange(site, Projections.untyped(key), SameValue.function(), spread));
     }
 
-    /** The same dataset with a name that plans show. */
+    /** Returns this dataset with a name that appears in plans. */
     public Dataset<T> setName(String name) {
         return new Dataset<>(session, pipe(CallSites.of("setName"), new NameOperator<>(name)));
     }
 
     /**
-     * Says that a function above gives other rows when it is computed again (it draws random numbers, it asks the
-     * clock). What was computed from rows that are lost is then computed again as a whole.
+     * Declares that an upstream function is nondeterministic, for example because it uses random numbers or the clock.
+     * If some of its output is lost, the engine recomputes everything derived from that output in full.
      */
     public Dataset<T> indeterminate() {
         CallSite site = CallSites.of("indeterminate");
@@ -416,7 +430,10 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
         return new Dataset<>(session, new PipeNode(session.newNode(), site, node, same, Determinism.INDETERMINATE));
     }
 
-    /** {@link #persist} at {@link StorageLevel#MEMORY_ONLY}: as objects in memory, and computed again where that is short. */
+    /**
+     * Calls {@link #persist} with {@link StorageLevel#MEMORY_ONLY}: rows are cached as objects in memory, and
+     * partitions that do not fit are recomputed.
+     */
     public Dataset<T> cache() {
         return new Dataset<>(session, persisted(CallSites.of("cache"), StorageLevel.MEMORY_ONLY));
     }
@@ -427,45 +444,48 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
      * (evicted from a level without disk, on a dead executor, in a corrupt file) are recomputed. They are removed by
      * {@link #unpersist}, or when no dataset that could read them is reachable.
      *
-     * <p>Levels that are not {@code _SER} keep the rows themselves: functions must not change rows they were given, nor
-     * give out one object again and again with other content.
+     * <p>Levels that are not {@code _SER} cache the row objects themselves, so functions must neither modify their
+     * input rows nor reuse one mutable object for several output rows.
      *
      * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if {@code persist} returned this dataset for
-     *     another level; with {@link ErrorCode#INVALID_CONFIGURATION} if the level wants memory that there is not
+     *     another level; with {@link ErrorCode#INVALID_CONFIGURATION} if the level needs off-heap memory and none is
+     *     configured
      */
     public Dataset<T> persist(StorageLevel level) {
         return new Dataset<>(session, persisted(CallSites.of("persist"), level));
     }
 
     /**
-     * Removes what is kept of this dataset, and keeps nothing of it any more; later actions compute it anew. Jobs that
-     * read it now go on. Does nothing if this dataset is not persisted.
+     * Removes the cached rows of this dataset and stops caching it, so that later actions recompute it. Running jobs
+     * that read it continue. Does nothing if this dataset is not persisted.
      */
     public void unpersist() {
         session.unpersistDataset(node);
     }
 
     /**
-     * Computes the rows now and writes them to a directory, partition by partition; gives them as they are read from
-     * there. What made them is cut off: it is not computed again, whatever is lost. The directory must not exist; it
-     * stays when the session ends, and is the program's to remove. A job that fails leaves nothing.
+     * Computes the rows now, writes each partition to a directory, and returns a dataset that reads them from there.
+     * The lineage is truncated: no failure causes the input to be recomputed. The directory must not exist. It outlives
+     * the session, so the caller must delete it. A failed job leaves no output.
      */
     public Dataset<T> checkpoint(String directory) {
         return new Dataset<>(session, Checkpoints.reliable(session, node, directory, CallSites.of("checkpoint")));
     }
 
     /**
-     * Computes the rows now and lets the executors keep them, in memory and on their disks; what made them is cut off.
-     * Faster than {@link #checkpoint}, but when an executor dies, what it alone held is gone, and jobs that read it fail.
+     * Computes the rows now, stores them in the executors' memory and on their disks, and truncates the lineage. This
+     * is faster than {@link #checkpoint}, but if an executor dies, partitions that only it stored are lost and jobs
+     * that read them fail.
      */
     public Dataset<T> localCheckpoint() {
         return localCheckpoint(StorageLevel.MEMORY_AND_DISK);
     }
 
     /**
-     * The same at another level, which must have a disk; with two copies one executor may die.
+     * Works like {@link #localCheckpoint()} at the given storage level, which must use disk. A level with two replicas
+     * survives the loss of one executor.
      *
-     * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if the level has no disk
+     * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if the level does not use disk
      */
     public Dataset<T> localCheckpoint(StorageLevel level) {
         return new Dataset<>(session, Checkpoints.local(session, node, level, CallSites.of("localCheckpoint")));
@@ -491,46 +511,47 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
     }
 
     /**
-     * Sets into how many partitions the shuffling operation that made this dataset writes.
+     * Sets the number of output partitions of the shuffle operation that produced this dataset.
      *
-     * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if no shuffling operation made it
+     * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if no shuffle operation produced it
      */
     public Dataset<T> withPartitions(int partitions) {
         return new Dataset<>(session, Reductions.repartitioned(session, node, partitions));
     }
 
-    /** Writes each row's text as a line, one file per partition, with an empty file {@code _SUCCESS} at the end. */
+    /** Writes each row as a line of text, one file per partition, followed by an empty {@code _SUCCESS} file. */
     public void saveAsTextFile(String directory) {
         writeText(directory).save(CallSites.of("saveAsTextFile"));
     }
 
-    /** The same with a say in how it is written. */
+    /** Returns a writer that saves text like {@link #saveAsTextFile}, with options. */
     public TextWriter<T> writeText(String directory) {
         return new TextWriter<>(this, directory);
     }
 
-    /** JSON files in a directory, a row on each line; says then how they are written. */
+    /** Returns a writer that saves the rows to a directory as JSON Lines, one row per line. */
     public JsonWriter<T> writeJson(String directory) {
         return new JsonWriter<>(new FileSave<>(this, directory));
     }
 
     /**
-     * Writes the rows to a directory as the engine's codecs encode them, a file for each partition, for
-     * {@link EngineSession#objectFile} to read. The classes of the rows must be there then, with the same fields.
+     * Writes the rows to a directory in the engine's binary encoding, one file per partition. Reading them with
+     * {@link EngineSession#objectFile} requires the same row classes with the same fields.
      */
     public void saveAsObjectFile(String directory) {
         ObjectFiles.write(this, directory, CallSites.of("saveAsObjectFile"));
     }
 
-    /** Rows for a database; says then how they are written. */
+    /** Returns a writer that saves the rows to a database. */
     public JdbcWriter<T> writeJdbc(ConnectionFactory connections) {
         return new JdbcWriter<>(this, connections);
     }
 
     /**
-     * Messages of a topic of Kafka, a row each; says then how they are written. The module {@code evenkeel-io-kafka} does it.
+     * Returns a writer that sends each row as a message to a Kafka topic. Requires the module
+     * {@code evenkeel-io-kafka}.
      *
-     * @throws EngineException if that is not on the class path
+     * @throws EngineException if that module is not on the class path
      */
     public KafkaWriter<T> writeKafka(String topic) {
         return ServiceLoader.load(KafkaWriters.class, KafkaWriters.class.getClassLoader())
@@ -541,31 +562,31 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
                 .of(this, topic);
     }
 
-    /** CSV files in a directory; says then how they are written. */
+    /** Returns a writer that saves the rows to a directory as CSV files. */
     public CsvWriter<T> writeCsv(String directory) {
         return new CsvWriter<>(this, directory);
     }
 
     /**
-     * Files of a format that is none of the engine's own; this is how modules offer formats. The directory is complete when
-     * it holds {@code _SUCCESS}; a job that fails leaves nothing, and what it would have replaced stays as it was.
+     * Writes the rows in a custom file format; modules use this to add formats. The directory is complete when it
+     * contains {@code _SUCCESS}. A failed job leaves no output and does not change existing data.
      *
-     * @param overwrite whether a directory that is there is replaced, once the job has succeeded
+     * @param overwrite whether to replace an existing directory once the job has succeeded
      */
     public void saveFiles(String directory, RowFormat<T> format, boolean overwrite) {
         saveFiles(directory, format, overwrite, List.of());
     }
 
     /**
-     * The same with columns in the paths of the files.
+     * Writes the rows in a custom file format, with partition columns in the paths.
      *
-     * @param partitionColumns those of rows that are records or maps, which the format leaves out
+     * @param partitionColumns columns of the rows, which must be records or maps; the format omits them from the files
      */
     public void saveFiles(String directory, RowFormat<T> format, boolean overwrite, List<String> partitionColumns) {
         saveFiles(directory, format, partitionColumns, overwrite ? SaveMode.OVERWRITE : SaveMode.ERROR_IF_EXISTS);
     }
 
-    /** The same with any save mode. */
+    /** Writes the rows in a custom file format, with partition columns and any save mode. */
     public void saveFiles(String directory, RowFormat<T> format, List<String> partitionColumns, SaveMode mode) {
         new FileSave<>(this, directory)
                 .withMode(mode)
@@ -574,13 +595,13 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
     }
 
     /**
-     * Runs a job that gives each partition to a writer, which commits what it has written: this is how modules offer outputs that are
-     * no files. They also see to the {@link #positions}.
+     * Runs a job that passes each partition to a writer, which commits its own output. Modules use this to add sinks
+     * other than files, and are also responsible for advancing the {@link #positions}.
      *
-     * @param operation what the user has called, for plans and messages
-     * @param encoder makes of the rows what the writer takes
-     * @param together whether one task writes all, in the order of the partitions
-     * @return what the writer gave for each partition
+     * @param operation the name of the method that the user called, for plans and messages
+     * @param encoder converts rows to the writer's input
+     * @param together whether a single task writes all rows, in partition order
+     * @return the writer's result for each partition
      */
     public <M, R> List<R> writeParts(
             String operation, Operator<T, M> encoder, boolean together, PartitionAction<M, R> writer) {
@@ -591,7 +612,10 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
         return written.answers(site, writer);
     }
 
-    /** What moves on with an output of these rows. */
+    /**
+     * Returns the positions of the incremental sources, such as Kafka offsets, that advance when these rows are
+     * written.
+     */
     public List<SourcePosition> positions() {
         return MovingPositions.of(node).all();
     }
@@ -606,15 +630,15 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
     }
 
     /**
-     * Returns {@link #explain()} for saving these rows as files, which keeps their partitions.
+     * Returns {@link #explain()} for saving these rows as files, which preserves their partitions.
      *
-     * @param partitionColumns the columns in the paths of the files, which cost a shuffle; empty for none
+     * @param partitionColumns the partition columns of the output, which require a shuffle; empty for none
      */
     public String explainSave(List<String> partitionColumns) {
         return new FileSave<>(this, "").withPartitionColumns(partitionColumns).explain();
     }
 
-    /** How many partitions the rows lie in. */
+    /** Returns the number of partitions. */
     public int numPartitions() {
         return node.partitions();
     }
@@ -655,7 +679,7 @@ public sealed class Dataset<T> extends DatasetActions<T> permits KeyedRows {
         return new PipeNode(session.newNode(), site, node, operator, Determinism.DETERMINATE);
     }
 
-    /** An operator whose rows depend on the order of those it gets. */
+    /** Appends an operator whose output depends on the order of its input. */
     final PlanNode pipeInOrder(CallSite site, Operator<?, ?> operator) {
         Determinism promise =
                 node.determinism() == Determinism.DETERMINATE ? Determinism.DETERMINATE : Determinism.INDETERMINATE;

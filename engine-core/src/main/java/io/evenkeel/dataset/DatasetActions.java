@@ -39,13 +39,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What can be asked of rows: each of these methods runs a job and waits for it, unless it says otherwise. Interrupting the
- * caller cancels the job. Functions may throw; what they throw fails the job, with their own stack first. Immutable and
- * thread-safe.
+ * The actions of a dataset. Each method runs a job and waits for it, unless it states otherwise. Interrupting the
+ * calling thread cancels the job. An exception from a user function fails the job, and its stack trace is reported
+ * first. Immutable and thread-safe.
  *
- * <p>Longer than most files, since it has every action.
+ * <p>This file is long because it declares every action.
  *
- * @param <T> the rows
+ * @param <T> the row type
  */
 public abstract sealed class DatasetActions<T> permits Dataset {
 
@@ -63,14 +63,14 @@ public abstract sealed class DatasetActions<T> permits Dataset {
         return site;
     }
 
-    /** What the partitions answer, in their order. */
+    /** Returns the result of each partition, in partition order. */
     final <R> List<R> answers(CallSite site, PartitionAction<T, R> action) {
         TreeMap<PartitionIndex, R> parts = new TreeMap<>();
         session.run(node, action, site, parts::put);
         return new ArrayList<>(parts.values());
     }
 
-    /** What the partitions answer in lists, put together. */
+    /** Returns the concatenation of the lists that the partitions return. */
     final <R> List<R> answersOf(CallSite site, PartitionAction<T, List<R>> action) {
         return Results.toList(site, answers(site, action));
     }
@@ -82,10 +82,10 @@ public abstract sealed class DatasetActions<T> permits Dataset {
     }
 
     /**
-     * All rows, in the order of partitions. They must fit into the driver's memory.
+     * Returns all rows in partition order. They must fit in the driver's memory.
      *
-     * @throws EngineException with {@link ErrorCode#RESULT_TOO_LARGE} if they don't fit into the heap, or have more
-     *     bytes, encoded, than {@code evenkeel.driver.maxResultSize} (1 GB) allows
+     * @throws EngineException with {@link ErrorCode#RESULT_TOO_LARGE} if they do not fit in the heap, or their encoded
+     *     size exceeds {@code evenkeel.driver.maxResultSize} (1 GB by default)
      */
     public List<T> collect() {
         return collect(CallSites.of("collect"));
@@ -95,22 +95,22 @@ public abstract sealed class DatasetActions<T> permits Dataset {
         return answersOf(site, Actions.<T>collect());
     }
 
-    /** {@link #collect}, without waiting. Cancelling the future cancels the job. */
+    /** Runs {@link #collect} asynchronously. Cancelling the future cancels the job. */
     public CompletableFuture<List<T>> collectAsync() {
         CallSite site = CallSites.of("collectAsync");
         return session.start(site, () -> collect(site));
     }
 
     /**
-     * All rows, in the order of partitions; one partition at a time is computed, by a job of its own, and held in memory.
-     * Nothing is computed until the stream is read.
+     * Returns a lazy stream of all rows in partition order. Nothing is computed until the stream is read. Then a
+     * separate job computes each partition, and one partition at a time is held in memory.
      */
     public Stream<T> stream() {
         CallSite site = CallSites.of("stream");
         return IntStream.range(0, node.partitions()).boxed().flatMap(partition -> part(site, partition).stream());
     }
 
-    /** {@link #stream} as an iterator. */
+    /** Returns the rows of {@link #stream} as an iterator. */
     public Iterator<T> toLocalIterator() {
         CallSite site = CallSites.of("toLocalIterator");
         return IntStream.range(0, node.partitions())
@@ -130,7 +130,7 @@ public abstract sealed class DatasetActions<T> permits Dataset {
         return Results.toList(site, parts);
     }
 
-    /** How many rows there are. */
+    /** Returns the number of rows. */
     public long count() {
         return count(CallSites.of("count"));
     }
@@ -141,31 +141,33 @@ public abstract sealed class DatasetActions<T> permits Dataset {
         return sum.get();
     }
 
-    /** {@link #count}, without waiting. Cancelling the future cancels the job. */
+    /** Runs {@link #count} asynchronously. Cancelling the future cancels the job. */
     public CompletableFuture<Long> countAsync() {
         CallSite site = CallSites.of("countAsync");
         return session.start(site, () -> count(site));
     }
 
-    /** How many rows there are, as far as it is known after so long; what is not done by then is cancelled. */
+    /** Returns an estimate of the row count within a timeout. Tasks that have not finished by then are cancelled. */
     public ApproximateCount countApprox(Duration most) {
         CallSite site = CallSites.of("countApprox");
         return PartialCount.of(session, node, site, most);
     }
 
-    /** About how many different rows there are, compared as keys are; see {@link Aggregators#approxCountDistinct}. */
+    /**
+     * Returns the approximate number of distinct rows, compared like keys; see {@link Aggregators#approxCountDistinct}.
+     */
     public long countApproxDistinct() {
         return summarize(CallSites.of("countApproxDistinct"), Aggregators.<T>approxCountDistinct())
                 .orElse(0L);
     }
 
-    /** How often each row stands here; the different rows must fit into the driver's memory. */
+    /** Returns the number of occurrences of each distinct row. The distinct rows must fit in the driver's memory. */
     public abstract Map<T, Long> countByValue();
 
     /**
-     * The first row, in the order of partitions.
+     * Returns the first row in partition order.
      *
-     * @throws NoSuchElementException if there is none
+     * @throws NoSuchElementException if the dataset is empty
      */
     public T first() {
         CallSite site = CallSites.of("first");
@@ -176,20 +178,20 @@ public abstract sealed class DatasetActions<T> permits Dataset {
         return rows.get(0);
     }
 
-    /** Whether there are no rows. Computes few partitions first and more only when needed. */
+    /** Returns whether the dataset has no rows. Computes a few partitions first, and more only if needed. */
     public boolean isEmpty() {
         return take(CallSites.of("isEmpty"), 1).isEmpty();
     }
 
     /**
-     * The first rows, in the order of partitions, or all if they are fewer. Computes few partitions first and more only
-     * when needed.
+     * Returns the first {@code rows} rows in partition order, or all rows if there are fewer. Computes a few partitions
+     * first, and more only if needed.
      */
     public List<T> take(int rows) {
         return take(CallSites.of("take"), rows);
     }
 
-    /** {@link #take}, without waiting. Cancelling the future cancels the job. */
+    /** Runs {@link #take} asynchronously. Cancelling the future cancels the job. */
     public CompletableFuture<List<T>> takeAsync(int rows) {
         CallSite site = CallSites.of("takeAsync");
         return session.start(site, () -> take(site, rows));
@@ -219,35 +221,41 @@ public abstract sealed class DatasetActions<T> permits Dataset {
         return Results.toList(site, taken);
     }
 
-    /** The smallest rows in an order, smallest first; of equal ones any. */
+    /** Returns the smallest rows by a comparator, in ascending order. Ties are broken arbitrarily. */
     public List<T> takeOrdered(int rows, SerializableComparator<? super T> order) {
         return smallest(checked("takeOrdered", order), rows, order);
     }
 
-    /** The rows with the smallest values of a field, smallest first. Example: {@code cities.takeOrdered(3, City::people)}. */
+    /**
+     * Returns the rows with the smallest values of a field, in ascending order. Example:
+     * {@code cities.takeOrdered(3, City::people)}.
+     */
     public <C extends Comparable<? super C>> List<T> takeOrdered(
             int rows, SerializableFunction<? super T, ? extends C> field) {
         return this.<C>smallestBy(checked("takeOrdered", field), rows, field, false);
     }
 
-    /** The same in an order of the JDK's, such as {@code Comparator.naturalOrder()}. */
+    /** Returns the smallest rows by a serializable JDK comparator, such as {@code Comparator.naturalOrder()}. */
     public List<T> takeOrdered(int rows, Comparator<? super T> order) {
         CallSite site = CallSites.of("takeOrdered");
         return smallest(site, rows, GivenOrder.<T>of(site, order));
     }
 
-    /** The largest rows in an order, largest first; of equal ones any. */
+    /** Returns the largest rows by a comparator, in descending order. Ties are broken arbitrarily. */
     public List<T> top(int rows, SerializableComparator<? super T> order) {
         CallSite site = checked("top", order);
         return smallest(site, rows, (left, right) -> order.compare(right, left));
     }
 
-    /** The rows with the largest values of a field, largest first. Example: {@code cities.top(3, City::people)}. */
+    /**
+     * Returns the rows with the largest values of a field, in descending order. Example:
+     * {@code cities.top(3, City::people)}.
+     */
     public <C extends Comparable<? super C>> List<T> top(int rows, SerializableFunction<? super T, ? extends C> field) {
         return this.<C>smallestBy(checked("top", field), rows, field, true);
     }
 
-    /** The same in an order of the JDK's, such as {@code Comparator.naturalOrder()}. */
+    /** Returns the largest rows by a serializable JDK comparator, such as {@code Comparator.naturalOrder()}. */
     public List<T> top(int rows, Comparator<? super T> order) {
         CallSite site = CallSites.of("top");
         return smallest(site, rows, GivenOrder.<T>of(site, order).reversed());
@@ -280,8 +288,9 @@ public abstract sealed class DatasetActions<T> permits Dataset {
     }
 
     /**
-     * So many rows drawn at random, in random order; without replacement at most all. The same for the same seed as
-     * {@link Dataset#sample} has it. The rows must fit into the driver's memory, and as many into that of each task.
+     * Returns a random sample of {@code rows} rows in random order; without replacement, at most all rows. The seed
+     * makes the sample reproducible, as in {@link Dataset#sample}. That many rows must fit in the memory of the driver
+     * and of each task.
      */
     public List<T> takeSample(boolean withReplacement, int rows, long seed) {
         CallSite site = CallSites.of("takeSample");
@@ -297,53 +306,55 @@ public abstract sealed class DatasetActions<T> permits Dataset {
         return first;
     }
 
-    /** The smallest row in an order; none where there are no rows. */
+    /** Returns the smallest row by a comparator, or empty if there are no rows. */
     public Optional<T> min(SerializableComparator<? super T> order) {
         return smallest(checked("min", order), 1, order).stream().findFirst();
     }
 
-    /** The row with the smallest value of a field; none where there are no rows. */
+    /** Returns the row with the smallest value of a field, or empty if there are no rows. */
     public <C extends Comparable<? super C>> Optional<T> min(SerializableFunction<? super T, ? extends C> field) {
         CallSite site = checked("min", field);
         return this.<C>smallestBy(site, 1, field, false).stream().findFirst();
     }
 
-    /** The same in an order of the JDK's. */
+    /** Returns the smallest row by a serializable JDK comparator, or empty if there are no rows. */
     public Optional<T> min(Comparator<? super T> order) {
         CallSite site = CallSites.of("min");
         return smallest(site, 1, GivenOrder.<T>of(site, order)).stream().findFirst();
     }
 
-    /** The row with the largest value of a field; none where there are no rows. */
+    /** Returns the row with the largest value of a field, or empty if there are no rows. */
     public <C extends Comparable<? super C>> Optional<T> max(SerializableFunction<? super T, ? extends C> field) {
         CallSite site = checked("max", field);
         return this.<C>smallestBy(site, 1, field, true).stream().findFirst();
     }
 
-    /** The same in an order of the JDK's. */
+    /** Returns the largest row by a serializable JDK comparator, or empty if there are no rows. */
     public Optional<T> max(Comparator<? super T> order) {
         CallSite site = CallSites.of("max");
         return smallest(site, 1, GivenOrder.<T>of(site, order).reversed()).stream()
                 .findFirst();
     }
 
-    /** The largest row in an order; none where there are no rows. */
+    /** Returns the largest row by a comparator, or empty if there are no rows. */
     public Optional<T> max(SerializableComparator<? super T> order) {
         CallSite site = checked("max", order);
         return smallest(site, 1, (left, right) -> order.compare(right, left)).stream()
                 .findFirst();
     }
 
-    /** All rows combined two by two; none where there are none. The function must be associative. */
+    /** Reduces the rows with an associative function. Returns empty if there are no rows. */
     public Optional<T> reduce(SerializableBiFunction<T, T, T> function) {
         CallSite site = checked("reduce", function);
         return DriverFunctions.reduce(site, answersOf(site, Actions.reduce(function)), function);
     }
 
-    /** {@link #reduce} where what the partitions give is first combined by tasks, so that the driver has less to do. */
+    /** Works like {@link #reduce}, but tasks merge the partial results first, which reduces the load on the driver. */
     public abstract Optional<T> treeReduce(SerializableBiFunction<T, T, T> function);
 
-    /** All rows combined with a first value, which is taken in once. The function must be associative. */
+    /**
+     * Reduces the rows with an associative function and an initial value. The initial value is applied exactly once.
+     */
     public T fold(T zero, SerializableBiFunction<T, T, T> function) {
         CallSite site = checked("fold", function);
         Optional<T> reduced = DriverFunctions.reduce(site, answersOf(site, Actions.reduce(function)), function);
@@ -351,11 +362,11 @@ public abstract sealed class DatasetActions<T> permits Dataset {
     }
 
     /**
-     * All rows combined to something else.
+     * Aggregates the rows into a value that may have another type.
      *
-     * @param zero gives the value of no rows; asked once for each partition
-     * @param add takes in one row more; may change and give back its first argument
-     * @param merge takes in what another partition gave; associative
+     * @param zero supplies the initial value; called once for each partition
+     * @param add adds one row; may modify and return its first argument
+     * @param merge merges the results of two partitions; must be associative
      */
     public <A> A aggregate(
             SerializableSupplier<A> zero,
@@ -366,13 +377,15 @@ public abstract sealed class DatasetActions<T> permits Dataset {
                 .orElseThrow();
     }
 
-    /** {@link #aggregate} where what the partitions give is first merged by tasks, so that the driver has less to do. */
+    /**
+     * Works like {@link #aggregate}, but tasks merge the partial results first, which reduces the load on the driver.
+     */
     public abstract <A> A treeAggregate(
             SerializableSupplier<A> zero,
             SerializableBiFunction<A, ? super T, A> add,
             SerializableBiFunction<A, A, A> merge);
 
-    /** What an aggregator makes of all rows; none where there are none. */
+    /** Returns the result of an aggregator over all rows, or empty if there are no rows. */
     public <R> Optional<R> summarize(Aggregator<? super T, R> aggregator) {
         return summarize(checked("summarize", aggregator), aggregator);
     }
@@ -385,23 +398,23 @@ public abstract sealed class DatasetActions<T> permits Dataset {
                 .map(combined -> (R) DriverFunctions.apply(site, aggregator.finish(), combined));
     }
 
-    /** Gives every row to a function, on the executors. It may see a row more than once, when a task is tried again. */
+    /** Calls a function for each row, on the executors. A row may be passed more than once if a task is retried. */
     public void foreach(SerializableConsumer<? super T> function) {
         answers(checked("foreach", function), Actions.forEach(function));
     }
 
-    /** {@link #foreach}, without waiting. Cancelling the future cancels the job. */
+    /** Runs {@link #foreach} asynchronously. Cancelling the future cancels the job. */
     public CompletableFuture<Void> foreachAsync(SerializableConsumer<? super T> function) {
         CallSite site = checked("foreachAsync", function);
         return start(site, Actions.forEach(function));
     }
 
-    /** Gives the rows of every partition to a function, on the executors; it need not read them all. */
+    /** Calls a function with an iterator over each partition, on the executors. It need not consume all rows. */
     public void foreachPartition(SerializableConsumer<? super Iterator<T>> function) {
         answers(checked("foreachPartition", function), Actions.forEachPartition(function));
     }
 
-    /** {@link #foreachPartition}, without waiting. Cancelling the future cancels the job. */
+    /** Runs {@link #foreachPartition} asynchronously. Cancelling the future cancels the job. */
     public CompletableFuture<Void> foreachPartitionAsync(SerializableConsumer<? super Iterator<T>> function) {
         CallSite site = checked("foreachPartitionAsync", function);
         return start(site, Actions.forEachPartition(function));
@@ -416,10 +429,11 @@ public abstract sealed class DatasetActions<T> permits Dataset {
     }
 
     /**
-     * How a number of each row is spread over so many ranges of equal width, from the least to the largest; over one where
-     * these are equal.
+     * Returns a histogram of a numeric field with {@code ranges} buckets of equal width between its minimum and
+     * maximum. If these are equal, there is one bucket.
      *
-     * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if there are no rows, or a number is infinite or NaN
+     * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if there are no rows, or a number is infinite or
+     *     NaN
      */
     public Histogram histogram(SerializableToDoubleFunction<? super T> number, int ranges) {
         CallSite site = checked("histogram", number);
@@ -453,8 +467,8 @@ public abstract sealed class DatasetActions<T> permits Dataset {
     }
 
     /**
-     * How a number of each row is spread over ranges with these bounds, in ascending order; others are not counted. NaN is
-     * above all numbers: it is counted where it is the last bound.
+     * Returns a histogram of a numeric field with the given bucket bounds, which must be ascending. Values outside the
+     * bounds are not counted. NaN sorts above all numbers, and is counted only if it is the last bound.
      */
     public Histogram histogramWithin(SerializableToDoubleFunction<? super T> number, double... bounds) {
         CallSite site = checked("histogramWithin", number);
@@ -477,16 +491,16 @@ public abstract sealed class DatasetActions<T> permits Dataset {
                 Arrays.stream(counts).boxed().toList());
     }
 
-    /** Count, mean, variance, least and largest of a number of each row, in one pass. */
+    /** Returns the count, mean, variance, minimum and maximum of a numeric field, computed in one pass. */
     public Statistics stats(SerializableToDoubleFunction<? super T> number) {
         return summarize(checked("stats", number), Aggregators.<T>statistics(number))
                 .orElse(Statistics.ofNothing());
     }
 
     /**
-     * About the numbers that stand at these shares of the sorted numbers of rows; see {@link Aggregators#quantiles}.
+     * Returns approximate quantiles of a numeric field; see {@link Aggregators#quantiles}.
      *
-     * @return one for each share; none where there are no rows
+     * @return one value for each of {@code shares}, or an empty array if there are no rows
      */
     public double[] quantiles(SerializableToDoubleFunction<? super T> number, double... shares) {
         return summarize(checked("quantiles", number), Aggregators.<T>quantiles(number, shares))

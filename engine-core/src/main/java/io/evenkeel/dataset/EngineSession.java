@@ -63,9 +63,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way in: makes datasets and runs jobs on them, until it is closed.
+ * The entry point of the engine. A session creates datasets and runs their jobs until it is closed.
  *
- * <p>Thread-safe: jobs may be run from several threads at a time.
+ * <p>Thread-safe: several threads may run jobs concurrently.
  */
 public final class EngineSession implements AutoCloseable {
 
@@ -82,10 +82,10 @@ public final class EngineSession implements AutoCloseable {
     private final @Nullable ShownLog shown;
     private final KeptDatasets kept;
     private final Materializations materializations = new Materializations(this);
-    /** Tells what belongs to this session from what belongs to others in functions, which may have hold of both. */
+    /** Distinguishes this session's accumulators and broadcasts from those of other sessions in the same function. */
     private final long token = ThreadLocalRandom.current().nextLong();
 
-    /** These counters only make numbers that are there once; nothing else is read by them. */
+    /** These counters only generate unique ids; they do not guard other state. */
     private final AtomicInteger nextNode = new AtomicInteger();
 
     private final AtomicInteger nextAccumulator = new AtomicInteger();
@@ -118,56 +118,58 @@ public final class EngineSession implements AutoCloseable {
         this.codecs = new CodecRegistry(applicationLoader, CodecSettings.from(configuration));
     }
 
-    /** Starts to describe a session; what is not said comes from the launcher, then from defaults. */
+    /** Returns a session builder. Settings that it does not set come from the launcher, and then from the defaults. */
     public static SessionBuilder builder() {
         return new SessionBuilder();
     }
 
-    /** The lines of text files: a file, a directory, a glob, or several of these separated by commas. */
+    /** Returns the lines of text files. The path is a file, a directory, a glob, or a comma-separated list of these. */
     public Dataset<String> textFile(String path) {
         return text(path).lines(CallSites.of("textFile"));
     }
 
-    /** The same with a say in how the text is read. */
+    /** Returns a reader that reads text like {@link #textFile}, with options. */
     public TextReader text(String path) {
         SparkResultSettings.check(configuration, Use.READ_FILES, Use.READ_TEXT);
         runner.refreshStoreSettings();
         return new TextReader(this, path);
     }
 
-    /** CSV files, named as text files are; says then how they are read. */
+    /** Returns a reader for CSV files. The path has the same syntax as in {@link #textFile}. */
     public CsvReader csv(String path) {
         SparkResultSettings.check(configuration, Use.READ_FILES);
         runner.refreshStoreSettings();
         return new CsvReader(this, path);
     }
 
-    /** Files with JSON objects, one on each line, named as text files are; says then how they are read. */
+    /** Returns a reader for JSON files, such as JSON Lines. The path has the same syntax as in {@link #textFile}. */
     public JsonReader json(String path) {
         SparkResultSettings.check(configuration, Use.READ_FILES);
         runner.refreshStoreSettings();
         return new JsonReader(this, path);
     }
 
-    /** Files as they are, named as text files are: whole, or as records of fixed length. */
+    /**
+     * Returns a reader for whole files or fixed-length records. The path has the same syntax as in {@link #textFile}.
+     */
     public BinaryReader binary(String path) {
         SparkResultSettings.check(configuration, Use.READ_FILES);
         runner.refreshStoreSettings();
         return new BinaryReader(this, path);
     }
 
-    /** The rows that {@link Dataset#saveAsObjectFile} wrote to a directory, partition by partition. */
+    /** Returns the rows that {@link Dataset#saveAsObjectFile} wrote to a directory, in the same partitions. */
     public <T> Dataset<T> objectFile(String directory) {
         runner.refreshStoreSettings();
         return source(ObjectFiles.<T>read(directory), CallSites.of("objectFile"));
     }
 
-    /** The rows of a query of a database; says then how they are read. */
+    /** Returns a reader for the result of a database query. */
     public JdbcReader jdbc(ConnectionFactory connections, String query) {
         return new JdbcReader(this, connections, query);
     }
 
-    /** The pairs that {@link KeyedDataset#saveBucketed} wrote to a directory, bucket by bucket. */
+    /** Returns the pairs that {@link KeyedDataset#saveBucketed} wrote to a directory, one partition per bucket. */
     public <K, V> KeyedDataset<K, V> readBucketed(String directory) {
         runner.refreshStoreSettings();
         CallSite site = CallSites.of("readBucketed");
@@ -175,26 +177,26 @@ public final class EngineSession implements AutoCloseable {
                 this, source(CheckpointSource.ofDirectory(directory).asBuckets(), site).node);
     }
 
-    /** The rows of a collection, as they are now. */
+    /** Returns a dataset with a snapshot of a collection's elements, like Spark's {@code parallelize}. */
     public <T> Dataset<T> of(Collection<? extends T> rows) {
         CallSite site = CallSites.of("of");
         return source(CollectionSource.of(rows, Math.max(1, Math.min(rows.size(), defaultPartitions())), codecs), site);
     }
 
-    /** The numbers from {@code start} to below {@code end}. */
+    /** Returns the numbers from {@code start} (inclusive) to {@code end} (exclusive). */
     public Dataset<Long> range(long start, long end) {
         CallSite site = CallSites.of("range");
         return source(new RangeSource(start, end, defaultPartitions()), site);
     }
 
-    /** The rows of a source that is none of the engine's own; this is how modules offer formats. */
+    /** Returns the rows of a custom source. Modules use this to add formats. */
     public <T> Dataset<T> read(RowSource<T> source) {
         CallSite site = CallSites.of("read");
         ClosureCheck.check(source, site);
         return source(source, site);
     }
 
-    /** Any source of rows. */
+    /** Returns the rows of any source. */
     <T> Dataset<T> source(RowSource<T> source, CallSite site) {
         return new Dataset<>(this, new SourceNode(newNode(), site, source));
     }
@@ -203,36 +205,36 @@ public final class EngineSession implements AutoCloseable {
         return new AccumulatorId(token, nextAccumulator.getAndIncrement());
     }
 
-    /** A number that functions in tasks add to; starts at zero. */
+    /** Creates a {@code long} accumulator that starts at zero. */
     public LongAccumulator longAccumulator(String name) {
         return new LongAccumulator(newAccumulator(), name);
     }
 
-    /** A floating-point number that functions in tasks add to; starts at zero. */
+    /** Creates a {@code double} accumulator that starts at zero. */
     public DoubleAccumulator doubleAccumulator(String name) {
         return new DoubleAccumulator(newAccumulator(), name);
     }
 
-    /** A list that functions in tasks add to, of at most a million elements. */
+    /** Creates a list accumulator that holds at most a million elements. */
     public <T> CollectionAccumulator<T> collectionAccumulator(String name) {
         return collectionAccumulator(name, 1_000_000);
     }
 
     /**
-     * A list that functions in tasks add to.
+     * Creates a list accumulator.
      *
-     * @param limit how many elements it may have: it is held in memory
+     * @param limit the maximum number of elements, which are all held in memory
      */
     public <T> CollectionAccumulator<T> collectionAccumulator(String name, int limit) {
         return new CollectionAccumulator<>(newAccumulator(), name, limit);
     }
 
     /**
-     * A value that functions in tasks change by functions of the program's own.
+     * Creates an accumulator with user-defined add and merge functions.
      *
-     * @param zero the value of nothing added; it must not be changed
-     * @param add gives the value with another thing added
-     * @param merge gives the value of two; must be associative and commutative
+     * @param zero the initial value, which must not be modified
+     * @param add adds one input to a value
+     * @param merge merges two values; must be associative and commutative
      */
     public <A, R> CustomAccumulator<A, R> accumulator(
             String name, R zero, SerializableBiFunction<R, A, R> add, SerializableBiFunction<R, R, R> merge) {
@@ -242,10 +244,11 @@ public final class EngineSession implements AutoCloseable {
     }
 
     /**
-     * A value for functions in tasks to read: they capture the handle, and each executor fetches the value once. For what
-     * is larger than a few hundred kilobytes and needed by many tasks; it must not be changed.
+     * Creates a broadcast variable. Functions capture the returned handle, and each executor fetches the value once.
+     * Use it for values that many tasks need and that are larger than a few hundred kilobytes. The value must not be
+     * modified.
      *
-     * @throws EngineException if a codec can't take the value, or it is larger than {@code evenkeel.broadcast.maxSize}
+     * @throws EngineException if no codec can serialize the value, or it exceeds {@code evenkeel.broadcast.maxSize}
      */
     public <T> Broadcast<T> broadcast(T value) {
         CallSite site = CallSites.of("broadcast");
@@ -258,7 +261,7 @@ public final class EngineSession implements AutoCloseable {
         return handle;
     }
 
-    /** Tells a listener of everything that happens from now on. */
+    /** Registers a listener for all subsequent events. */
     public void addListener(EventListener listener) {
         events.add(listener);
     }
@@ -267,29 +270,31 @@ public final class EngineSession implements AutoCloseable {
         events.remove(listener);
     }
 
-    /** Cancels all jobs that run now; they fail with {@link ErrorCode#JOB_CANCELLED} and this reason. */
+    /** Cancels all running jobs. They fail with {@link ErrorCode#JOB_CANCELLED} and the given reason. */
     public void cancelJobs(String reason) {
         runner.cancelJobs(reason);
     }
 
-    /** What is kept now of the datasets that are persisted. */
+    /** Returns the current storage status of each persisted dataset. */
     public List<StoredDataset> storage() {
         requireOpen();
         releaseWhatHasGone();
         return kept.list();
     }
 
-    /** Where browsers of this machine can watch the session; empty unless {@code evenkeel.ui.enabled} is set. */
+    /**
+     * Returns the address of the session's web UI on this machine, or empty unless {@code evenkeel.ui.enabled} is set.
+     */
     public Optional<URI> livePage() {
         return Optional.ofNullable(shown).map(open -> open.page().address());
     }
 
-    /** What was set. */
+    /** Returns the settings of this session. */
     public Configuration configuration() {
         return configuration;
     }
 
-    /** Cancels what runs and removes everything the session made. Idempotent. */
+    /** Cancels running jobs and releases all resources and temporary data of the session. Idempotent. */
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
@@ -311,7 +316,7 @@ public final class EngineSession implements AutoCloseable {
         return new NodeId(nextNode.getAndIncrement());
     }
 
-    /** An exchange of the session's own; its shuffle is released when nobody can reach the exchange any more. */
+    /** Creates an exchange. Its shuffle data is released when the exchange becomes unreachable. */
     ExchangeNode exchange(
             CallSite site,
             PlanNode input,
@@ -347,7 +352,9 @@ public final class EngineSession implements AutoCloseable {
         return node;
     }
 
-    /** Returns a {@link #cache} whose input is optimized by the first job, and so reads what is persisted until then. */
+    /**
+     * Returns a {@link #cache} whose input is optimized by the first job, and so reads what is persisted until then.
+     */
     CacheNode lazyCache(CallSite site, PlanNode input, StorageLevel level) {
         releaseWhatHasGone();
         CacheNode node = new CacheNode(newNode(), site, input, level, CacheNode.Kind.TEMPORARY);
@@ -424,7 +431,7 @@ public final class EngineSession implements AutoCloseable {
         broadcasts.drain(id -> runner.destroyBroadcast(id, "the engine, since the program held it no more"));
     }
 
-    /** What rewrites skewed operations. */
+    /** Returns the strategies that rewrite skewed operations. */
     SkewStrategies strategies(CallSite site) {
         SkewStrategies found = strategies;
         if (found == null) {
@@ -448,24 +455,25 @@ public final class EngineSession implements AutoCloseable {
     }
 
     /**
-     * Runs jobs as those of a pool: jobs that run at the same time in other threads have pools of their own, and each gets its share
-     * of the slots. It takes {@code evenkeel.scheduler.mode=FAIR}.
+     * Runs jobs in a fair scheduler pool. Concurrent jobs of other threads can use other pools, and each pool gets its
+     * share of the task slots. Requires {@code evenkeel.scheduler.mode=FAIR}.
      *
-     * @param pool any name; {@link SessionBuilder#pool} and the file {@code evenkeel.scheduler.allocation.file} describe pools
-     * @param jobs calls actions
+     * @param pool any name; {@link SessionBuilder#pool} and the file {@code evenkeel.scheduler.allocation.file}
+     *     configure pools
+     * @param jobs the code that calls the actions
      */
     public <T> T inPool(String pool, Supplier<T> jobs) {
         requireOpen();
         return runner.inPool(pool, jobs);
     }
 
-    /** How many partitions a source without a better reason gets. */
+    /** Returns the default number of partitions of a source: the configured parallelism, or twice the task slots. */
     public int defaultPartitions() {
         runner.refreshStoreSettings(); // readers of other modules start here
         return settings.defaultParallelism() > 0 ? settings.defaultParallelism() : 2 * runner.slots();
     }
 
-    /** How many partitions a shuffle of these inputs gets when the user does not say. */
+    /** Returns the default number of partitions for a shuffle of these inputs. */
     int shufflePartitions(PlanNode... inputs) {
         if (settings.defaultParallelism() > 0) {
             return settings.defaultParallelism();

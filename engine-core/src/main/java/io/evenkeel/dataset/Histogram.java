@@ -3,10 +3,11 @@ package io.evenkeel.dataset;
 import java.util.List;
 
 /**
- * How many numbers lie in each of several ranges. Immutable.
+ * The number of values in each of several adjacent buckets. Immutable.
  *
- * @param bounds the ends of the ranges, in ascending order, one more than there are ranges
- * @param counts how many numbers are at least a range's lower and below its upper end; in the last range the upper end counts too
+ * @param bounds the bucket bounds in ascending order, one more than there are buckets
+ * @param counts the number of values in each bucket; a bucket includes its lower bound and excludes its upper bound,
+ *     except that the last bucket includes both
  */
 public record Histogram(List<Double> bounds, List<Long> counts) {
 

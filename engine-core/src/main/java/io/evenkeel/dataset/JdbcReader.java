@@ -12,10 +12,11 @@ import java.time.ZoneId;
 import java.util.Map;
 
 /**
- * Says how the rows of a query are read; ends with {@link #records} or {@link #maps}. Immutable: each call gives a new one.
+ * Reads the result of a database query. Set options, then call {@link #records} or {@link #maps}. Immutable: each
+ * option returns a new reader.
  *
- * <p>Each partition runs the query over a connection of its own, when a job needs it and as often as one does. A table that
- * changes in between gives other rows, so the rows count as {@link Dataset#indeterminate}.
+ * <p>Each partition runs the query on its own connection, every time a job computes it. The table may change between
+ * these runs, so the dataset is {@link Dataset#indeterminate}.
  */
 public final class JdbcReader {
 
@@ -47,61 +48,64 @@ public final class JdbcReader {
     }
 
     /**
-     * Reads ranges of a column side by side; unless said one partition reads all rows. Rows outside of the two values are
-     * read too, by the first and the last partition, and those in which the column is null by the first.
+     * Partitions the query by ranges of a column, which are read in parallel. By default one partition reads all rows.
+     * The bounds do not filter: the first and last partitions also read the rows outside them, and the first reads the
+     * rows in which the column is null.
      *
-     * @param column a column of numbers that the query gives, best one with an index
-     * @param lower about the least value
-     * @param upper about the greatest one
+     * @param column a numeric column of the query's result, preferably indexed
+     * @param lower the approximate minimum of the column
+     * @param upper the approximate maximum of the column
      */
     public JdbcReader cut(String column, long lower, long upper, int partitions) {
         return with(choices.withCut(QueryCut.of(column, lower, upper, partitions)));
     }
 
-    /** The same for a column of dates, or of times without a time zone. */
+    /** Partitions the query by ranges of a date column, or of a timestamp column without a time zone. */
     public JdbcReader cut(String column, LocalDate lower, LocalDate upper, int partitions) {
         return with(choices.withCut(QueryCut.of(column, lower, upper, partitions)));
     }
 
-    /** The same for a column of times without a time zone. */
+    /** Partitions the query by ranges of a timestamp column without a time zone. */
     public JdbcReader cut(String column, LocalDateTime lower, LocalDateTime upper, int partitions) {
         return with(choices.withCut(QueryCut.of(column, lower, upper, partitions)));
     }
 
-    /** The same for a column of times with a time zone. */
+    /** Partitions the query by ranges of a timestamp column with a time zone. */
     public JdbcReader cut(String column, Instant lower, Instant upper, int partitions) {
         return with(choices.withCut(QueryCut.of(column, lower, upper, partitions)));
     }
 
     /**
-     * The time zone for times where only the component or only the column has one. Unless said, what stands in a column
-     * without a time zone is a time in UTC for a component such as {@link Instant}, and a {@link LocalDateTime} is the time
-     * in the program's time zone of what stands in a column with one.
+     * Sets the time zone used when only one of a property and its column has a time zone. The default is
+     * {@code evenkeel.session.timeZone}. If neither is set, a column without a time zone is read as UTC into a property
+     * such as {@link Instant}, and a column with one is read into a {@link LocalDateTime} in the JVM's default time
+     * zone.
      */
     public JdbcReader zone(ZoneId zone) {
         return with(new Choices(choices.cut(), Zones.of(zone), choices.withJavaTime()));
     }
 
     /**
-     * Reads dates and times in {@link #maps} as {@code java.time} values. Unless said, they are what the driver gives, most
-     * often those of {@code java.sql}, and one that these can't hold fails the job: {@link java.sql.Timestamp} has no times
-     * that daylight saving leaves out where the program runs.
+     * Makes {@link #maps} return dates and times as {@code java.time} values. By default they have the JDBC driver's
+     * types, usually those of {@code java.sql}, and a value that these cannot represent fails the job. For example,
+     * {@link java.sql.Timestamp} cannot represent a time in a daylight saving gap of the JVM's time zone.
      */
     public JdbcReader javaTime() {
         return with(new Choices(choices.cut(), choices.zones(), true));
     }
 
     /**
-     * The rows as records of a class: each component from the column of its name; case, blanks and punctuation
-     * don't matter, and {@link io.evenkeel.record.ColumnName} gives another name. Components
-     * may be what CSV knows, byte arrays, {@link java.time.ZonedDateTime} and an {@link java.util.Optional} of these.
+     * Returns the rows as instances of a row class. Properties are matched to columns by name, ignoring case, spaces
+     * and punctuation; {@link io.evenkeel.record.ColumnName} overrides the name. Properties may be scalars (including
+     * byte arrays and {@link java.time.ZonedDateTime}), an {@link java.util.Optional} of a scalar, or lists and arrays
+     * for {@code ARRAY} columns.
      */
     public <R> Dataset<R> records(Class<R> type) {
         CallSite site = CallSites.of("records");
         return read(JdbcSource.ofRecords(connections, query, choices.cut(), type, choices.zones()), site);
     }
 
-    /** The rows as maps from column to value, null where there is nothing. */
+    /** Returns the rows as maps from column name to value, with null for SQL {@code NULL}. */
     public Dataset<Map<String, Object>> maps() {
         CallSite site = CallSites.of("maps");
         return read(JdbcSource.ofMaps(connections, query, choices.cut(), choices.withJavaTime()), site);

@@ -19,14 +19,14 @@ import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says how rows are written to a database; ends with {@link #insert} or {@link #execute}. Immutable: each call gives a new
- * one.
+ * Writes rows to a database. Set options, then call {@link #insert} or {@link #execute}. Immutable: each option returns
+ * a new writer.
  *
- * <p>Each partition is written in one transaction, in batches: its rows are there all and once, or not at all, whatever
- * happens to tasks and executors. For that each transaction also writes a row to a table of the engine's, the ledger, which a
- * job clears when it has succeeded. A job that fails leaves the partitions that were committed before; with a
- * {@link #runId} the program can be started again and writes the others. What is read since the last run of a source is one
- * transaction as a whole.
+ * <p>Each partition is written in batches within one transaction, so its rows are committed exactly once or not at all,
+ * even if tasks or executors fail. To ensure this, each transaction also inserts a row into the ledger, a table that
+ * the engine manages and clears when the job succeeds. A failed job leaves the partitions that it already committed;
+ * with a {@link #runId}, a restarted application writes only the rest. Rows from an incremental source, which reads
+ * what is new since the last run, are all written in a single transaction.
  */
 public final class JdbcWriter<T> {
 
@@ -55,27 +55,30 @@ public final class JdbcWriter<T> {
         return new JdbcWriter<>(rows, connections, new Choices(ledger, run, zones));
     }
 
-    /** The name of the ledger, which is made where it is not there yet; {@code evenkeel_commits} unless said. */
+    /**
+     * Sets the name of the ledger table, which is created if it does not exist. The default is
+     * {@code evenkeel_commits}.
+     */
     public JdbcWriter<T> ledger(String table) {
         return with(Optional.of(table), choices.run(), choices.zones());
     }
 
     /**
-     * Writes without a ledger, for accounts that may not have one. Where a connection is lost while it commits, the rows of
-     * that partition may then be there twice. This also permits tables without transactions, such as MyISAM, which keep the rows
-     * of failed attempts.
+     * Writes without a ledger, for database accounts that cannot have one. If a connection is lost during a commit, the
+     * rows of that partition may be written twice. This also permits tables without transactions, such as MyISAM, which
+     * retain the rows of failed attempts.
      */
     public JdbcWriter<T> withoutLedger() {
         return with(Optional.empty(), choices.run(), choices.zones());
     }
 
     /**
-     * Names the run, so that a program that is started again writes no row twice: nothing if the run was finished, else the
-     * partitions that are missing. That needs rows that are the same when they are computed again, in as many partitions;
-     * where they are not, a run that was cut off is refused. The ledger keeps a row for each partition, until somebody
+     * Names the run, so that a restarted application writes no row twice. It writes only the missing partitions, or
+     * nothing if the run finished. Resuming requires that recomputation yields the same rows in the same number of
+     * partitions; otherwise an interrupted run is rejected. The ledger retains one row per partition until the user
      * deletes it.
      *
-     * @param id such as {@code report-2026-12-18}; each table has runs of its own, and {@link #execute} one for each
+     * @param id a name such as {@code report-2026-12-18}; it is scoped to the table, or with {@link #execute} to the
      *     statement
      */
     public JdbcWriter<T> runId(String id) {
@@ -86,19 +89,20 @@ public final class JdbcWriter<T> {
     }
 
     /**
-     * The time zone for times where only the component or only the column has one. Unless said, a moment such as an
-     * {@link java.time.Instant} stands in a column without a time zone as its time in UTC, and a
-     * {@link java.time.LocalDateTime} is one of the program's time zone in a column with one.
+     * Sets the time zone used when only one of a property and its column has a time zone. The default is
+     * {@code evenkeel.session.timeZone}. If neither is set, a value such as an {@link java.time.Instant} is written in
+     * UTC to a column without a time zone, and a {@link java.time.LocalDateTime} is interpreted in the JVM's default
+     * time zone for a column with one.
      */
     public JdbcWriter<T> zone(ZoneId zone) {
         return with(choices.ledger(), choices.run(), Zones.of(zone));
     }
 
     /**
-     * Runs the job that inserts rows that are records of a class into a table: each component into the column of its name;
-     * case, blanks and punctuation don't matter, and {@link io.evenkeel.record.ColumnName} gives another name.
+     * Runs the job that inserts instances of a row class into a table. Properties are matched to columns by name,
+     * ignoring case, spaces and punctuation; {@link io.evenkeel.record.ColumnName} overrides the name.
      *
-     * @return how many rows were written
+     * @return the number of rows written
      */
     public long insert(String table, Class<T> type) {
         CallSite site = CallSites.of("insert");
@@ -110,9 +114,9 @@ public final class JdbcWriter<T> {
     /**
      * Runs the job that executes a statement for each row, such as an {@code INSERT} or a {@code MERGE}.
      *
-     * @param sql the statement, with question marks
-     * @param binder sets these for a row
-     * @return for how many rows it was executed
+     * @param sql the statement, with {@code ?} placeholders
+     * @param binder binds the placeholders for one row
+     * @return the number of rows for which the statement was executed
      */
     public long execute(String sql, SqlBinder<? super T> binder) {
         CallSite site = CallSites.of("execute");
@@ -148,7 +152,7 @@ public final class JdbcWriter<T> {
         return written.get();
     }
 
-    /** All rows in one transaction, in which the ledger has the names of the runs that the rows are read by. */
+    /** Writes all rows in one transaction, which also records the runs of their incremental sources in the ledger. */
     private long runWhole(MovingPositions positions, CallSite site, Supplier<RowStatement<T>> statement) {
         String names = "what is read since the last run of '" + String.join("', '", positions.names()) + "'";
         if (choices.ledger().isEmpty() || choices.run().isPresent()) {

@@ -20,8 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Says how JSON lines are read, an object on each line; ends with {@link #records} or {@link #maps}. Immutable: each call
- * gives a new one.
+ * Reads JSON files, in which each top-level object is a row. Objects may be one per line (JSON Lines), concatenated,
+ * pretty-printed or in an array. Set options, then call {@link #records} or {@link #maps}. Immutable: each option
+ * returns a new reader.
  */
 public final class JsonReader {
 
@@ -73,27 +74,38 @@ public final class JsonReader {
         return new JsonReader(session, path, times, options.withPacking(packing), badRows, where);
     }
 
-    /** What a file's byte order mark or zero bytes tell, else UTF-8, unless said. */
+    /**
+     * Sets the charset. By default it is detected from a file's byte order mark or zero bytes, and is otherwise UTF-8.
+     */
     public JsonReader charset(Charset charset) {
         return new JsonReader(session, path, times, options.withCharset(charset), badRows, where);
     }
 
-    /** What happens to bytes that are no text; as {@code evenkeel.text.malformed} says unless said. */
+    /** Sets how bytes that are invalid in the charset are handled. The default is {@code evenkeel.text.malformed}. */
     public JsonReader malformed(Malformed malformed) {
         return new JsonReader(session, path, times, options.withMalformed(malformed), badRows, where);
     }
 
-    /** Sets the pattern that dates are read in, as {@link java.time.format.DateTimeFormatter} defines it: {@code dd.MM.yyyy}. */
+    /**
+     * Sets the pattern that dates are read in, as {@link java.time.format.DateTimeFormatter} defines it:
+     * {@code dd.MM.yyyy}.
+     */
     public JsonReader dateFormat(String pattern) {
         return withTimes(times.withDates(pattern));
     }
 
-    /** Sets the pattern that timestamps are read in: {@code dd.MM.yyyy HH:mm}. Without an offset they are in the time zone, or UTC. */
+    /**
+     * Sets the pattern for parsing timestamps, such as {@code dd.MM.yyyy HH:mm}. A timestamp without an offset is in
+     * the configured {@link #timeZone}, or else in UTC.
+     */
     public JsonReader timestampFormat(String pattern) {
         return withTimes(times.withTimestamps(pattern));
     }
 
-    /** Reads numbers as timestamps that count {@code SECONDS}, {@code MILLIS}, {@code MICROS} or {@code NANOS} since 1970. */
+    /**
+     * Reads numbers as timestamps that count {@code SECONDS}, {@code MILLIS}, {@code MICROS} or {@code NANOS} since
+     * 1970.
+     */
     public JsonReader epochUnit(ChronoUnit unit) {
         return withTimes(times.withEpochUnit(unit));
     }
@@ -107,20 +119,23 @@ public final class JsonReader {
         return new JsonReader(session, path, changed.requireReadable(), options, badRows, where);
     }
 
-    /** How many partitions are wanted at least; small inputs and packed files give fewer. */
+    /** Sets the minimum number of partitions. Small inputs and compressed files can yield fewer. */
     public JsonReader minPartitions(int partitions) {
         return new JsonReader(session, path, times, options.withMinPartitions(partitions), badRows, where);
     }
 
     /**
-     * Leaves lines out that are no JSON, no object, or hold a value that is not of the wanted type. They are counted among
-     * the malformed inputs of the job. Unless said, such a line fails the job.
+     * Skips bad rows: those that are not valid JSON, are not an object, or contain a value of the wrong type. Skipped
+     * rows count as malformed inputs of the job. By default a bad row fails the job.
      */
     public JsonReader skipBadRows() {
         return new JsonReader(session, path, times, options, counted(new BadRows.Skip()), where);
     }
 
-    /** The same, and puts them into a list, with file, place, field, value and reason. */
+    /**
+     * Skips bad rows like {@link #skipBadRows}, and adds each to an accumulator with its file, position, field, value
+     * and reason.
+     */
     public JsonReader collectBadRows(CollectionAccumulator<BadRow> rows) {
         return new JsonReader(session, path, times, options, counted(new BadRows.Collect(rows)), where);
     }
@@ -130,8 +145,8 @@ public final class JsonReader {
     }
 
     /**
-     * Gives only the rows for which a condition holds; called again, those for which all of them do. Its columns are fields of the
-     * objects, or stand in the paths of the files: those whose paths say that they have no such rows are not read.
+     * Filters rows by a predicate on fields of the objects or on partition columns. Repeated calls are combined with
+     * AND. Files whose paths rule out a match are not read (partition pruning).
      */
     public JsonReader where(Condition condition) {
         return new JsonReader(
@@ -144,12 +159,13 @@ public final class JsonReader {
     }
 
     /**
-     * The objects as instances of a record, a JavaBean or another row class: each property from the field of its name. Other
-     * fields are ignored, and a missing one is null, or a bad row for a primitive property. Properties may be single values,
-     * optionals, collections, maps, row classes, and {@code Object} for any value. Any single value may be a JSON string.
+     * Returns the objects as instances of a record, a JavaBean or another row class. Properties are matched to fields
+     * by name, and other fields are ignored. A missing field is null, which makes a bad row for a primitive property.
+     * Properties may be scalars, optionals, collections, maps, row classes, or {@code Object} for any value. Any scalar
+     * may be given as a JSON string.
      *
-     * @throws io.evenkeel.error.EngineException if there is nothing to read, it can't be read, or the class has other
-     *     components
+     * @throws io.evenkeel.error.EngineException if the input is missing or unreadable, or a property has an unsupported
+     *     type
      */
     public <R> Dataset<R> records(Class<R> type) {
         SparkResultSettings.check(session.configuration(), Use.READ_RECORDS);
@@ -158,8 +174,8 @@ public final class JsonReader {
     }
 
     /**
-     * The objects as maps, in their order: texts, booleans, whole numbers as {@code Long} or where they are too large {@code
-     * BigInteger}, other numbers as {@code Double}, lists, maps and null.
+     * Returns the objects as maps that preserve the order of fields. Values are strings, booleans, lists, maps, null,
+     * {@code Long} for integers ({@code BigInteger} if they are too large) and {@code Double} for other numbers.
      */
     public Dataset<Map<String, Object>> maps() {
         return session.source(JsonFileSource.ofMaps(path, options, where, badRows), CallSites.of("maps"));

@@ -14,10 +14,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says how rows are written as JSON lines, in UTF-8; ends with {@link #save}. Immutable: each call gives a new one.
+ * Writes JSON Lines files in UTF-8. Set options, then call {@link #save} or {@link #saveRecords}. Immutable: each
+ * option returns a new writer.
  *
- * <p>Rows may be row classes, maps, lists, arrays, and in them texts, numbers, booleans, enums (by name), dates, times, UUIDs and
- * null.
+ * <p>Rows may be row classes, maps, lists or arrays. These may contain strings, numbers, booleans, enums (written by
+ * name), dates, times, UUIDs and null.
  */
 public final class JsonWriter<T> {
 
@@ -33,20 +34,23 @@ public final class JsonWriter<T> {
         this.times = times;
     }
 
-    /** What happens to a directory that exists; by default it is an error. */
+    /** Sets the save mode, which applies if the directory exists. The default is {@link SaveMode#ERROR_IF_EXISTS}. */
     public JsonWriter<T> mode(SaveMode mode) {
         return new JsonWriter<>(save.withMode(mode), times);
     }
 
-    /** Short for {@link #mode} with {@link SaveMode#OVERWRITE}, or with {@link SaveMode#ERROR_IF_EXISTS} if false. */
+    /**
+     * Sets the {@link #mode} to {@link SaveMode#OVERWRITE} if true, and to {@link SaveMode#ERROR_IF_EXISTS} if false.
+     */
     public JsonWriter<T> overwrite(boolean replace) {
         return new JsonWriter<>(save.withOverwrite(replace), times);
     }
 
     /**
-     * Writes the values of these columns into the paths of the files and not into these, as Spark and Hive do: {@code
-     * dt=2026-12-01/country=DE/part-00000}. Rows are sorted by them, so that there are few files, and one at a time is open in a
-     * task. {@link EngineSession} reads the columns again from the directory.
+     * Partitions the output by these columns, as Spark and Hive do: their values are stored in the paths instead of in
+     * the files, as in {@code dt=2026-12-01/country=DE/part-00000}. Rows are sorted by these columns, so that there are
+     * few files and a task has one file open at a time. The readers of {@link EngineSession} restore the columns from
+     * the paths.
      */
     public JsonWriter<T> partitionBy(String... columns) {
         return new JsonWriter<>(save.withPartitionColumns(List.of(columns)), times);
@@ -57,22 +61,31 @@ public final class JsonWriter<T> {
         return save.explain();
     }
 
-    /** How the files are packed; not at all unless said. */
+    /** Sets the compression codec. By default files are not compressed. */
     public JsonWriter<T> compression(Compression compression) {
         return new JsonWriter<>(save.withCompression(compression), times);
     }
 
-    /** Sets the pattern that dates are written in, as {@link java.time.format.DateTimeFormatter} defines it: {@code dd.MM.yyyy}. */
+    /**
+     * Sets the pattern that dates are written in, as {@link java.time.format.DateTimeFormatter} defines it:
+     * {@code dd.MM.yyyy}.
+     */
     public JsonWriter<T> dateFormat(String pattern) {
         return new JsonWriter<>(save, times.withDates(pattern));
     }
 
-    /** Sets the pattern that timestamps are written in: {@code dd.MM.yyyy HH:mm}. Without an offset they are in the time zone, or UTC. */
+    /**
+     * Sets the pattern for formatting timestamps, such as {@code dd.MM.yyyy HH:mm}. If it has no offset, timestamps are
+     * written in the configured {@link #timeZone}, or else in UTC.
+     */
     public JsonWriter<T> timestampFormat(String pattern) {
         return new JsonWriter<>(save, times.withTimestamps(pattern));
     }
 
-    /** Writes timestamps as numbers that count {@code SECONDS}, {@code MILLIS}, {@code MICROS} or {@code NANOS} since 1970. */
+    /**
+     * Writes timestamps as numbers that count {@code SECONDS}, {@code MILLIS}, {@code MICROS} or {@code NANOS} since
+     * 1970.
+     */
     public JsonWriter<T> epochUnit(ChronoUnit unit) {
         return new JsonWriter<>(save, times.withEpochUnit(unit));
     }
@@ -83,14 +96,16 @@ public final class JsonWriter<T> {
     }
 
     /**
-     * Runs the job. The directory is complete when it holds {@code _SUCCESS}; a job that fails leaves nothing, and what
-     * it would have replaced stays as it was.
+     * Runs the job. The directory is complete when it contains {@code _SUCCESS}. A failed job leaves no output and does
+     * not change existing data.
      */
     public void save() {
         run(null, CallSites.of("save"));
     }
 
-    /** Like {@link #save}, for instances of a row class. Rejects properties that JSON cannot hold before the job starts. */
+    /**
+     * Like {@link #save}, for instances of a row class. Rejects properties that JSON cannot hold before the job starts.
+     */
     public void saveRecords(Class<T> type) {
         DataFormat.JSON.requireWritable(type, save.partitionColumns());
         run(type, CallSites.of("saveRecords"));

@@ -5,52 +5,58 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * Says how rows are written to a topic of Kafka, a message each; ends with {@link #save}. Immutable: each call gives a new one.
+ * Writes rows to a Kafka topic, one message per row. Set options, then call {@link #save}. Immutable: each option
+ * returns a new writer.
  *
- * <p>All rows of a run are written in one transaction. Who reads with {@code isolation.level=read_committed} sees all of them or
- * none. In the same transaction moves on what was read since the last run of a source in the same cluster.
+ * <p>All rows of a run are written in one transaction, so consumers with {@code isolation.level=read_committed} see all
+ * of them or none. The same transaction commits the offsets of incremental sources in the same cluster.
  *
- * <p>What functions give is written as it is if it is a byte array, in UTF-8 if it is a text, and as JSON otherwise; null stays
- * null. Keys and values go to Kafka's own serializers where {@link #setting} names some.
+ * <p>Byte arrays that the functions return are written unchanged, strings as UTF-8, and other values as JSON; null
+ * stays null. If {@link #setting} configures Kafka serializers, they encode the keys and values instead.
  *
- * @param <T> the rows
+ * @param <T> the row type
  */
 public interface KafkaWriter<T> {
 
-    /** The brokers to ask first, with commas between them: {@code host:9092}. */
+    /** Sets the bootstrap servers as a comma-separated list, such as {@code host:9092}. */
     KafkaWriter<T> bootstrap(String servers);
 
-    /** A setting of Kafka's producer, such as {@code compression.type} or {@code security.protocol}. No message shows its value. */
+    /**
+     * Sets a Kafka producer property, such as {@code compression.type} or {@code security.protocol}. Its value never
+     * appears in log or error messages.
+     */
     KafkaWriter<T> setting(String name, String value);
 
-    /** The same for several. */
+    /** Sets several producer properties; see {@link #setting}. */
     KafkaWriter<T> settings(Map<String, String> settings);
 
-    /** The key of a row's message, by which Kafka chooses its partition; none unless said. */
+    /**
+     * Sets the function that returns the message key, by which Kafka chooses the partition. By default there is no key.
+     */
     KafkaWriter<T> key(SerializableFunction<? super T, ?> key);
 
-    /** The value of a row's message; the row itself unless said. */
+    /** Sets the function that returns the message value. The default is the row itself. */
     KafkaWriter<T> value(SerializableFunction<? super T, ?> value);
 
-    /** Rows as the engine encodes them, for programs that know the same classes, in place of JSON. */
+    /** Writes rows in the engine's binary encoding instead of JSON, for applications that have the same classes. */
     KafkaWriter<T> encoded();
 
-    /** The headers of a row's message, by name; none unless said. */
+    /** Sets the function that returns the message headers by name. By default there are none. */
     KafkaWriter<T> headers(SerializableFunction<? super T, ? extends Map<String, ?>> headers);
 
-    /** The time of a row's message; that of writing unless said. */
+    /** Sets the function that returns the message timestamp. The default is the time of writing. */
     KafkaWriter<T> timestamp(SerializableFunction<? super T, Instant> timestamp);
 
     /**
-     * Writes without transactions: each task sends its rows at once, and rows of tasks and programs that are tried again are there
-     * several times. None is missing.
+     * Writes without transactions. Each task sends its rows immediately, so a retried task or a restarted application
+     * writes duplicates. No row is lost.
      */
     KafkaWriter<T> atLeastOnce();
 
     /**
      * Runs the job.
      *
-     * @return how many messages were written
+     * @return the number of messages written
      */
     long save();
 }

@@ -4,11 +4,11 @@ import io.evenkeel.stats.LongAccumulator;
 import java.util.List;
 
 /**
- * What is left when rows of some keys were dropped. Immutable.
+ * The result of dropping the rows of some keys. Immutable.
  *
- * @param rows those that are left
- * @param keys whose rows were dropped, as text
- * @param dropped how many rows were dropped, in all jobs that computed {@code rows} so far; zero before the first
+ * @param rows the remaining rows
+ * @param keys the dropped keys, as strings
+ * @param dropped the number of rows dropped by all jobs that have computed {@code rows}; zero before the first job
  */
 public record KeptRows<K, V>(KeyedDataset<K, V> rows, List<String> keys, LongAccumulator dropped) {
 

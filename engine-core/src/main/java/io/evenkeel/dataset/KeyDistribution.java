@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Which keys have most of the rows. Immutable.
+ * The most frequent keys of a dataset. Immutable.
  *
- * @param rows how many rows there are, exactly
- * @param sampled how many were looked at
- * @param keys those with most rows first; keys with a thousandth of the rows and more are among them, others may be
+ * @param rows the exact number of rows
+ * @param sampled the number of rows in the sample
+ * @param keys the keys, most frequent first; includes every key with at least 0.1% of the rows, and possibly others
  */
 public record KeyDistribution<K>(long rows, long sampled, List<KeyShare<K>> keys) {
 
@@ -20,7 +20,7 @@ public record KeyDistribution<K>(long rows, long sampled, List<KeyShare<K>> keys
         keys = List.copyOf(keys);
     }
 
-    /** A table for people: the {@value #SHOWN} keys with most rows. */
+    /** Returns a human-readable table of the {@value #SHOWN} most frequent keys. */
     @Override
     public String toString() {
         StringBuilder table = new StringBuilder(String.format(

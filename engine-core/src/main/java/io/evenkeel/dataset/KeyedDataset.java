@@ -45,37 +45,38 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows with a key and a value each. Keys are compared by content: arrays, records and enums too; all NaN are one key, and
- * so are 0.0 and −0.0; a null key is one like others, but matches nothing in a join. It is also a dataset of pairs, but
- * pairs are made only where an operation looks at them.
+ * A dataset of key-value pairs, like Spark's pair RDD. Keys are compared by content, including arrays, records and
+ * enums. All NaNs are one key, and so are 0.0 and −0.0. Null is an ordinary key, except that it matches nothing in a
+ * join. {@code Pair} objects are allocated only if an operation needs them.
  *
- * <p>Operations that bring rows together by key give them in no promised order, and take {@link #withPartitions} behind
- * them. Where rows lie by their keys already, they need no shuffle: behind another such operation, and after {@link
- * #partitionByHash} or {@link #partitionBy}, also when values were changed or rows dropped since.
+ * <p>Operations that group rows by key return them in unspecified order, and can be followed by
+ * {@link #withPartitions}. They need no shuffle if the rows are already partitioned by key. That is the case after
+ * another such operation, {@link #partitionByHash} or {@link #partitionBy}, even if values were mapped or rows filtered
+ * since.
  *
- * <p>Longer than most files, since it has every operation by key.
+ * <p>This file is long because it declares every keyed operation.
  *
- * @param <K> keys
- * @param <V> values
+ * @param <K> the key type
+ * @param <V> the value type
  */
 public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
 
-    /** What key and value are projected from. */
+    /** The plan from whose rows the key and value are projected. */
     final PlanNode base;
 
     private final SerializableFunction<Object, K> key;
     private final SerializableFunction<Object, V> value;
 
-    /** In how many parts the values of a key are combined, by tasks of their own, before the parts are. */
+    /** The number of parts into which each key's values are split for partial aggregation by separate tasks. */
     private final int fanout;
 
-    /** Whether values of a key are combined before they are sent. */
+    /** Whether values are combined on the map side, before the shuffle. */
     private final boolean combines;
 
-    /** What the next operation by key does about hot keys; null if nobody said. */
+    /** The skew handling for the next keyed operation, or null if none was requested. */
     private final @Nullable Skew skew;
 
-    /** Plans what made this for another number of partitions, where that decides more than where rows go; else null. */
+    /** Replans this dataset for another partition count, if the count affects more than the partitioning; else null. */
     private final @Nullable IntFunction<KeyedDataset<K, V>> planned;
 
     private KeyedDataset(
@@ -98,7 +99,7 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
         this.planned = planned;
     }
 
-    /** Keys and values taken from the rows of {@code base} by two functions. */
+    /** Returns the keys and values that two functions project from the rows of {@code base}. */
     static <K, V> KeyedDataset<K, V> projected(
             EngineSession session,
             PlanNode base,
@@ -116,7 +117,7 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
         return new KeyedDataset<>(session, pairs, base, keyOf, valueOf, 1, true, null, null);
     }
 
-    /** Rows that are pairs already. */
+    /** Returns a keyed view of rows that are already pairs. */
     static <K, V> KeyedDataset<K, V> ofPairs(EngineSession session, PlanNode pairs) {
         return new KeyedDataset<>(
                 session,
@@ -130,18 +131,18 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
                 null);
     }
 
-    /** This dataset as one input of a reduction. */
+    /** Returns this dataset as one input of a reduce operator. */
     Side side(Optional<Combiner<Object, Object>> combiner) {
         return new Side(base, Projections.untyped(key), Projections.untyped(value), combiner);
     }
 
-    /** One pair per key, made by a reducer. */
+    /** Returns one pair per key, produced by a reduce operator. */
     <R> KeyedDataset<K, R> reduced(
             CallSite site, ReduceOperator operator, Optional<Combiner<Object, Object>> combiner) {
         return ofPairs(session, Reductions.plan(session, site, operator, List.of(side(combiner))));
     }
 
-    /** The values of each key combined, in two steps where keys are fanned out. */
+    /** Combines the values of each key, in two stages if there is a fanout. */
     <C> KeyedDataset<K, C> combined(CallSite site, Combiner<?, ?> combiner) {
         if (skew != null) {
             SkewRewriting rewriting = new PlanRewriting(session, site, Combiners.untyped(combiner));
@@ -153,7 +154,7 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
         return Combining.plan(this, site, Combiners.untyped(combiner), fanout);
     }
 
-    /** Changes the values; keys, partitions and order stay. */
+    /** Returns the result of applying a function to each value. Preserves keys, partitions and order. */
     public <W> KeyedDataset<K, W> mapValues(SerializableFunction<? super V, ? extends W> function) {
         return mapped(checked("mapValues", function), function);
     }
@@ -163,7 +164,7 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
                 session, base, site, key, Projections.<Object, V, W>inTurn(value, Projections.untyped(function)));
     }
 
-    /** Any number of values for each value; the key is that of the value they come from. Keeps partitions and order. */
+    /** Replaces each value with zero or more values under the same key. Preserves partitions and order. */
     public <W> KeyedDataset<K, W> flatMapValues(SerializableFunction<? super V, ? extends Iterable<W>> function) {
         CallSite site = checked("flatMapValues", function);
         SerializableFunction<Object, Iterable<W>> values = Projections.inTurn(value, Projections.untyped(function));
@@ -177,18 +178,17 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
                         Determinism.DETERMINATE));
     }
 
-    /** The pairs that pass the test. Keeps partitions and order. */
-    /** The keys, one for each row. Keeps partitions and order. */
+    /** Returns the key of each row. Preserves partitions and order. */
     public Dataset<K> keys() {
         return new Dataset<>(session, projection("keys", key, value, new Projections.PairKey<>()));
     }
 
-    /** The values, one for each row. Keeps partitions and order. */
+    /** Returns the value of each row. Preserves partitions and order. */
     public Dataset<V> values() {
         return new Dataset<>(session, projection("values", value, key, new Projections.PairValue<>()));
     }
 
-    /** One half of each pair. The pair is made only if the function of the other half has to be called. */
+    /** Projects the key or the value. The pair is allocated only if the other function must be called too. */
     private PlanNode projection(
             String operation,
             SerializableFunction<Object, ?> wanted,
@@ -209,29 +209,29 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
                         && Purity.isRemovable(function));
     }
 
-    /** The same keys, each with the value 1; the value function is still called unless it is removable. */
+    /** Replaces each value with 1. The value function is still called unless it is removable. */
     KeyedDataset<K, Long> withoutValues(CallSite site) {
         SerializableFunction<Object, Long> one = new Projections.Constant<>(1L);
         return projected(session, base, site, key, isRemovable(value) ? one : Projections.inTurn(value, one));
     }
 
-    /** The same pairs for an exchange by range, which reads them twice: first to sample the keys. */
+    /** Returns these pairs as the input of a range exchange, which reads them twice: first to sample the keys. */
     KeyedDataset<K, V> forRangeSampling(CallSite site) {
         PlanNode pairs = session.materializations().forRangeExchange(site, node);
         return pairs == node ? this : ofPairs(session, pairs);
     }
 
-    /** The same pairs, read from a node that has the same rows. */
+    /** Returns these pairs, read from another node that has the same rows. */
     KeyedDataset<K, V> readFrom(PlanNode pairs) {
         return pairs == node ? this : KeyedDataset.<K, V>ofPairs(session, pairs).with(fanout, combines, skew);
     }
 
-    /** The same pairs with key and value functions that may be called any number of times. */
+    /** Returns these pairs with key and value functions that may be called any number of times. */
     private KeyedDataset<K, V> withPureProjections() {
         return Purity.isPure(key) && Purity.isPure(value) ? this : ofPairs(session, node);
     }
 
-    /** The values paired with a field of theirs; hints for the next operation stay. */
+    /** Pairs each value with one of its fields, and preserves the hints for the next operation. */
     private <C> KeyedDataset<K, Pair<C, V>> decorated(
             CallSite site, SerializableFunction<? super V, ? extends C> field) {
         return this.<Pair<C, V>>mapped(site, DecoratedRows.<V, C>decorate(field))
@@ -239,17 +239,17 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * One pair per key, its values combined two by two. The function must be associative and commutative: values are
-     * combined before the shuffle and after it, in no promised order. {@code Long::sum}, {@code Long::min} and
-     * {@code Long::max} run on bytes, without objects.
+     * Merges the values of each key with a function, which must be associative and commutative: values are combined on
+     * the map side and after the shuffle, in unspecified order. {@code Long::sum}, {@code Long::min} and
+     * {@code Long::max} run on serialized data without allocating objects.
      */
     public KeyedDataset<K, V> reduceByKey(SerializableBiFunction<V, V, V> function) {
         return combined(checked("reduceByKey", function), Combiners.reducing(function));
     }
 
     /**
-     * {@link #reduceByKey} with a first value, which is taken in once for each key, as the function's first argument.
-     * Example: {@code scores.foldByKey(0, Math::max)}.
+     * Works like {@link #reduceByKey} with an initial value, which is applied once per key as the function's first
+     * argument. Example: {@code scores.foldByKey(0, Math::max)}.
      */
     public KeyedDataset<K, V> foldByKey(V zero, SerializableBiFunction<V, V, V> function) {
         CallSite site = checked("foldByKey", new Projections.Fold<>(zero, function));
@@ -258,11 +258,12 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * One pair per key, its values combined to something else, before the shuffle and after it, in no promised order.
+     * Aggregates the values of each key into a result that may have another type. Values are combined on the map side
+     * and after the shuffle, in unspecified order.
      *
-     * @param zero gives the value of no values: asked for each key, once or more often, so it must add nothing
-     * @param add takes in one value more; may change and give back its first argument
-     * @param merge takes in what was combined elsewhere; the same
+     * @param zero supplies the initial value; called one or more times per key, so the value must be neutral
+     * @param add adds one value; may modify and return its first argument
+     * @param merge merges two partial results; may modify and return its first argument
      */
     public <C> KeyedDataset<K, C> aggregateByKey(
             SerializableSupplier<C> zero, SerializableBiFunction<C, V, C> add, SerializableBiFunction<C, C, C> merge) {
@@ -270,7 +271,9 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
         return combined(site, ObjectCombiner.from(zero, add, merge));
     }
 
-    /** {@link #aggregateByKey} with a function for the first value instead of a value of none. */
+    /**
+     * Works like {@link #aggregateByKey}, but creates each partial result from its first value instead of from a zero.
+     */
     public <C> KeyedDataset<K, C> combineByKey(
             SerializableFunction<V, C> create,
             SerializableBiFunction<C, V, C> add,
@@ -280,7 +283,7 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * One pair per key with what an aggregator makes of its values. Example: {@code
+     * Returns the result of an aggregator over the values of each key. Example: {@code
      * sales.aggregate(Aggregators.both(Aggregators.count(), Aggregators.sumDouble(Sale::amount)))}.
      */
     public <R> KeyedDataset<K, R> aggregate(Aggregator<? super V, R> aggregator) {
@@ -295,36 +298,35 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
         return new KeyedDataset<>(session, node, base, key, value, parts, combined, wanted, null);
     }
 
-    /** The same rows, which {@link #withPartitions} plans in this way. */
+    /** Returns these rows with the function that {@link #withPartitions} uses to replan them. */
     KeyedDataset<K, V> plannedBy(IntFunction<KeyedDataset<K, V>> forPartitions) {
         return new KeyedDataset<>(session, node, base, key, value, fanout, combines, skew, forPartitions);
     }
 
     /**
-     * The same rows, for an operation by key behind this one, which does so much about hot keys: an aggregation, a grouping or
-     * a join. Example: {@code orders.withSkew(Skew.splitKeys()).join(customers)}. Which steps suit
-     * which operation, {@code docs/skew.md} tells.
+     * Sets how the next aggregation, grouping or join handles hot keys. {@code docs/skew.md} lists the steps that apply
+     * to each operation. Example: {@code orders.withSkew(Skew.splitKeys()).join(customers)}.
      */
     @Override
     public KeyedDataset<K, V> withSkew(Skew wanted) {
         return with(fanout, combines, wanted);
     }
 
-    /** What is to be done about hot keys, if anything was said. */
+    /** Returns the requested skew handling, if any. */
     Optional<Skew> skew() {
         return Optional.ofNullable(skew);
     }
 
-    /** The same rows, with nothing said about hot keys. */
+    /** Returns these rows without requested skew handling. */
     KeyedDataset<K, V> withoutSkew() {
         return with(fanout, combines, null);
     }
 
     /**
-     * The same rows, for an operation behind this one that combines values (reduceByKey, foldByKey, aggregateByKey,
-     * combineByKey, aggregate): the values of each key are first combined in so many parts, by tasks of their own, then the
-     * parts are. For keys that have so many values that one task takes too long, where combining before the shuffle leaves
-     * much. Costs a second shuffle, of at most so many rows per key.
+     * Makes the next aggregation (reduceByKey, foldByKey, aggregateByKey, combineByKey or aggregate) run in two stages:
+     * separate tasks aggregate each key in {@code parts} parts, and the partial results are then merged. Use it if a
+     * hot key overloads one task even after map-side combining. It costs a second shuffle of at most {@code parts} rows
+     * per key.
      */
     public KeyedDataset<K, V> withHotKeyFanout(int parts) {
         CallSite site = CallSites.of("withHotKeyFanout");
@@ -335,15 +337,15 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * The same rows, for an operation behind this one that combines values (as in {@link #withHotKeyFanout}): they are sent
-     * as they are and combined after the shuffle only. For keys that hardly repeat within a map task, where combining before
-     * the shuffle is in vain. Takes precedence over a fanout.
+     * Disables map-side combining for the next aggregation (see {@link #withHotKeyFanout} for the operations), so that
+     * values are combined only after the shuffle. Use it if keys rarely repeat within a map task. Takes precedence over
+     * a fanout.
      */
     public KeyedDataset<K, V> withoutMapSideCombining() {
         return with(fanout, false, skew);
     }
 
-    /** The values of each key combined, by so many reducers where that is said. */
+    /** Combines the values of each key, with the given number of reducers if there is one. */
     KeyedDataset<K, Object> combined(CallSite site, Combiner<Object, Object> combiner, OptionalInt wanted) {
         if (wanted.isEmpty() || !combines) {
             KeyedDataset<K, Object> made = combined(site, combiner);
@@ -359,17 +361,16 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
                         new Partitioning.Hash(wanted.getAsInt())));
     }
 
-    /** The rows without those of these keys, which are counted as they are dropped. */
+    /** Drops the rows with the given keys, and counts them. */
     public KeptRows<K, V> dropKeys(Collection<? extends K> keys) {
         return dropped(CallSites.of("dropKeys"), new SkewStep.DropKeys(keys));
     }
 
     /**
-     * The rows without those of the keys that have most, which are counted as they are dropped. Finds the keys at once, by a
-     * job on a sample.
+     * Drops the rows of the most frequent keys, and counts them. Immediately runs a sampling job to find the keys.
      *
-     * @param keys how many keys are dropped at most
-     * @param sampleFraction which part of the rows is looked at, above 0 and up to 1
+     * @param keys the maximum number of keys to drop
+     * @param sampleFraction the fraction of rows to sample, above 0 and at most 1
      */
     public KeptRows<K, V> dropHottestKeys(int keys, double sampleFraction) {
         return dropped(CallSites.of("dropHottestKeys"), new SkewStep.DropHottest(keys, sampleFraction));
@@ -380,10 +381,10 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * Which keys have most rows, by a job on a part of the rows; print it for a table.
+     * Runs a sampling job and returns the most frequent keys. The result prints as a table.
      *
-     * @param sampleFraction which part is looked at, above 0 and up to 1; with 1 the bounds are certain
-     * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if the fraction is none
+     * @param sampleFraction the fraction of rows to sample, above 0 and at most 1; with 1 the bounds are guaranteed
+     * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} if the fraction is out of range
      */
     public KeyDistribution<K> keyDistribution(double sampleFraction) {
         CallSite site = CallSites.of("keyDistribution");
@@ -400,8 +401,8 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * One pair per key with all its values, which are read from memory or disk as they are iterated, as often as wanted,
-     * within the task. Where a combining function would do, {@link #reduceByKey} moves far less.
+     * Returns one pair per key with all its values. The values are streamed from memory or disk, and can be iterated
+     * repeatedly within the task. For an aggregation prefer {@link #reduceByKey}, which shuffles far less data.
      */
     public KeyedDataset<K, Iterable<V>> groupByKey() {
         CallSite site = CallSites.of("groupByKey");
@@ -415,14 +416,17 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * {@link #groupByKey} with the values of each key in an order, sorted on disk where they are many. Equal ones come in no
-     * promised order.
+     * Works like {@link #groupByKey} and sorts the values of each key (a secondary sort), on disk if necessary. The
+     * order of equal values is unspecified.
      */
     public KeyedDataset<K, Iterable<V>> sortedGroups(SerializableComparator<? super V> order) {
         return sortedGroups(checked("sortedGroups", order), order);
     }
 
-    /** The same in the natural order of a field, null first. Example: {@code visits.sortedGroups(Visit::time)}. */
+    /**
+     * Groups by key and sorts each group by the natural order of a field, nulls first. Example:
+     * {@code visits.sortedGroups(Visit::time)}.
+     */
     public <C extends Comparable<? super C>> KeyedDataset<K, Iterable<V>> sortedGroups(
             SerializableFunction<? super V, ? extends C> field) {
         CallSite site = checked("sortedGroups", field);
@@ -434,7 +438,9 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
                 .mapped(site, DecoratedRows.Undecorated<C, V>::new);
     }
 
-    /** The same in an order of the JDK's, such as {@code Comparator.reverseOrder()}. */
+    /**
+     * Groups by key and sorts each group by a serializable JDK comparator, such as {@code Comparator.reverseOrder()}.
+     */
     public KeyedDataset<K, Iterable<V>> sortedGroups(Comparator<? super V> order) {
         CallSite site = CallSites.of("sortedGroups");
         return sortedGroups(site, GivenOrder.<V>of(site, order));
@@ -446,8 +452,8 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * One pair per key with the value whose field is largest, such as the time at which it was written; of equal ones any. A
-     * null is smaller than all others.
+     * Returns, for each key, the value with the largest field, such as an update timestamp. Ties are broken
+     * arbitrarily, and null is smaller than any other field value.
      */
     public <C extends Comparable<? super C>> KeyedDataset<K, V> latestByKey(
             SerializableFunction<? super V, ? extends C> time) {
@@ -464,8 +470,8 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * The same rows by session: rows of a key belong to one as long as no more than the gap lies between one and the next.
-     * The new key is the old one and the time at which the session began. Example: {@code
+     * Assigns rows to session windows. Consecutive rows of a key belong to the same session if they are at most
+     * {@code gap} apart. The new key is the old key paired with the session's start time. Example: {@code
      * visits.sessions(Visit::time, Duration.ofMinutes(30)).aggregate(Aggregators.count())}.
      */
     public KeyedDataset<Pair<K, Instant>, V> sessions(SerializableFunction<? super V, Instant> time, Duration gap) {
@@ -487,70 +493,79 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * For each key that both sides have, every pair of a value here and a value there. Null keys match nothing, in this and
-     * in every other join.
+     * Returns the inner join: for each key on both sides, every combination of a left and a right value. This dataset
+     * is the left side. Null keys match nothing, in this and every other join.
      */
     public <W> KeyedDataset<K, Pair<V, W>> join(KeyedDataset<K, W> other) {
         return Joins.join(CallSites.of("join"), JoinType.INNER, this, other);
     }
 
     /**
-     * {@link #join}, and each row here without a match there, with null for the value there. A null among the values
-     * there looks the same: where that matters, {@link #cogroup} tells them apart.
+     * Returns the left outer join: the rows of {@link #join}, plus each unmatched left row with null as its right
+     * value. Use {@link #cogroup} to distinguish a missing match from a right value that is null.
      */
     public <W> KeyedDataset<K, Pair<V, @Nullable W>> leftOuterJoin(KeyedDataset<K, W> other) {
         return Joins.join(CallSites.of("leftOuterJoin"), JoinType.LEFT_OUTER, this, other);
     }
 
-    /** {@link #join}, and each row there without a match here, with null for the value here. */
+    /**
+     * Returns the right outer join: the rows of {@link #join}, plus each unmatched right row with null as its left
+     * value.
+     */
     public <W> KeyedDataset<K, Pair<@Nullable V, W>> rightOuterJoin(KeyedDataset<K, W> other) {
         return Joins.join(CallSites.of("rightOuterJoin"), JoinType.RIGHT_OUTER, this, other);
     }
 
-    /** {@link #join}, and each row of either side without a match, with null for the value of the other side. */
+    /**
+     * Returns the full outer join: the rows of {@link #join}, plus each unmatched row of either side with null as the
+     * other value.
+     */
     public <W> KeyedDataset<K, Pair<@Nullable V, @Nullable W>> fullOuterJoin(KeyedDataset<K, W> other) {
         return Joins.join(CallSites.of("fullOuterJoin"), JoinType.FULL_OUTER, this, other);
     }
 
-    /** The rows whose key stands there too, each as often as it is here. Of the other side only keys are sent. */
+    /**
+     * Returns the rows whose key occurs in {@code other}, once per row of this dataset. Only the keys of {@code other}
+     * are sent.
+     */
     public KeyedDataset<K, V> semiJoin(KeyedDataset<K, ?> other) {
         return Joins.join(CallSites.of("semiJoin"), JoinType.SEMI, this, other);
     }
 
-    /** The rows whose key does not stand there; those with a null key are among them. */
+    /** Returns the rows whose key has no match in {@code other}, including all rows with a null key. */
     public KeyedDataset<K, V> antiJoin(KeyedDataset<K, ?> other) {
         return Joins.join(CallSites.of("antiJoin"), JoinType.ANTI, this, other);
     }
 
     /**
-     * The rows whose key does not stand there, where null is a key like any other: as {@link #antiJoin}, but rows with a
-     * null key go if there is one on the other side.
+     * Returns the rows whose key does not occur in {@code other}. Unlike {@link #antiJoin}, it treats null as an
+     * ordinary key: rows with a null key are removed if {@code other} has one.
      */
     public KeyedDataset<K, V> subtractByKey(KeyedDataset<K, ?> other) {
         return Joins.join(CallSites.of("subtractByKey"), JoinType.SUBTRACT, this, other);
     }
 
     /**
-     * One pair for each key of either side, with its values here and there, none where the side does not have the key.
-     * Null keys are grouped together. Groups may be larger than memory.
+     * Returns one pair for each key of either dataset, with the values of both sides. A side that lacks the key has an
+     * empty group. Null keys are grouped together. Groups may be larger than memory.
      */
     public <W> KeyedDataset<K, Groups.OfTwo<V, W>> cogroup(KeyedDataset<K, W> other) {
         return Joins.cogroup(List.of(this, other));
     }
 
-    /** The same for three sides. */
+    /** Cogroups three datasets; see {@link #cogroup(KeyedDataset)}. */
     public <W, X> KeyedDataset<K, Groups.OfThree<V, W, X>> cogroup(
             KeyedDataset<K, W> second, KeyedDataset<K, X> third) {
         return Joins.cogroup(List.of(this, second, third));
     }
 
-    /** The same for four sides. */
+    /** Cogroups four datasets; see {@link #cogroup(KeyedDataset)}. */
     public <W, X, Y> KeyedDataset<K, Groups.OfFour<V, W, X, Y>> cogroup(
             KeyedDataset<K, W> second, KeyedDataset<K, X> third, KeyedDataset<K, Y> fourth) {
         return Joins.cogroup(List.of(this, second, third, fourth));
     }
 
-    /** Sets into how many partitions the shuffling operation that made this dataset writes. */
+    /** Sets the number of output partitions of the shuffle operation that produced this dataset. */
     @Override
     @SuppressWarnings("ReferenceEquality") // what one call made of several nodes bears the same call site
     public KeyedDataset<K, V> withPartitions(int partitions) {
@@ -566,9 +581,9 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * The same pairs, each in the partition that the hash of its key says; hashes are mixed, so that keys with a common
-     * divisor spread too. Operations by key that follow, and joins with rows that lie by the same rule, need no shuffle
-     * more. {@link #withPartitions} says how many partitions there are.
+     * Hash-partitions the pairs by key. Hashes are mixed, so keys with a common divisor also spread evenly. Later keyed
+     * operations, and joins with co-partitioned datasets, need no further shuffle. {@link #withPartitions} sets the
+     * number of partitions.
      */
     public KeyedDataset<K, V> partitionByHash() {
         CallSite site = CallSites.of("partitionByHash");
@@ -579,8 +594,8 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * The same pairs, partition after partition in the natural order of keys, in no order within one. Equal keys at the
-     * end of a range may lie in two partitions, so operations by key that follow shuffle again. The first job samples.
+     * Range-partitions the pairs by the natural order of their keys, without sorting within partitions. Equal keys at a
+     * range bound may span two partitions, so later keyed operations shuffle again. The first job samples the keys.
      */
     public KeyedDataset<K, V> partitionByRange() {
         CallSite site = CallSites.of("partitionByRange");
@@ -588,8 +603,8 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * The same pairs, each in the partition that the partitioner says. Operations by key that follow, and joins with rows
-     * that lie by an equal partitioner, need no shuffle more.
+     * Partitions the pairs with a custom partitioner. Later keyed operations, and joins with datasets that have an
+     * equal partitioner, need no further shuffle.
      */
     public KeyedDataset<K, V> partitionBy(Partitioner<? super K> partitioner) {
         CallSite site = checked("partitionBy", partitioner);
@@ -598,11 +613,11 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * Writes the pairs to a directory, each into the file that the hash of its key says, for
-     * {@link EngineSession#readBucketed}: what is read lies as {@link #partitionByHash} puts it, so operations by key on it,
-     * and joins with rows in as many buckets or fewer, need no shuffle of it any more.
+     * Writes the pairs to a directory, bucketed by the hash of their keys. {@link EngineSession#readBucketed} returns
+     * them partitioned as by {@link #partitionByHash}, so keyed operations, and joins with datasets that have the same
+     * number of buckets or fewer, do not shuffle them again.
      *
-     * @param buckets how many files there are
+     * @param buckets the number of buckets, each of which is one file
      */
     public void saveBucketed(String directory, int buckets) {
         CallSite site = CallSites.of("saveBucketed");
@@ -618,15 +633,15 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * {@link #partitionByHash}, and the pairs of each partition in the natural order of their keys, sorted as the shuffle is
-     * read. {@link #withPartitions} says how many partitions there are.
+     * Partitions like {@link #partitionByHash} and sorts each partition by the natural order of its keys while reading
+     * the shuffle. {@link #withPartitions} sets the number of partitions.
      */
     public KeyedDataset<K, V> repartitionAndSortWithinPartitions() {
         CallSite site = CallSites.of("repartitionAndSortWithinPartitions");
         return sortedPairs(site, new Partitioning.Hash(session.shufflePartitions(base)));
     }
 
-    /** {@link #partitionBy}, and the pairs of each partition in the natural order of their keys. */
+    /** Partitions like {@link #partitionBy} and sorts each partition by the natural order of its keys. */
     public KeyedDataset<K, V> repartitionAndSortWithinPartitions(Partitioner<? super K> partitioner) {
         CallSite site = checked("repartitionAndSortWithinPartitions", partitioner);
         requirePartitions(site, partitioner.partitions());
@@ -634,15 +649,15 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * The pairs in the natural order of their keys, over all partitions. Pairs with equal keys keep their order. A null key
-     * comes first. The first job samples the keys to cut the ranges.
+     * Sorts the pairs globally by the natural order of their keys. The sort is stable, and null keys come first. The
+     * first job samples the keys to choose the range bounds.
      */
     public KeyedDataset<K, V> sortByKey() {
         CallSite site = CallSites.of("sortByKey");
         return sortedPairs(site, new Partitioning.Range(session.shufflePartitions(base), false));
     }
 
-    /** {@link #sortByKey} in the opposite order: a null key comes last. */
+    /** Sorts like {@link #sortByKey} in descending order, with null keys last. */
     public KeyedDataset<K, V> sortByKeyDescending() {
         CallSite site = CallSites.of("sortByKeyDescending");
         return sortedPairs(site, new Partitioning.Range(session.shufflePartitions(base), true));
@@ -662,7 +677,9 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
         return ofPairs(session, Reductions.plan(session, site, sort, List.of(side), partitioning));
     }
 
-    /** The pairs whose key is between two, both included, in the natural order of keys. */
+    /**
+     * Returns the pairs whose key is between {@code lower} and {@code upper}, inclusive, in the natural order of keys.
+     */
     public KeyedDataset<K, V> filterByRange(K lower, K upper) {
         CallSite site = checked("filterByRange", new Projections.KeyInRange<K, V>(lower, upper));
         return ofPairs(
@@ -676,7 +693,7 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
     }
 
     /**
-     * Pairs drawn at random, each with the probability that its key says; otherwise like {@link #sample}.
+     * Returns a stratified sample: each pair is selected with the probability given for its key. See {@link #sample}.
      */
     public KeyedDataset<K, V> sampleByKey(SerializableFunction<? super K, Double> fraction, long seed) {
         CallSite site = checked("sampleByKey", fraction);
@@ -685,7 +702,9 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
                 new DrawnRows(session, site, node).draw(new KeySampleOperator<K, V>(fraction, seed, new RowPlaces())));
     }
 
-    /** Of each key's pairs the share that its key says, rounded up, drawn at random; by a shuffle. */
+    /**
+     * Returns a stratified sample with exactly the given fraction of each key's pairs, rounded up. Requires a shuffle.
+     */
     public KeyedDataset<K, V> sampleByKeyExact(SerializableFunction<? super K, Double> fraction, long seed) {
         CallSite site = checked("sampleByKeyExact", fraction);
         KeyedDataset<K, V> ordered = projected(session, DrawnRows.inOrder(session, site, base), site, key, value);
@@ -698,22 +717,25 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
                                 new Samples.ExactOfGroup<K, V>(fraction, seed))));
     }
 
-    /** The values of a key, which must fit into the driver's memory. Where rows lie by their keys, one partition is read. */
+    /**
+     * Returns the values of a key, which must fit in the driver's memory. Reads only one partition if the dataset is
+     * partitioned by key.
+     */
     public List<V> lookup(K wanted) {
         CallSite site = checked("lookup", new Projections.IsKey<K, V>(wanted));
         return Lookup.of(this, site, wanted);
     }
 
     /**
-     * The pairs as a map, which must fit into the driver's memory. Of several values of a key the last stands in it; keys
-     * are compared as {@link java.util.HashMap} does.
+     * Returns the pairs as a map, which must fit in the driver's memory. If a key has several values, the last one
+     * wins. Keys are compared as in {@link java.util.HashMap}.
      */
     public Map<K, V> collectAsMap() {
         CallSite site = CallSites.of("collectAsMap");
         return Results.toMap(site, answers(site, Actions.collect()));
     }
 
-    /** How many pairs each key has; the keys must fit into the driver's memory. */
+    /** Returns the number of pairs for each key. The keys must fit in the driver's memory. */
     public Map<K, Long> countByKey() {
         return counted(CallSites.of("countByKey"));
     }
@@ -723,12 +745,12 @@ public final class KeyedDataset<K, V> extends SkewArguments<K, V> {
         return Results.toMap(site, counts.answers(site, Actions.collect()));
     }
 
-    /** One pair per key with about how many different values it has; see {@link Aggregators#approxCountDistinct}. */
+    /** Returns the approximate number of distinct values of each key; see {@link Aggregators#approxCountDistinct}. */
     public KeyedDataset<K, Long> countApproxDistinctByKey() {
         return aggregate(Aggregators.<V>approxCountDistinct());
     }
 
-    /** {@link #reduceByKey} as a map at the driver, into whose memory it must fit. */
+    /** Returns the result of {@link #reduceByKey} as a map, which must fit in the driver's memory. */
     public Map<K, V> reduceByKeyLocally(SerializableBiFunction<V, V, V> function) {
         CallSite site = checked("reduceByKeyLocally", function);
         KeyedDataset<K, V> reduced = combined(site, Combiners.reducing(function));

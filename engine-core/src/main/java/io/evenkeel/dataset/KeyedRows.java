@@ -8,10 +8,10 @@ import io.evenkeel.storage.StorageLevel;
 import java.util.List;
 
 /**
- * The operations of every dataset that leave rows keyed as they are.
+ * Overrides the dataset operations that preserve keys, so that they return a keyed dataset.
  *
- * @param <K> keys
- * @param <V> values
+ * @param <K> the key type
+ * @param <V> the value type
  */
 abstract sealed class KeyedRows<K, V> extends Dataset<Pair<K, V>> permits SkewArguments {
 
@@ -112,7 +112,7 @@ abstract sealed class KeyedRows<K, V> extends Dataset<Pair<K, V>> permits SkewAr
         return KeyedDataset.ofPairs(session, super.indeterminate().node);
     }
 
-    /** {@link #randomSplit(double[], long)} into datasets that are keyed as this one is. */
+    /** Works like {@link #randomSplit(double[], long)}, and returns keyed datasets. */
     public List<KeyedDataset<K, V>> randomSplit(long seed, double... weights) {
         return randomSplit(weights, seed).stream()
                 .map(part -> KeyedDataset.<K, V>ofPairs(session, part.node))

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Describes a session. What the program sets here wins over the launcher's flags and files, and these over defaults.
- * Confined to one thread.
+ * Builds a session. Settings made here override the launcher's flags and files, which override the defaults. Confined
+ * to one thread.
  */
 public final class SessionBuilder {
 
@@ -47,12 +47,12 @@ public final class SessionBuilder {
 
     SessionBuilder() {}
 
-    /** Where jobs run, such as {@code local[2]}; {@code local[*]} if nobody says. */
+    /** Sets where jobs run, such as {@code local[2]}. The default is {@code local[*]}. */
     public SessionBuilder master(String master) {
         return config(ApplicationSettings.MASTER.key(), master);
     }
 
-    /** The application's name, for people. */
+    /** Sets the display name of the application. */
     public SessionBuilder name(String name) {
         return config(ApplicationSettings.NAME.key(), name);
     }
@@ -64,8 +64,8 @@ public final class SessionBuilder {
     }
 
     /**
-     * Lets Kryo write a number instead of the name for values of these classes, behind those that were registered before.
-     * The order of all of them is part of what is written: programs that exchange files need the same.
+     * Registers classes with Kryo, after those already registered, so that it writes an id instead of the class name.
+     * The ids depend on the order of registration, so applications that exchange files must use the same order.
      */
     public SessionBuilder registerKryoClasses(Class<?>... classes) {
         String key = CodecSettings.KRYO_CLASSES_TO_REGISTER.key();
@@ -78,10 +78,10 @@ public final class SessionBuilder {
     }
 
     /**
-     * Describes a pool for {@link EngineSession#inPool}, and has pools share slots.
+     * Defines a pool for {@link EngineSession#inPool} and enables fair scheduling.
      *
-     * @param weight how much more than a pool of weight 1 it gets
-     * @param minShare so many of its tasks run before others get more than theirs
+     * @param weight the pool's share of the task slots, relative to a pool of weight 1
+     * @param minShare the number of slots that the pool gets before other pools exceed their own minimum
      */
     public SessionBuilder pool(String name, int weight, int minShare) {
         String described = name + ":" + weight + ":" + minShare;
@@ -89,13 +89,13 @@ public final class SessionBuilder {
         return config("evenkeel.scheduler.mode", "FAIR");
     }
 
-    /** Tells a listener of everything from the start. */
+    /** Registers a listener for all events from the start of the session. */
     public SessionBuilder listener(EventListener listener) {
         listeners.add(listener);
         return this;
     }
 
-    /** Runs jobs by this factory's runner and not by one that is found on the class path. */
+    /** Sets the factory of the job runner, instead of discovering one on the class path. */
     public SessionBuilder runners(PlanRunnerFactory factory) {
         runners = factory;
         return this;
@@ -104,8 +104,8 @@ public final class SessionBuilder {
     /**
      * Opens the session.
      *
-     * @throws EngineException with {@link ErrorCode#INVALID_CONFIGURATION} if a setting is unknown or has a bad value, or
-     *     nothing on the class path runs jobs where the master says
+     * @throws EngineException with {@link ErrorCode#INVALID_CONFIGURATION} if a setting is unknown or invalid, or no
+     *     module on the class path supports the master
      */
     public EngineSession build() {
         PlainLogging.useIfNothingIsChosen();
@@ -175,7 +175,7 @@ public final class SessionBuilder {
         return columns.matches("[1-9][0-9]{1,3}") ? Integer.parseInt(columns) : 120;
     }
 
-    /** Whether the master is a cluster of Spark's, and the module that runs jobs there is on the class path. */
+    /** Returns whether the master is a Spark cluster and the module that runs jobs there is on the class path. */
     private static boolean runsOnSpark(String master) {
         try {
             JobMaster parsed = JobMaster.parse(master);

@@ -7,14 +7,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a join or an aggregation is to do about keys with very many rows: a chain of steps, such as
+ * The skew handling of a join or aggregation: a chain of steps that deal with hot keys. For example:
  *
- * <pre>orders.join(customers, Skew.dropKeys(List.of("test")).then(Skew.broadcast()).then(Skew.splitKeys()))</pre>
+ * <pre>{@code
+ * orders.withSkew(Skew.dropKeys(List.of("test")).then(Skew.broadcast()).then(Skew.splitKeys())).join(customers)
+ * }</pre>
  *
- * <p>Dropping keys and setting partitions are done on the way; of the others the first that can is taken: a broadcast
- * passes on where the side is too large, splitting where no key is hot. Where none is taken, the operation is done as ever.
- * A step that would give another result for this kind of join is refused when the operation is called. Steps that look at
- * the data run a job at once. Immutable.
+ * <p>Steps that drop keys or set the partition count take effect, and the chain continues. Of the other steps, the
+ * first applicable one is used: a broadcast is skipped if the side is too large, and key splitting if no key is hot. If
+ * none applies, the operation runs normally. A step that would change the result of the given join type is rejected
+ * when the operation is called. Steps that inspect the data run a job immediately. Immutable.
  */
 public final class Skew {
 
@@ -33,80 +35,90 @@ public final class Skew {
         return new Skew(List.of(step));
     }
 
-    /** By a sample: broadcast a small side, else split hot keys, of joins; two stages, of aggregations. */
+    /**
+     * Chooses a strategy from a sample. A join broadcasts a small side or else splits hot keys; an aggregation uses two
+     * stages for hot keys.
+     */
     public static Skew auto() {
         return of(new SkewStep.Auto());
     }
 
-    /** Drop the rows of these keys, on both sides; how many there were is told by an accumulator and in the log. */
+    /** Drops the rows with these keys from both sides. An accumulator and the log report the number of dropped rows. */
     public static Skew dropKeys(Collection<?> keys) {
         return of(new SkewStep.DropKeys(keys));
     }
 
-    /** Drop the rows of the keys that have most on the left side, by a sample of a tenth; likewise told. */
+    /**
+     * Drops the rows of the left side's most frequent keys, found in a 10% sample. Reports them like {@link #dropKeys}.
+     */
     public static Skew dropHottest(int keys) {
         return of(new SkewStep.DropHottest(keys, SAMPLE));
     }
 
-    /** Use so many reduce tasks. Helps against many middling keys, not against a single hot one. */
+    /** Sets the number of reduce tasks. This helps with many moderately large keys, but not with a single hot key. */
     public static Skew partitions(int partitions) {
         return of(new SkewStep.Partitions(partitions));
     }
 
-    /** Aggregate in two stages, each key in ten parts first. */
+    /** Aggregates in two stages, first salting each key into ten parts. */
     public static Skew twoStage() {
         return twoStage(SALTS);
     }
 
-    /** Aggregate in two stages, each key in so many parts first. */
+    /** Aggregates in two stages, first salting each key into {@code salts} parts. */
     public static Skew twoStage(int salts) {
         return of(new SkewStep.TwoStage(salts, Optional.empty(), SAMPLE));
     }
 
-    /** Aggregate in two stages, of which the first is for the keys with most rows, found by a sample of a tenth. */
+    /** Aggregates in two stages, salting only the {@code hotKeys} most frequent keys, found in a 10% sample. */
     public static Skew twoStageOfHotKeys(int hotKeys, int salts) {
         return of(new SkewStep.TwoStage(salts, Optional.of(hotKeys), SAMPLE));
     }
 
-    /** Send the smaller side to every executor whole, if it takes no more than {@code evenkeel.skew.broadcast.threshold}. */
+    /**
+     * Broadcasts the smaller side to every executor if its size is at most {@code evenkeel.skew.broadcast.threshold}.
+     */
     public static Skew broadcast() {
         return of(new SkewStep.BroadcastSide(Optional.empty(), Optional.empty()));
     }
 
-    /** Send this side to every executor whole, if it takes no more memory than that, as objects. */
+    /** Broadcasts the given side to every executor if its size in memory, as objects, is at most {@code threshold}. */
     public static Skew broadcast(SkewStep.Side side, ByteSize threshold) {
         return of(new SkewStep.BroadcastSide(Optional.of(side), Optional.of(threshold)));
     }
 
-    /** Find the hot keys by a sample of a tenth, at most 100 on each side, and spread each over up to 100 reducers. */
+    /** Finds up to 100 hot keys per side in a 10% sample, and splits each across up to 100 reducers. */
     public static Skew splitKeys() {
         return splitKeys(HOT_KEYS, SAMPLE, MOST_SALTS);
     }
 
     /**
-     * Find the hot keys by a sample and spread each over as many reducers as its rows need.
+     * Finds hot keys in a sample, and splits each across as many reducers as its rows need.
      *
-     * @param hotKeys how many keys are taken for hot on each side at most
-     * @param sampleFraction which part of the rows is looked at, above 0 and up to 1
-     * @param maxSalts over how many reducers a key is spread at most
+     * @param hotKeys the maximum number of hot keys per side
+     * @param sampleFraction the fraction of rows to sample, above 0 and at most 1
+     * @param maxSalts the maximum number of reducers per key
      */
     public static Skew splitKeys(int hotKeys, double sampleFraction, int maxSalts) {
         return of(new SkewStep.SplitKeys(hotKeys, sampleFraction, maxSalts));
     }
 
-    /** Spread all rows of one side over so many parts of each key, and copy all rows of the other as often. */
+    /**
+     * Salts every key of one side into {@code salts} parts, and replicates each row of the other side {@code salts}
+     * times.
+     */
     public static Skew saltAndReplicate(SkewStep.Side spread, int salts) {
         return of(new SkewStep.SaltAll(spread, salts));
     }
 
-    /** These steps, then those. */
+    /** Returns a chain of these steps followed by those of {@code next}. */
     public Skew then(Skew next) {
         List<SkewStep> all = new ArrayList<>(steps);
         all.addAll(next.steps);
         return new Skew(all);
     }
 
-    /** These steps, in so many partitions whatever they say of that. */
+    /** Returns these steps with the given partition count, which overrides any that they set. */
     Skew inPartitions(int partitions) {
         List<SkewStep> all = new ArrayList<>();
         all.add(new SkewStep.Partitions(partitions));
@@ -114,7 +126,7 @@ public final class Skew {
         return new Skew(all);
     }
 
-    /** The steps, in order. */
+    /** Returns the steps in order. */
     public List<SkewStep> steps() {
         return steps;
     }

@@ -9,11 +9,11 @@ import io.evenkeel.record.Pair;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations by key that take what is to be done about hot keys as an argument of their own. {@link
- * KeyedDataset#withSkew} says the same for all of them.
+ * The deprecated overloads of keyed operations that take the skew handling as an argument.
+ * {@link KeyedDataset#withSkew} replaces all of them.
  *
- * @param <K> keys
- * @param <V> values
+ * @param <K> the key type
+ * @param <V> the value type
  */
 abstract sealed class SkewArguments<K, V> extends KeyedRows<K, V> permits KeyedDataset {
 

@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** One thing to do about hot keys; a {@link Skew} is a chain of them. Immutable. */
+/** One step of skew handling. A {@link Skew} is a chain of steps. Immutable. */
 public sealed interface SkewStep {
 
     /** One side of a join. */
@@ -15,44 +15,44 @@ public sealed interface SkewStep {
         LEFT,
         RIGHT;
 
-        /** The other one. */
+        /** Returns the opposite side. */
         public Side other() {
             return this == LEFT ? RIGHT : LEFT;
         }
     }
 
-    /** Rows with these keys are dropped, and counted. */
+    /** Drops and counts the rows with these keys. */
     record DropKeys(List<Object> keys) implements SkewStep {
         public DropKeys(Collection<?> keys) {
             this(Collections.unmodifiableList(new ArrayList<Object>(keys)));
         }
     }
 
-    /** Rows of the keys with most rows are dropped, and counted. */
+    /** Drops and counts the rows of the most frequent keys. */
     record DropHottest(int keys, double sampleFraction) implements SkewStep {
-        /** Refuses numbers and shares that are none. */
+        /** Rejects a key count below 1 and a fraction outside (0, 1]. */
         public DropHottest {
             requirePositive("keys", keys);
             requireFraction(sampleFraction);
         }
     }
 
-    /** The operation gets so many reduce tasks. */
+    /** Sets the number of reduce tasks. */
     record Partitions(int partitions) implements SkewStep {
-        /** Refuses numbers below 1. */
+        /** Rejects a partition count below 1. */
         public Partitions {
             requirePositive("partitions", partitions);
         }
     }
 
     /**
-     * Values are combined under salted keys first, then without the salt.
+     * Aggregates by salted key first, and then by the original key.
      *
-     * @param salts into how many parts a key is cut
-     * @param hotKeys only so many of the keys with most rows are salted; all where empty
+     * @param salts the number of parts into which a key is split
+     * @param hotKeys the number of most frequent keys to salt; if empty, all keys are salted
      */
     record TwoStage(int salts, Optional<Integer> hotKeys, double sampleFraction) implements SkewStep {
-        /** Refuses numbers and shares that are none. */
+        /** Rejects counts below 1 and a fraction outside (0, 1]. */
         public TwoStage {
             requirePositive("salts", salts);
             hotKeys.ifPresent(keys -> requirePositive("hot keys", keys));
@@ -61,21 +61,21 @@ public sealed interface SkewStep {
     }
 
     /**
-     * One side goes to every executor whole, where it is small enough.
+     * Broadcasts one side to every executor if it is small enough.
      *
-     * @param side which one; the smaller of those that may, where empty
-     * @param threshold how much memory it may take; the setting's where empty
+     * @param side the side to broadcast; if empty, the smaller of the sides that the join type allows
+     * @param threshold the maximum size in memory; if empty, {@code evenkeel.skew.broadcast.threshold}
      */
     record BroadcastSide(Optional<Side> side, Optional<ByteSize> threshold) implements SkewStep {}
 
     /**
-     * Rows of hot keys are spread over several reducers each, and the rows they meet copied to all of these.
+     * Splits the rows of each hot key across several reducers, and replicates the matching rows to all of them.
      *
-     * @param hotKeys of each side at most so many keys are taken for hot
-     * @param maxSalts over how many reducers a key is spread at most
+     * @param hotKeys the maximum number of hot keys per side
+     * @param maxSalts the maximum number of reducers per key
      */
     record SplitKeys(int hotKeys, double sampleFraction, int maxSalts) implements SkewStep {
-        /** Refuses numbers and shares that are none. */
+        /** Rejects counts below 1 and a fraction outside (0, 1]. */
         public SplitKeys {
             requirePositive("hot keys", hotKeys);
             requireFraction(sampleFraction);
@@ -83,15 +83,15 @@ public sealed interface SkewStep {
         }
     }
 
-    /** All rows of one side are spread, and all of the other copied as often. */
+    /** Salts all rows of one side, and replicates each row of the other side once per salt. */
     record SaltAll(Side spread, int salts) implements SkewStep {
-        /** Refuses numbers below 1. */
+        /** Rejects a salt count below 1. */
         public SaltAll {
             requirePositive("salts", salts);
         }
     }
 
-    /** What suits, by a sample. */
+    /** Chooses a strategy from a sample. */
     record Auto() implements SkewStep {}
 
     private static void requirePositive(String what, int number) {

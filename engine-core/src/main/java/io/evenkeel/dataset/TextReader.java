@@ -9,7 +9,7 @@ import io.evenkeel.text.LineEnding;
 import io.evenkeel.text.Malformed;
 import java.nio.charset.Charset;
 
-/** Says how text is read; ends with {@link #lines()}. Immutable: each call gives a new one. */
+/** Reads text files. Set options, then call {@link #lines()}. Immutable: each option returns a new reader. */
 public final class TextReader {
 
     private final EngineSession session;
@@ -46,33 +46,35 @@ public final class TextReader {
         return with(options.withPacking(packing));
     }
 
-    /** What a file's byte order mark or zero bytes tell, else UTF-8, unless said. */
+    /**
+     * Sets the charset. By default it is detected from a file's byte order mark or zero bytes, and is otherwise UTF-8.
+     */
     public TextReader charset(Charset charset) {
         return with(options.withCharset(charset));
     }
 
-    /** What happens to bytes that are no text; as {@code evenkeel.text.malformed} says unless said. */
+    /** Sets how bytes that are invalid in the charset are handled. The default is {@code evenkeel.text.malformed}. */
     public TextReader malformed(Malformed malformed) {
         return with(options.withMalformed(malformed));
     }
 
     /**
-     * Where a line ends; unless said at {@code \n} and {@code \r\n}, and at {@code \r} in a file that begins with such and no
-     * {@code \n}.
+     * Sets the line terminator. By default lines end at {@code \n} and {@code \r\n}, and also at {@code \r} if the
+     * beginning of the file contains {@code \r} but no {@code \n}.
      */
     public TextReader lineEnding(LineEnding ending) {
         return with(options.withLineEnding(ending));
     }
 
-    /** How many partitions are wanted at least; small inputs and compressed files give fewer. */
+    /** Sets the minimum number of partitions. Small inputs and compressed files can yield fewer. */
     public TextReader minPartitions(int partitions) {
         return with(options.withMinPartitions(partitions));
     }
 
     /**
-     * The lines. What is read is fixed now: files that come later are not seen.
+     * Returns the lines. This call lists the input, so files that are added later are not read.
      *
-     * @throws io.evenkeel.error.EngineException if there is nothing to read, or it can't be read
+     * @throws io.evenkeel.error.EngineException if the input is missing or unreadable
      */
     public Dataset<String> lines() {
         return lines(CallSites.of("lines"));

@@ -8,7 +8,7 @@ import io.evenkeel.text.Malformed;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
-/** Says how rows are written as text; ends with {@link #save()}. Immutable: each call gives a new one. */
+/** Writes text files. Set options, then call {@link #save()}. Immutable: each option returns a new writer. */
 public final class TextWriter<T> {
 
     private final FileSave<T> save;
@@ -28,7 +28,9 @@ public final class TextWriter<T> {
         this.malformed = malformed;
     }
 
-    /** Whether a directory that is there is replaced, once the job has succeeded; unless said it is an error. */
+    /**
+     * Sets whether to replace an existing directory once the job has succeeded. By default an existing one is an error.
+     */
     public TextWriter<T> overwrite(boolean replace) {
         return new TextWriter<>(save.withOverwrite(replace), charset, malformed);
     }
@@ -38,24 +40,26 @@ public final class TextWriter<T> {
         return save.explain();
     }
 
-    /** How the files are packed; not at all unless said. */
+    /** Sets the compression codec. By default files are not compressed. */
     public TextWriter<T> compression(Compression compression) {
         return new TextWriter<>(save.withCompression(compression), charset, malformed);
     }
 
-    /** UTF-8 unless said. */
+    /** Sets the charset. The default is UTF-8. */
     public TextWriter<T> charset(Charset changed) {
         return new TextWriter<>(save, changed, malformed);
     }
 
-    /** What happens to characters that the charset has no bytes for; as {@code evenkeel.text.malformed} says unless said. */
+    /**
+     * Sets how characters that the charset cannot encode are handled. The default is {@code evenkeel.text.malformed}.
+     */
     public TextWriter<T> malformed(Malformed changed) {
         return new TextWriter<>(save, charset, changed);
     }
 
     /**
-     * Runs the job. The directory is complete when it holds {@code _SUCCESS}; a job that fails leaves nothing, and what
-     * it would have replaced stays as it was.
+     * Runs the job. The directory is complete when it contains {@code _SUCCESS}. A failed job leaves no output and does
+     * not change existing data.
      */
     public void save() {
         save(CallSites.of("save"));

@@ -1,4 +1,4 @@
-/** The front door: sessions, datasets and their operations. */
+/** The main API: sessions, datasets, their transformations and actions, and readers and writers. */
 @NullMarked
 package io.evenkeel.dataset;
 

@@ -3,12 +3,12 @@ package io.evenkeel.error;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Steps of cleaning up, of which each is tried whatever the others do. Confined to one thread. */
+/** Runs cleanup steps, continuing after a step throws an {@code IOException}. Confined to one thread. */
 public final class Cleanup {
 
     private @Nullable IOException failure;
 
-    /** One step. */
+    /** One cleanup step. */
     @FunctionalInterface
     public interface Step {
         void run() throws IOException;
@@ -26,7 +26,7 @@ public final class Cleanup {
         }
     }
 
-    /** Throws what failed first, with what failed later. */
+    /** Throws the first failure, if any, with later failures as suppressed exceptions. */
     public void throwFailure() throws IOException {
         if (failure != null) {
             throw failure;

@@ -1,11 +1,11 @@
 package io.evenkeel.error;
 
-/** Closes what a failure left open. Stateless. */
+/** Closes resources after a failure. Stateless. */
 public final class Closing {
 
     private Closing() {}
 
-    /** Closes a resource; what fails at that is suppressed by the failure that came first. */
+    /** Closes a resource, and adds any exception from closing it to {@code failure} as a suppressed exception. */
     public static void after(Throwable failure, AutoCloseable resource) {
         try {
             resource.close();

@@ -4,12 +4,12 @@ import io.evenkeel.internal.error.Credentials;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failure the engine knows: a code for tools, and a message for people that names the value, the place and the way
- * out. Credentials in URLs are redacted in the message.
+ * An engine failure, with an error code for tools and a message that names the offending value, its location and the
+ * remedy. Credentials in URLs are redacted in the message.
  */
 public class EngineException extends RuntimeException {
 
-    /** Rows may hold failures, and Java's serialisation finds them by this number: it stays as it is. */
+    /** Must not change: stored rows may contain exceptions, which Java serialization identifies by this number. */
     private static final long serialVersionUID = -2136982040876969908L;
 
     private final ErrorCode code;

@@ -1,6 +1,6 @@
 package io.evenkeel.error;
 
-/** What went wrong, stable across versions: tools match on the code, people read the message. */
+/** The cause of a failure. Codes are stable across versions, so tools should match on them and not on messages. */
 public enum ErrorCode {
     INVALID_ARGUMENT(ErrorKind.USER),
     INVALID_CONFIGURATION(ErrorKind.USER),

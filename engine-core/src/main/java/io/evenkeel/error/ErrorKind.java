@@ -1,13 +1,15 @@
 package io.evenkeel.error;
 
-/** Who or what an error belongs to; decides whether a task is tried again. */
+/** The category of an error, which determines whether a task is retried. */
 public enum ErrorKind {
-    /** The program, its input or its settings are wrong: trying again gives the same error, so the job fails at once. */
+    /** The application, its input or its settings are wrong. A retry would fail too, so the job fails immediately. */
     USER,
-    /** Memory, disk or another resource ran short: the task may be tried again, see {@code evenkeel.task.maxFailures}. */
+    /**
+     * Memory, disk or another resource is exhausted. The task may be retried; see {@code evenkeel.task.maxFailures}.
+     */
     RESOURCE,
-    /** Data that was written is gone or damaged: what produced it runs again. */
+    /** Stored data is missing or corrupt. The tasks that produced it run again. */
     LOST_DATA,
-    /** A defect of the engine. */
+    /** A bug in the engine. */
     INTERNAL
 }

@@ -8,8 +8,8 @@ import io.evenkeel.id.TaskAttemptId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reducer could not read one map output, also not at the second try: the file is gone, cut or damaged. The scheduler
- * drops that output and runs its map task again.
+ * Signals that a reducer could not read a map output, even on a second attempt, because the file is missing, truncated
+ * or corrupt. The scheduler discards that output and reruns its map task.
  */
 public final class FetchFailedException extends EngineException {
 
@@ -45,7 +45,7 @@ public final class FetchFailedException extends EngineException {
         return map;
     }
 
-    /** The attempt whose output is lost; an output of a later attempt is not meant. */
+    /** Returns the attempt whose output is lost. The output of a later attempt is not affected. */
     public TaskAttemptId mapAttempt() {
         return mapAttempt;
     }

@@ -1,4 +1,4 @@
-/** What can go wrong, and of which kind it is: the kind decides whether a task is tried again. */
+/** Exceptions, error codes and error kinds. The kind determines whether a task is retried. */
 @NullMarked
 package io.evenkeel.error;
 

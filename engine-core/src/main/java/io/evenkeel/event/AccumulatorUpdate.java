@@ -1,8 +1,8 @@
 package io.evenkeel.event;
 
 /**
- * What one task attempt added to an accumulator of the program. Immutable.
+ * The amount that one task attempt added to a user accumulator. Immutable.
  *
- * @param id of the accumulator, unique in the session
+ * @param id the accumulator's id, unique within the session
  */
 public record AccumulatorUpdate(int id, String name, long amount) {}

@@ -15,24 +15,24 @@ import io.evenkeel.storage.StoredDataset;
 import java.util.List;
 import java.util.Optional;
 
-/** Something that happened. Immutable. */
+/** An event that the engine publishes to listeners. Immutable. */
 public sealed interface EngineEvent {
 
     /**
-     * An executor can take tasks.
+     * An executor is ready to run tasks.
      *
-     * @param memoryBytes how much of its heap tasks may use
+     * @param memoryBytes the heap memory available to its tasks
      */
     record ExecutorAdded(ExecutorId executor, int slots, long memoryBytes) implements EngineEvent {}
 
     record ExecutorLost(ExecutorId executor, String reason) implements EngineEvent {}
 
     /**
-     * A job was handed in.
+     * A job was submitted.
      *
      * @param description the action and its call site, such as {@code collect at Main.java:12}
-     * @param stages inputs first, the last stage last
-     * @param tasks how many tasks it has, also those of stages that will be skipped
+     * @param stages the stages, parents first and the result stage last
+     * @param tasks the number of tasks, including those of stages that will be skipped
      */
     record JobStarted(JobId job, String description, List<StageDescription> stages, int tasks) implements EngineEvent {
 
@@ -42,35 +42,35 @@ public sealed interface EngineEvent {
         }
     }
 
-    /** A job ended; without an error it succeeded. */
+    /** A job ended. It succeeded if {@code error} is empty. */
     record JobEnded(JobId job, Optional<ErrorCode> error, long nanos) implements EngineEvent {}
 
     record StageStarted(StageId stage, StageAttempt attempt, String name, int tasks) implements EngineEvent {}
 
-    /** A stage attempt ended; without a problem all its tasks succeeded. */
+    /** A stage attempt ended. All its tasks succeeded if {@code problem} is empty. */
     record StageEnded(StageId stage, StageAttempt attempt, Optional<String> problem) implements EngineEvent {}
 
-    /** The output of a stage was there already. */
+    /** A stage was skipped because its output already exists. */
     record StageSkipped(StageId stage, int tasks) implements EngineEvent {}
 
     /**
-     * A task attempt was given to an executor.
+     * A task attempt was launched on an executor.
      *
-     * @param speculative whether it is a copy of an attempt that runs unusually long
+     * @param speculative whether it is a speculative copy of an unusually slow attempt
      */
     record TaskStarted(TaskAttemptId task, ExecutorId executor, boolean speculative) implements EngineEvent {}
 
     /**
-     * A task attempt runs on. Told once a second or so of each that runs so long.
+     * A task attempt is still running. Published about once per second for each attempt that runs that long.
      *
-     * @param metrics what it counted so far; may be a little old
+     * @param metrics its metrics so far, which may be slightly stale
      */
     record TaskProgressed(TaskAttemptId task, ExecutorId executor, TaskMetrics metrics) implements EngineEvent {}
 
     /**
-     * A task attempt ended; without a problem it succeeded. Told once of each attempt that was started.
+     * A task attempt ended. It succeeded if {@code problem} is empty. Published once for each started attempt.
      *
-     * @param added what it added to the program's accumulators; counts only if the attempt is the one that counts
+     * @param added its accumulator updates, which take effect only if the driver accepts this attempt
      */
     record TaskEnded(
             TaskAttemptId task,
@@ -80,30 +80,30 @@ public sealed interface EngineEvent {
             List<AccumulatorUpdate> added)
             implements EngineEvent {
 
-        /** Copies what was added. */
+        /** Copies the accumulator updates. */
         public TaskEnded {
             added = List.copyOf(added);
         }
     }
 
     /**
-     * How a successful task attempt processed the rows that it read from sources, cached datasets and shuffles. Published just
-     * before its {@link TaskEnded}, unless it read no rows.
+     * How a successful task attempt processed the rows that it read from sources, cached datasets and shuffles.
+     * Published just before its {@link TaskEnded}, unless it read no rows.
      *
      * @param vectorizedRows rows that were processed in column batches
      * @param rowWiseRows rows that were passed through the operators one at a time
      */
     record TaskRowsCounted(TaskAttemptId task, long vectorizedRows, long rowWiseRows) implements EngineEvent {}
 
-    /** Which writer the exchange got that a stage ends with, and why. */
+    /** A shuffle writer was chosen for a stage's output, for the given reason. */
     record WriterChosen(ShuffleId shuffle, StageId stage, String writer, String reason) implements EngineEvent {}
 
     /**
-     * A few keys have much of a shuffle's records.
+     * A few keys account for a large share of a shuffle's records.
      *
      * @param writer the stage that writes the shuffle
-     * @param records how many records were looked at
-     * @param keys those with the most records first
+     * @param records the number of records examined
+     * @param keys the hot keys, most frequent first
      */
     record HotKeysFound(ShuffleId shuffle, StageId writer, long records, List<HotKey> keys) implements EngineEvent {
 
@@ -114,24 +114,24 @@ public sealed interface EngineEvent {
     }
 
     /**
-     * The plan of a stage was changed while the job ran.
+     * Adaptive query execution changed the plan of a stage while the job ran.
      *
-     * @param rule which rule did it
-     * @param change what it does now
-     * @param reason what was measured that led to it
+     * @param rule the rule that made the change
+     * @param change a description of the new plan
+     * @param reason the runtime statistics that triggered the change
      */
     record PlanAdapted(StageId stage, String rule, String change, String reason) implements EngineEvent {}
 
-    /** The rows of a dataset are kept from now on, once a job computes them; its operators carry the dataset's id. */
+    /** A dataset was marked for caching, which happens when a job computes it. Its operators carry the dataset's id. */
     record DatasetPersisted(NodeId dataset, StorageLevel level) implements EngineEvent {}
 
-    /** What is kept of a persisted dataset is no longer what it was. Told when a job has ended. */
+    /** The storage status of a persisted dataset changed. Published after a job ends. */
     record DatasetStored(StoredDataset dataset) implements EngineEvent {}
 
-    /** The rows of a dataset are not kept any more. */
+    /** A dataset is no longer cached. */
     record DatasetUnpersisted(NodeId dataset) implements EngineEvent {}
 
-    /** A map output turned out to be gone or damaged. */
+    /** A map output was found to be missing or corrupt. */
     record MapOutputLost(ShuffleId shuffle, MapIndex map, TaskAttemptId attempt, String reason)
             implements EngineEvent {}
 }

@@ -1,8 +1,8 @@
 package io.evenkeel.event;
 
 /**
- * Is told of every event, in order, one at a time, on a thread of its own. An action returns when listeners know of all that
- * it did, so they should be quick; they can't run actions themselves.
+ * Receives every event in order, one at a time, on a dedicated thread. An action returns only after the listeners have
+ * received all its events, so listeners should be fast. They cannot run actions themselves.
  */
 @FunctionalInterface
 public interface EventListener {

@@ -4,13 +4,13 @@ import io.evenkeel.id.NodeId;
 import java.util.List;
 
 /**
- * One node of a plan, as far as people and reports need it. Immutable.
+ * A description of one plan node, for display and reports. Immutable.
  *
- * @param operation what the user called, such as {@code reduceByKey}
- * @param name what it does, such as {@code text words.txt}
- * @param callSite operation and place, such as {@code reduceByKey at Main.java:12}
- * @param determinism what it promises when it runs again, as the plan calls it
- * @param inputs the nodes whose rows it takes, also those behind a shuffle
+ * @param operation the method that the user called, such as {@code reduceByKey}
+ * @param name a description of the operator, such as {@code text words.txt}
+ * @param callSite the operation and its source location, such as {@code reduceByKey at Main.java:12}
+ * @param determinism the node's determinism under recomputation, as named in the plan
+ * @param inputs the nodes whose rows it consumes, including those across a shuffle
  */
 public record OperatorDescription(
         NodeId id,

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A stage of a job, before it runs. Immutable.
+ * A description of a stage before it runs. Immutable.
  *
- * @param name the operation that ends it and its call site
- * @param tasks one per partition
- * @param parents the stages whose shuffles it reads
- * @param operators the nodes of the plan that its tasks compute, the last one first
- * @param output the shuffle it writes; a job's last stage writes none
+ * @param name the stage's last operation and its call site
+ * @param tasks the number of tasks, one per partition
+ * @param parents the stages whose shuffle output it reads
+ * @param operators the plan nodes that its tasks compute, the last one first
+ * @param output the shuffle that it writes; empty for a job's result stage
  */
 public record StageDescription(
         StageId id,

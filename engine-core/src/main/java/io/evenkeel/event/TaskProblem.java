@@ -4,29 +4,29 @@ import io.evenkeel.id.ExecutorId;
 import io.evenkeel.id.MapIndex;
 import io.evenkeel.id.ShuffleId;
 
-/** Why a task attempt gave no result. Immutable. */
+/** The reason why a task attempt produced no result. Immutable. */
 public sealed interface TaskProblem {
 
-    /** What happened, for people. */
+    /** Returns a human-readable description. */
     String message();
 
     /**
-     * It threw something.
+     * The task threw an exception.
      *
-     * @param className class of what was thrown
-     * @param stackTrace as the JVM prints it; may be empty
+     * @param className the class of the exception
+     * @param stackTrace the stack trace as the JVM prints it; may be empty
      */
     record Failed(String className, String message, String stackTrace) implements TaskProblem {}
 
     /** A map output could not be read. */
     record FetchFailed(ShuffleId shuffle, MapIndex map, ExecutorId from, String message) implements TaskProblem {}
 
-    /** It was told to end. */
+    /** The task was cancelled. */
     record Cancelled(String message) implements TaskProblem {}
 
-    /** It was not allowed to publish what it wrote. */
+    /** The task was denied permission to commit its output. */
     record CommitDenied(String message) implements TaskProblem {}
 
-    /** Its executor was lost while it ran. */
+    /** The task's executor was lost while it ran. */
     record ExecutorLost(String message) implements TaskProblem {}
 }

@@ -1,4 +1,4 @@
-/** What happens, as values on one ordered bus. */
+/** Events about executors, jobs, stages, tasks and caching, which one bus delivers to listeners in order. */
 @NullMarked
 package io.evenkeel.event;
 

@@ -2,7 +2,7 @@ package io.evenkeel.file;
 
 import java.util.Locale;
 
-/** How a file is packed, which the end of its name tells. A packed file may be several packed ones put together. */
+/** A compression codec and its file name suffix. A compressed file may consist of several concatenated streams. */
 public enum Compression {
     NONE(""),
     GZIP(".gz"),
@@ -16,12 +16,12 @@ public enum Compression {
         this.suffix = suffix;
     }
 
-    /** The end of the names of such files; empty for {@link #NONE}. */
+    /** Returns the file name suffix, which is empty for {@link #NONE}. */
     public String suffix() {
         return suffix;
     }
 
-    /** How a file of this name is packed. */
+    /** Returns the codec that the suffix of a file name indicates. */
     public static Compression ofName(String fileName) {
         String lower = fileName.toLowerCase(Locale.ROOT);
         for (Compression compression : values()) {

@@ -1,14 +1,14 @@
 package io.evenkeel.file;
 
-/** What a writer does with an output directory that exists. Every mode commits all of its changes or none. */
+/** The behavior of a writer if its output directory exists. Every mode commits all of its changes or none. */
 public enum SaveMode {
 
     /** The job fails before it starts. This is the default. */
     ERROR_IF_EXISTS,
 
     /**
-     * Replaces the whole directory. With {@code partitionBy} and {@code evenkeel.output.partitionOverwriteMode=dynamic} it
-     * means {@link #OVERWRITE_PARTITIONS}, as in Spark.
+     * Replaces the whole directory. With {@code partitionBy} and {@code evenkeel.output.partitionOverwriteMode=dynamic}
+     * it means {@link #OVERWRITE_PARTITIONS}, as in Spark.
      */
     OVERWRITE,
 

@@ -1,4 +1,4 @@
-/** How files are packed, and which rows of them could not be read. */
+/** Types shared by file readers and writers: compression codecs, save modes, predicates and bad rows. */
 @NullMarked
 package io.evenkeel.file;
 

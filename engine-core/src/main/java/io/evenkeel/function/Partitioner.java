@@ -3,17 +3,17 @@ package io.evenkeel.function;
 import java.io.Serializable;
 
 /**
- * Says which partition a key belongs to. Equal keys must get equal numbers, in every JVM and every time. Two partitioners
- * that are equal ({@link Object#equals}) stand for the same rule: what lies by one needs no shuffle to lie by the other, so
- * a record is a good form. Serialisable, and may throw.
+ * Assigns keys to partitions. Equal keys must always get the same partition, in every JVM. Partitioners that are equal
+ * by {@link Object#equals} must define the same mapping, because the engine skips the shuffle between them; a record is
+ * therefore a good implementation. A partitioner is serializable and may throw.
  *
- * @param <K> keys, null among them
+ * @param <K> the key type; keys may be null
  */
 public interface Partitioner<K> extends Serializable {
 
-    /** How many partitions there are; at least 1, and always the same. */
+    /** Returns the number of partitions, which must be constant and at least 1. */
     int partitions();
 
-    /** The partition of a key, from 0 to below {@link #partitions}. */
+    /** Returns the partition of a key, from 0 (inclusive) to {@link #partitions} (exclusive). */
     int partition(K key) throws Exception;
 }

@@ -2,7 +2,9 @@ package io.evenkeel.function;
 
 import java.io.Serializable;
 
-/** A function of two values. Serialisable, and may throw: what it throws fails the task, with the user's own stack first. */
+/**
+ * A serializable function of two arguments. An exception from it fails the task, and its stack trace is reported first.
+ */
 @FunctionalInterface
 public interface SerializableBiFunction<A, B, R> extends Serializable {
 

@@ -4,11 +4,13 @@ import java.io.Serializable;
 import java.util.Comparator;
 import java.util.function.Function;
 
-/** An order that can be sent to tasks; a lambda or {@code Type::compareTo} is one where it is asked for. */
+/**
+ * A comparator that can be sent to tasks. A lambda or {@code Type::compareTo} can be passed wherever one is expected.
+ */
 @FunctionalInterface
 public interface SerializableComparator<T> extends Comparator<T>, Serializable {
 
-    /** The natural order of a field, in which null comes first. Example: {@code comparing(City::people)}. */
+    /** Returns a comparator by the natural order of a field, nulls first. Example: {@code comparing(City::people)}. */
     static <T, C extends Comparable<? super C>> SerializableComparator<T> comparing(
             SerializableFunction<? super T, ? extends C> field) {
         return (left, right) -> {
@@ -24,13 +26,13 @@ public interface SerializableComparator<T> extends Comparator<T>, Serializable {
         };
     }
 
-    /** Gives a field that rows are compared by. */
+    /** Extracts the sort key from a row. */
     @FunctionalInterface
     interface Field<T, C> extends Function<T, C>, Serializable {}
 
     /**
-     * This order, and the natural one of a field, in which null comes first, among rows that are equal in it. Example: {@code
-     * comparing(City::country).thenComparing(City::people)}.
+     * Returns a comparator that breaks ties by the natural order of a field, nulls first. Example:
+     * {@code comparing(City::country).thenComparing(City::people)}.
      */
     default <C extends Comparable<? super C>> SerializableComparator<T> thenComparing(
             Field<? super T, ? extends C> field) {
@@ -42,7 +44,7 @@ public interface SerializableComparator<T> extends Comparator<T>, Serializable {
         return (left, right) -> compare(right, left);
     }
 
-    /** This order, and another one among rows that are equal in it; that one must be serialisable too. */
+    /** Returns a comparator that breaks ties with another comparator, which must also be serializable. */
     @Override
     default SerializableComparator<T> thenComparing(Comparator<? super T> other) {
         return (left, right) -> {

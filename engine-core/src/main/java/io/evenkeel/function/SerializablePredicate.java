@@ -2,7 +2,7 @@ package io.evenkeel.function;
 
 import java.io.Serializable;
 
-/** A test of one value. Serialisable, and may throw: what it throws fails the task, with the user's own stack first. */
+/** A serializable predicate. An exception from it fails the task, and its stack trace is reported first. */
 @FunctionalInterface
 public interface SerializablePredicate<T> extends Serializable {
 

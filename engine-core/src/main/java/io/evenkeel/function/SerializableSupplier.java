@@ -2,7 +2,7 @@ package io.evenkeel.function;
 
 import java.io.Serializable;
 
-/** A maker of values. Serialisable, and may throw: what it throws fails the task, with the user's own stack first. */
+/** A serializable supplier. An exception from it fails the task, and its stack trace is reported first. */
 @FunctionalInterface
 public interface SerializableSupplier<T> extends Serializable {
 

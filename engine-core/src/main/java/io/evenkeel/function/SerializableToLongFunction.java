@@ -2,7 +2,10 @@ package io.evenkeel.function;
 
 import java.io.Serializable;
 
-/** A function from a value to a long, without a box. Serialisable, and may throw: what it throws fails the task, with the user's own stack first. */
+/**
+ * A serializable function that returns a primitive {@code long}. An exception from it fails the task, and its stack
+ * trace is reported first.
+ */
 @FunctionalInterface
 public interface SerializableToLongFunction<T> extends Serializable {
 

@@ -1,4 +1,4 @@
-/** Functions that users hand to the engine: serialisable, and allowed to throw. */
+/** Functional interfaces for user functions, which are serializable and may throw checked exceptions. */
 @NullMarked
 package io.evenkeel.function;
 

@@ -3,10 +3,10 @@ package io.evenkeel.id;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
-/** One try at a task, numbered from 0 within its stage attempt and partition. Immutable. */
+/** The number of a task attempt, from 0 within its stage attempt and partition. Immutable. */
 public record AttemptNumber(int value) implements Comparable<AttemptNumber>, Serializable {
 
-    /** Refuses negative values. */
+    /** Rejects negative values. */
     public AttemptNumber {
         if (value < 0) {
             throw new IllegalArgumentException("attempt must not be negative: " + value);

@@ -3,10 +3,10 @@ package io.evenkeel.id;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
-/** The name of an executor, unique in its session; never used again after the executor is gone. Immutable. */
+/** The name of an executor. It is unique within the session and never reused. Immutable. */
 public record ExecutorId(String value) implements Comparable<ExecutorId>, Serializable {
 
-    /** Refuses an empty name. */
+    /** Rejects an empty name. */
     public ExecutorId {
         if (value.isEmpty()) {
             throw new IllegalArgumentException("executor id must not be empty");

@@ -3,10 +3,10 @@ package io.evenkeel.id;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
-/** One action a user ran, numbered from 0 in a session. Immutable. */
+/** The id of a job, which an action runs. Jobs are numbered from 0 within a session. Immutable. */
 public record JobId(int value) implements Comparable<JobId>, Serializable {
 
-    /** Refuses negative values. */
+    /** Rejects negative values. */
     public JobId {
         if (value < 0) {
             throw new IllegalArgumentException("job must not be negative: " + value);

@@ -3,10 +3,12 @@ package io.evenkeel.id;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
-/** A map task's place in its stage, from 0: the partition whose output it wrote. Immutable. */
+/**
+ * The index of a map task in its stage, from 0. It equals the index of the partition that the task computed. Immutable.
+ */
 public record MapIndex(int value) implements Comparable<MapIndex>, Serializable {
 
-    /** Refuses negative values. */
+    /** Rejects negative values. */
     public MapIndex {
         if (value < 0) {
             throw new IllegalArgumentException("map must not be negative: " + value);

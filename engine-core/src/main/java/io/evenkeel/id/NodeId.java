@@ -3,10 +3,10 @@ package io.evenkeel.id;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
-/** A node of a plan, numbered from 0 in a session. Immutable. */
+/** The id of a plan node, numbered from 0 within a session. Immutable. */
 public record NodeId(int value) implements Comparable<NodeId>, Serializable {
 
-    /** Refuses negative values. */
+    /** Rejects negative values. */
     public NodeId {
         if (value < 0) {
             throw new IllegalArgumentException("node must not be negative: " + value);

@@ -3,10 +3,10 @@ package io.evenkeel.id;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
-/** A partition's place in its dataset, from 0. Immutable. */
+/** The index of a partition in its dataset, from 0. Immutable. */
 public record PartitionIndex(int value) implements Comparable<PartitionIndex>, Serializable {
 
-    /** Refuses negative values. */
+    /** Rejects negative values. */
     public PartitionIndex {
         if (value < 0) {
             throw new IllegalArgumentException("partition must not be negative: " + value);

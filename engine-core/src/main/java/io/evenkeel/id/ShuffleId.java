@@ -4,16 +4,16 @@ import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One exchange of rows between stages, numbered from 0 in a session. Immutable.
+ * The id of a shuffle between stages, numbered from 0 within a session. Immutable.
  *
- * <p>What some reducers of an exchange were combined to beforehand is an exchange too, with a number of its own that is
- * known from the first one's.
+ * <p>If some reduce partitions are partially aggregated by separate tasks first, their partial results form a second
+ * shuffle, whose id is derived from that of the first.
  */
 public record ShuffleId(int value) implements Comparable<ShuffleId>, Serializable {
 
     private static final int OF_PARTS = 1 << 30;
 
-    /** Refuses negative values. */
+    /** Rejects negative values. */
     public ShuffleId {
         if (value < 0) {
             throw new IllegalArgumentException("shuffle must not be negative: " + value);
@@ -25,12 +25,12 @@ public record ShuffleId(int value) implements Comparable<ShuffleId>, Serializabl
         return Integer.compare(value, other.value);
     }
 
-    /** The exchange of what reducers of this one were combined to, in parts, by tasks of their own. */
+    /** Returns the id of the shuffle that holds the partial aggregates of this shuffle's split reduce partitions. */
     public ShuffleId ofParts() {
         return new ShuffleId(value | OF_PARTS);
     }
 
-    /** Whether it is the one {@link #ofParts} of another. */
+    /** Returns whether this id was derived from another by {@link #ofParts}. */
     public boolean isOfParts() {
         return (value & OF_PARTS) != 0;
     }

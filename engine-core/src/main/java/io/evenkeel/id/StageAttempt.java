@@ -3,10 +3,10 @@ package io.evenkeel.id;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a stage; a stage that lost map outputs runs again under the next number. Immutable. */
+/** The number of a stage attempt. A stage that lost map outputs reruns under the next number. Immutable. */
 public record StageAttempt(int value) implements Comparable<StageAttempt>, Serializable {
 
-    /** Refuses negative values. */
+    /** Rejects negative values. */
     public StageAttempt {
         if (value < 0) {
             throw new IllegalArgumentException("stage attempt must not be negative: " + value);

@@ -3,10 +3,13 @@ package io.evenkeel.id;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
-/** A stage: the narrow operators between two shuffle boundaries, numbered from 0 in a session. Immutable. */
+/**
+ * The id of a stage, which is the narrow operators between two shuffle boundaries. Stages are numbered from 0 within a
+ * session. Immutable.
+ */
 public record StageId(int value) implements Comparable<StageId>, Serializable {
 
-    /** Refuses negative values. */
+    /** Rejects negative values. */
     public StageId {
         if (value < 0) {
             throw new IllegalArgumentException("stage must not be negative: " + value);

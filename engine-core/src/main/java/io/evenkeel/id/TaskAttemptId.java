@@ -4,13 +4,13 @@ import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One try at one task, unique in a session: files of an attempt carry it, so that two attempts never share a name.
- * Immutable.
+ * The id of a task attempt, unique within a session. It is part of the attempt's file names, so that the files of two
+ * attempts never collide. Immutable.
  */
 public record TaskAttemptId(StageId stage, StageAttempt stageAttempt, PartitionIndex partition, AttemptNumber attempt)
         implements Serializable {
 
-    /** The part of a file name that belongs to this attempt, such as {@code s3.0-p17.1}. */
+    /** Returns the part of a file name that identifies this attempt, such as {@code s3.0-p17.1}. */
     public String fileToken() {
         return "s" + stage.value() + "." + stageAttempt.value() + "-p" + partition.value() + "." + attempt.value();
     }

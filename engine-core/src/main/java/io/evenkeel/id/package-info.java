@@ -1,8 +1,9 @@
 /**
- * Typed identifiers: raw integers stay inside codecs and inner loops.
+ * Typed identifiers. Raw integers are used only inside codecs and inner loops.
  *
- * <p>What makes them equal is written out. A record's own methods are put together when they are first called, which takes
- * milliseconds for each of them: a session that has to answer at once would spend a tenth of its time on it.
+ * <p>These records implement {@code equals} and {@code hashCode} explicitly. The JVM bootstraps a record's generated
+ * methods on their first call, which takes milliseconds each and would be a tenth of the run time of a very short
+ * session.
  */
 @NullMarked
 package io.evenkeel.id;

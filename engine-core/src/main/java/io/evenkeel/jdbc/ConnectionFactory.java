@@ -5,12 +5,12 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * Opens connections to a database, such as {@code () -> DriverManager.getConnection(url, user, password)}. Travels to the
- * executors, which open one for each partition; it must be thread-safe.
+ * Opens database connections, for example {@code () -> DriverManager.getConnection(url, user, password)}. The factory
+ * is sent to the executors, which open one connection per partition. It must be thread-safe.
  */
 @FunctionalInterface
 public interface ConnectionFactory extends Serializable {
 
-    /** A new connection; the engine closes it. */
+    /** Opens a new connection, which the engine closes. */
     Connection open() throws SQLException;
 }

@@ -4,7 +4,7 @@ import java.io.Serializable;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
-/** Sets the question marks of a statement for a row. Travels with the tasks. */
+/** Binds the parameters of a prepared statement for one row. The binder is serialized with the tasks. */
 @FunctionalInterface
 public interface SqlBinder<T> extends Serializable {
 

@@ -1,4 +1,4 @@
-/** Databases behind JDBC: the rows of queries in, and rows out in one transaction for each partition. */
+/** Callbacks for reading query results over JDBC and for writing rows, one transaction per partition. */
 @NullMarked
 package io.evenkeel.jdbc;
 

@@ -4,17 +4,17 @@ import java.io.Serializable;
 import java.time.Duration;
 
 /**
- * How calls that answer later are made. Immutable.
+ * The options of an asynchronous map operation. Immutable.
  *
- * @param maxConcurrency how many calls of a task may be outstanding; with 1, each call happens before the next
- * @param ordered whether rows keep their order
- * @param timeout how long one call may take
+ * @param maxConcurrency the maximum number of outstanding calls per task; with 1, each call happens before the next
+ * @param ordered whether the results preserve the order of the rows
+ * @param timeout the timeout of each call
  */
 public record AsyncCalls(int maxConcurrency, boolean ordered, Duration timeout) implements Serializable {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
 
-    /** Refuses numbers that no call fits in. */
+    /** Rejects a concurrency below 1 and a timeout that is not positive. */
     public AsyncCalls {
         if (maxConcurrency < 1) {
             throw new IllegalArgumentException("at least one call must be possible: " + maxConcurrency);
@@ -24,17 +24,17 @@ public record AsyncCalls(int maxConcurrency, boolean ordered, Duration timeout) 
         }
     }
 
-    /** Answers in the order of rows; a call may take a minute. */
+    /** Returns options that emit results in input order, with a timeout of one minute per call. */
     public static AsyncCalls ordered(int maxConcurrency) {
         return new AsyncCalls(maxConcurrency, true, DEFAULT_TIMEOUT);
     }
 
-    /** Answers as they come; a call may take a minute. */
+    /** Returns options that emit results in completion order, with a timeout of one minute per call. */
     public static AsyncCalls unordered(int maxConcurrency) {
         return new AsyncCalls(maxConcurrency, false, DEFAULT_TIMEOUT);
     }
 
-    /** The same with another time for one call. */
+    /** Returns a copy with another timeout per call. */
     public AsyncCalls withTimeout(Duration changed) {
         return new AsyncCalls(maxConcurrency, ordered, changed);
     }

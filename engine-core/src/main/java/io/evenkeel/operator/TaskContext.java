@@ -8,43 +8,47 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What running code knows of the task it runs in. Confined to the task's thread, except where a method says otherwise. */
+/** The context of a running task. Confined to the task's thread, unless a method states otherwise. */
 public interface TaskContext {
 
     TaskAttemptId attempt();
 
-    /** The partition that the running operator works on, in its own dataset: below a union not the task's. */
+    /**
+     * Returns the index of the partition in the running operator's own dataset. Upstream of a union, it can differ from
+     * the task's partition.
+     */
     PartitionIndex partition();
 
     TaskCounters counters();
 
-    /** The codecs of the application's classes. */
+    /** Returns the codecs for the application's classes. */
     CodecRegistry codecs();
 
     /**
-     * Ends the task if it was cancelled; long loops that give no rows call it now and then.
+     * Throws if the task was cancelled. Long loops that emit no rows should call this periodically.
      *
      * @throws io.evenkeel.error.EngineException with {@link io.evenkeel.error.ErrorCode#TASK_CANCELLED}
      */
     void checkCancelled();
 
     /**
-     * Has another thread end what an interrupt does not, such as a program that reads the task's rows, if the task is interrupted.
+     * Registers a callback that another thread runs if the task is interrupted. Use it to stop work that ignores
+     * interrupts, such as an external process that reads the task's rows.
      *
-     * @param end quick, and of no harm when the thing has ended by itself
+     * @param end the callback, which must be fast, and harmless if the work has already ended
      */
     default void onInterrupt(Runnable end) {}
 
-    /** An empty file of the task's own, where {@code evenkeel.local.dirs} says. Who asks for it deletes it. */
+    /** Creates an empty temporary file for this task under {@code evenkeel.local.dirs}. The caller must delete it. */
     default Path newFile() throws IOException {
         return Files.createTempFile("evenkeel-task", null);
     }
 
     /**
-     * Asks the driver whether this attempt may publish the partition it wrote. Exactly one attempt of a partition gets a
-     * yes.
+     * Asks the driver for permission to commit this attempt's output. Exactly one attempt per partition is granted it.
      *
-     * @throws io.evenkeel.error.EngineException with {@link io.evenkeel.error.ErrorCode#COMMIT_DENIED} otherwise
+     * @throws io.evenkeel.error.EngineException with {@link io.evenkeel.error.ErrorCode#COMMIT_DENIED} if permission is
+     *     denied
      */
     void requireCommit();
 }

@@ -1,4 +1,4 @@
-/** What is done to the rows of one partition: sources, narrow operators, and the action at the end. */
+/** The task context and the options of operators that process the rows of a partition. */
 @NullMarked
 package io.evenkeel.operator;
 

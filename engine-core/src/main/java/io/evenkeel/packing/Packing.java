@@ -1,24 +1,24 @@
 package io.evenkeel.packing;
 
 /**
- * How a file that is read is packed. Programs need to say it only of formats without a mark of their own, where the file's name
- * doesn't either: raw deflate, lzma, and the blocks of Hadoop.
+ * The compression format of an input file. Applications need to specify it only for formats without magic bytes (raw
+ * deflate, LZMA and Hadoop's block formats), and only if the file name does not indicate it either.
  */
 public enum Packing {
     NONE("plain"),
     GZIP("gzip"),
     BZIP2("bzip2"),
     XZ("xz"),
-    /** The format before xz. */
+    /** The legacy format that preceded xz. */
     LZMA("lzma"),
     ZSTD("zstd"),
-    /** Frames, also those of the legacy format, blocks as Hadoop puts them together, and blocks of lz4-java. */
+    /** LZ4 frames, including legacy frames, Hadoop's block format and lz4-java's block format. */
     LZ4("lz4"),
-    /** Frames, and blocks as Hadoop puts them together. */
+    /** Snappy frames and Hadoop's block format. */
     SNAPPY("snappy"),
-    /** With or without the header of zlib. */
+    /** Deflate, with or without a zlib header. */
     DEFLATE("deflate"),
-    /** What the program {@code compress} writes. */
+    /** The format of the Unix {@code compress} program. */
     COMPRESS("compress");
 
     private final String title;
@@ -27,7 +27,7 @@ public enum Packing {
         this.title = title;
     }
 
-    /** The format's name. */
+    /** Returns the name of the format. */
     public String title() {
         return title;
     }

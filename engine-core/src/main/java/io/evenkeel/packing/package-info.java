@@ -1,4 +1,4 @@
-/** How files are packed, where a program says it. */
+/** The compression formats that an application can specify for input files. */
 @NullMarked
 package io.evenkeel.packing;
 

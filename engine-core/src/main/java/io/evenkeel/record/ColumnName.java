@@ -7,21 +7,21 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Says which column a record component, field or getter stands for, where its own name does not: in CSV, JSON, Parquet and databases, as
- * they are read and written.
+ * Maps a record component, field or getter to a column with a different name. Applies to reading and writing CSV, JSON,
+ * Parquet and databases.
  *
  * <pre>{@code
  * record Order(@ColumnName("Order no.") long id, @ColumnName("Unit price (EUR)") BigDecimal price) {}
  * }</pre>
  *
- * <p>It is not needed where only case, blanks and punctuation differ: {@code Order ID}, {@code order_id} and {@code ORDER-ID}
- * are read as the component {@code orderId} anyway.
+ * <p>The annotation is not needed if the names differ only in case, spaces and punctuation: {@code Order ID},
+ * {@code order_id} and {@code ORDER-ID} are all read into the component {@code orderId}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.METHOD})
 public @interface ColumnName {
 
-    /** The column's name. */
+    /** Returns the column name. */
     String value();
 }

@@ -7,16 +7,16 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares the Parquet type {@code DECIMAL(precision, scale)} of a {@code BigDecimal} property, or of the decimals in a list or
- * map. A value that does not fit fails the job; nothing is rounded.
+ * Declares the Parquet type {@code DECIMAL(precision, scale)} of a {@code BigDecimal} property, or of the decimals in a
+ * list or map. A value that does not fit fails the job; nothing is rounded.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.METHOD})
 public @interface Decimal {
-    /** The number of digits, from 1 to 38. */
+    /** Returns the total number of digits, from 1 to 38. */
     int precision();
 
-    /** The number of digits after the point, from 0 to the precision. */
+    /** Returns the number of digits after the decimal point, from 0 to the precision. */
     int scale();
 }

@@ -4,12 +4,13 @@ import io.evenkeel.internal.record.Detachable;
 import java.util.List;
 
 /**
- * The values of one key on several sides. Each side's values come in no promised order, may be more than fit into memory,
- * and are read as often as wanted, but only while the row is at hand; what is kept longer holds lists.
+ * The values of one key in each input of a cogroup. The values of a side are in unspecified order and may exceed
+ * memory. They can be iterated repeatedly, but only while the row is being processed; groups that are retained longer
+ * hold lists instead.
  */
 public sealed interface Groups permits Groups.OfTwo, Groups.OfThree, Groups.OfFour {
 
-    /** The same for as many sides as there are iterables: 2 to 4. */
+    /** Returns groups with one side per iterable. There must be 2 to 4 iterables. */
     static Groups of(List<? extends Iterable<?>> sides) {
         return switch (sides.size()) {
             case 2 -> new OfTwo<>(sides.get(0), sides.get(1));
@@ -19,10 +20,10 @@ public sealed interface Groups permits Groups.OfTwo, Groups.OfThree, Groups.OfFo
         };
     }
 
-    /** The same with values that last, which must fit into memory. */
+    /** Returns a copy whose values remain valid after the row is processed. They must fit in memory. */
     Groups detached();
 
-    /** Two sides. Immutable. */
+    /** The groups of two inputs. Immutable. */
     record OfTwo<A, B>(Iterable<A> first, Iterable<B> second) implements Groups {
         @Override
         public OfTwo<A, B> detached() {
@@ -30,7 +31,7 @@ public sealed interface Groups permits Groups.OfTwo, Groups.OfThree, Groups.OfFo
         }
     }
 
-    /** Three sides. Immutable. */
+    /** The groups of three inputs. Immutable. */
     record OfThree<A, B, C>(Iterable<A> first, Iterable<B> second, Iterable<C> third) implements Groups {
         @Override
         public OfThree<A, B, C> detached() {
@@ -38,7 +39,7 @@ public sealed interface Groups permits Groups.OfTwo, Groups.OfThree, Groups.OfFo
         }
     }
 
-    /** Four sides. Immutable. */
+    /** The groups of four inputs. Immutable. */
     record OfFour<A, B, C, D>(Iterable<A> first, Iterable<B> second, Iterable<C> third, Iterable<D> fourth)
             implements Groups {
         @Override

@@ -3,10 +3,10 @@ package io.evenkeel.record;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key with a value, where the two must travel as one value. Immutable.
+ * A key and a value as a single object. Immutable.
  *
- * @param key may be null
- * @param value may be null
+ * @param key the key, which may be null
+ * @param value the value, which may be null
  */
 public record Pair<K extends @Nullable Object, V extends @Nullable Object>(K key, V value) {
 
@@ -14,17 +14,17 @@ public record Pair<K extends @Nullable Object, V extends @Nullable Object>(K key
         return new Pair<>(key, value);
     }
 
-    /** The key, by the name that it has where two sides were joined. */
+    /** Returns the key. In the result of a join, this is the value of the left side. */
     public K left() {
         return key;
     }
 
-    /** The value, by the name that it has where two sides were joined. */
+    /** Returns the value. In the result of a join, this is the value of the right side. */
     public V right() {
         return value;
     }
 
-    /** {@code (key, value)}. */
+    /** Returns {@code (key, value)}. */
     @Override
     public String toString() {
         return "(" + key + ", " + value + ")";

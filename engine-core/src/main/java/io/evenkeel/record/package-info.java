@@ -1,4 +1,4 @@
-/** The stream of rows of one partition, pushed or pulled. */
+/** Row types for pairs and cogroups, and annotations that map properties to columns. */
 @NullMarked
 package io.evenkeel.record;
 

@@ -5,12 +5,12 @@ import java.io.Serializable;
 import java.util.Optional;
 
 /**
- * Something that functions in tasks add to and the program reads. A function that captures it gets a copy that starts
- * empty in each task; what the copy of an attempt gathered is merged into the program's when the driver accepts that
- * attempt, and once per partition of a stage: attempts that fail, run twice, or make a lost output again change nothing.
- * A function that two actions compute counts in both; rows that are read where they are kept count in none.
+ * A variable that tasks add to and the driver reads. A function that captures it gets an empty copy in each task. The
+ * driver merges an attempt's updates when it accepts that attempt, once per partition of a stage, so failed attempts,
+ * duplicate attempts and attempts that recompute lost output have no effect. A function that two actions compute adds
+ * in both. It adds nothing for rows that are read from a cache.
  *
- * <p>Thread-safe, as every kind of it is.
+ * <p>All accumulators are thread-safe.
  */
 public abstract sealed class Accumulator implements Serializable
         permits LongAccumulator, DoubleAccumulator, CollectionAccumulator, CustomAccumulator {
@@ -23,42 +23,45 @@ public abstract sealed class Accumulator implements Serializable
         this.name = name;
     }
 
-    /** Unique in a session. */
+    /** Returns the id, which is unique within the session. */
     public final int id() {
         return id.value();
     }
 
-    /** Which one it is, among those of all sessions. */
+    /** Returns the id that is unique across sessions. */
     public final AccumulatorId identity() {
         return id;
     }
 
-    /** For people. */
+    /** Returns the display name. */
     public final String name() {
         return name;
     }
 
-    /** What this copy gathered, as a value that a codec takes; empty if nothing was added. */
+    /** Returns this copy's updates as a value that a codec can serialize. May be empty if nothing was added. */
     public abstract Optional<Object> gathered();
 
-    /** Makes a task's copy empty for another task; false if it can't be, and that one has to get a new copy. */
+    /**
+     * Resets a task's copy for reuse by another task. Returns false if that is not possible and a new copy is needed.
+     */
     public boolean startAgain() {
         return false;
     }
 
-    /** Adds what a copy gathered. Never throws: what can't be merged is told by whoever reads the value. */
+    /** Merges the updates of a copy. Never throws: a failure to merge is reported when the value is read. */
     public abstract void merge(Object gathered);
 
     /**
-     * Takes what a copy gathered. Never waits, nor calls the program: where merging does, it is left to {@link #settle}.
+     * Accepts the updates of a copy without blocking or calling user code. A merge that would do either is deferred to
+     * {@link #settle}.
      *
-     * @return whether that is to be called
+     * @return whether {@link #settle} must be called
      */
     public boolean take(Object gathered) {
         merge(gathered);
         return false;
     }
 
-    /** Merges what was taken; whoever reads the value does so too. */
+    /** Merges the deferred updates. Reading the value also does this. */
     public void settle() {}
 }

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A list that functions in tasks add to, in no particular order. It is held in memory whole, so it has a limit. Thread-safe:
- * one lock.
+ * An accumulator that collects elements into a list, in unspecified order. The list is held in memory, so its size is
+ * limited. Thread-safe: guarded by one lock.
  *
- * @param <T> the elements, which a codec must take; may be null
+ * @param <T> the element type, which a codec must be able to serialize; elements may be null
  */
 public final class CollectionAccumulator<T> extends Accumulator {
 
@@ -28,15 +28,21 @@ public final class CollectionAccumulator<T> extends Accumulator {
     private transient Taken taken = new Taken();
 
     /**
-     * @param id unique in a session
-     * @param name for people
-     * @param limit how many elements there may be
+     * Creates an empty accumulator.
+     *
+     * @param id an id that is unique within the session
+     * @param name the display name
+     * @param limit the maximum number of elements
      */
     public CollectionAccumulator(int id, String name, int limit) {
         this(new AccumulatorId(0, id), name, limit);
     }
 
-    /** @param limit how many elements there may be */
+    /**
+     * Creates an empty accumulator.
+     *
+     * @param limit the maximum number of elements
+     */
     public CollectionAccumulator(AccumulatorId id, String name, int limit) {
         super(id, name);
         this.limit = limit;
@@ -55,9 +61,9 @@ public final class CollectionAccumulator<T> extends Accumulator {
     }
 
     /**
-     * The elements: in the program those of accepted attempts, in a task those of this attempt so far.
+     * Returns the elements: on the driver those of all accepted attempts, and in a task those of this attempt so far.
      *
-     * @throws EngineException with {@link ErrorCode#OUT_OF_MEMORY} if there were more than the limit
+     * @throws EngineException with {@link ErrorCode#OUT_OF_MEMORY} if the limit was exceeded
      */
     public synchronized List<T> value() {
         settle();
@@ -79,7 +85,10 @@ public final class CollectionAccumulator<T> extends Accumulator {
         return elements.isEmpty() ? Optional.empty() : Optional.of(new ArrayList<>(elements));
     }
 
-    /** Beyond the limit only one element more is kept, so that {@link #value} knows. */
+    /**
+     * Merges the elements of a copy. Retains at most one element beyond the limit, so that {@link #value} detects the
+     * overflow.
+     */
     @Override
     @SuppressWarnings("unchecked") // a copy of this one gathered it
     public synchronized void merge(Object gathered) {

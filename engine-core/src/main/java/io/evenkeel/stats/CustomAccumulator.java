@@ -13,11 +13,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that functions in tasks change by functions of the program's own. Thread-safe: one lock, under which these
+ * An accumulator with user-defined add and merge functions. Thread-safe: guarded by one lock, under which these
  * functions run.
  *
- * @param <A> what is added
- * @param <R> the value, which a codec must take
+ * @param <A> the input type
+ * @param <R> the value type, which a codec must be able to serialize
  */
 public final class CustomAccumulator<A, R> extends Accumulator {
 
@@ -34,11 +34,13 @@ public final class CustomAccumulator<A, R> extends Accumulator {
     private transient Taken taken = new Taken();
 
     /**
-     * @param id unique in a session
-     * @param name for people
-     * @param zero the value of nothing added; serialisable; functions get a copy of it
-     * @param add gives the value with another thing added; may change and return its first argument
-     * @param merge gives the value of two; must be associative and commutative
+     * Creates an accumulator.
+     *
+     * @param id an id that is unique within the session
+     * @param name the display name
+     * @param zero the initial value, which must be serializable; the functions receive a copy
+     * @param add adds one input to a value; may modify and return its first argument
+     * @param merge merges two values; must be associative and commutative
      */
     public CustomAccumulator(
             int id, String name, R zero, SerializableBiFunction<R, A, R> add, SerializableBiFunction<R, R, R> merge) {
@@ -46,9 +48,11 @@ public final class CustomAccumulator<A, R> extends Accumulator {
     }
 
     /**
-     * @param zero the value of nothing added; serialisable; functions get a copy of it
-     * @param add gives the value with another thing added; may change and return its first argument
-     * @param merge gives the value of two; must be associative and commutative
+     * Creates an accumulator.
+     *
+     * @param zero the initial value, which must be serializable; the functions receive a copy
+     * @param add adds one input to a value; may modify and return its first argument
+     * @param merge merges two values; must be associative and commutative
      */
     public CustomAccumulator(
             AccumulatorId id,
@@ -68,7 +72,7 @@ public final class CustomAccumulator<A, R> extends Accumulator {
     }
 
     /**
-     * The value: in the program that of what accepted attempts added, in a task that of this attempt so far.
+     * Returns the value: on the driver that of all accepted attempts, and in a task that of this attempt so far.
      *
      * @throws EngineException with {@link ErrorCode#JOB_FAILED} if values could not be merged
      */

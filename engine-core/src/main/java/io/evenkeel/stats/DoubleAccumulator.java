@@ -6,16 +6,18 @@ import java.io.ObjectInputStream;
 import java.util.Optional;
 
 /**
- * A floating-point number that functions in tasks add to. The last digits of the sum depend on the order in which tasks
- * end. Thread-safe.
+ * An accumulator that sums {@code double} values. The rounding error depends on the order in which tasks finish.
+ * Thread-safe.
  */
 public final class DoubleAccumulator extends Accumulator {
 
     private transient OwnedSum sum = new OwnedSum(DoubleAccumulator::plus);
 
     /**
-     * @param id unique in a session
-     * @param name for people
+     * Creates an accumulator that starts at zero.
+     *
+     * @param id an id that is unique within the session
+     * @param name the display name
      */
     public DoubleAccumulator(int id, String name) {
         this(new AccumulatorId(0, id), name);
@@ -25,7 +27,7 @@ public final class DoubleAccumulator extends Accumulator {
         super(id, name);
     }
 
-    /** The sum of two numbers, which come and go as their bits. */
+    /** Adds two doubles that are passed and returned as raw bits. */
     private static long plus(long a, long b) {
         return Double.doubleToRawLongBits(Double.longBitsToDouble(a) + Double.longBitsToDouble(b));
     }
@@ -35,7 +37,7 @@ public final class DoubleAccumulator extends Accumulator {
         sum.add(Double.doubleToRawLongBits(amount));
     }
 
-    /** The sum: in the program what accepted attempts added, in a task what this attempt added so far. */
+    /** Returns the sum: on the driver that of all accepted attempts, and in a task that of this attempt so far. */
     public double value() {
         return Double.longBitsToDouble(sum.get());
     }

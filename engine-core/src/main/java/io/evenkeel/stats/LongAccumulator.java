@@ -5,14 +5,16 @@ import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.util.Optional;
 
-/** A whole number that functions in tasks add to. Thread-safe. */
+/** An accumulator that sums {@code long} values. Thread-safe. */
 public final class LongAccumulator extends Accumulator {
 
     private transient OwnedSum sum = new OwnedSum(Long::sum);
 
     /**
-     * @param id unique in a session
-     * @param name for people
+     * Creates an accumulator that starts at zero.
+     *
+     * @param id an id that is unique within the session
+     * @param name the display name
      */
     public LongAccumulator(int id, String name) {
         this(new AccumulatorId(0, id), name);
@@ -27,7 +29,7 @@ public final class LongAccumulator extends Accumulator {
         sum.add(amount);
     }
 
-    /** The sum: in the program what accepted attempts added, in a task what this attempt added so far. */
+    /** Returns the sum: on the driver that of all accepted attempts, and in a task that of this attempt so far. */
     public long value() {
         return sum.get();
     }

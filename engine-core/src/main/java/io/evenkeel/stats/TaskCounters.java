@@ -1,8 +1,8 @@
 package io.evenkeel.stats;
 
 /**
- * What a task counts as it runs. Confined to the task's thread; {@link #snapshot} is what leaves it. Another thread may take
- * one meanwhile, in which each number may be a little old.
+ * The mutable metrics of a running task. Confined to the task's thread, and published through {@link #snapshot}.
+ * Another thread may take a snapshot concurrently, in which each number may be slightly stale.
  */
 public final class TaskCounters {
 
@@ -44,14 +44,14 @@ public final class TaskCounters {
         shuffleBytesRead += bytes;
     }
 
-    /** One spill to disk. */
+    /** Records one spill to disk. */
     public void addSpill(long records, long bytes) {
         spills++;
         spilledRecords += records;
         spilledBytes += bytes;
     }
 
-    /** Input that was repaired, such as invalid UTF-8 that was replaced. */
+    /** Records malformed input, such as invalid UTF-8 that was replaced. */
     public void addMalformedInputs(long count) {
         malformedInputs += count;
     }
@@ -60,28 +60,28 @@ public final class TaskCounters {
         peakExecutionBytes = Math.max(peakExecutionBytes, bytes);
     }
 
-    /** The answer that is sent to the driver. */
+    /** Records the size of the result sent to the driver. */
     public void addResult(long bytes) {
         resultBytes += bytes;
     }
 
-    /** One chunk of a map output was there after so long a wait. */
+    /** Records the fetch of one chunk of a map output, and the time spent waiting for it. */
     public void addFetch(long nanos) {
         shuffleChunksRead++;
         fetchNanos += nanos;
     }
 
-    /** Making a map output readable took so long. */
+    /** Records time spent finishing a map output. */
     public void addShuffleWriteTime(long nanos) {
         shuffleWriteNanos += nanos;
     }
 
-    /** What was counted so far, of a task of which only the run is timed. */
+    /** Returns the metrics so far, for a task of which only the run time was measured. */
     public TaskMetrics snapshot(long runNanos) {
         return snapshot(TaskTimes.ofRun(runNanos));
     }
 
-    /** What was counted so far. */
+    /** Returns the metrics so far. */
     public TaskMetrics snapshot(TaskTimes times) {
         return new TaskMetrics(
                 times,

@@ -3,14 +3,13 @@ package io.evenkeel.stats;
 import java.io.Serializable;
 
 /**
- * What one task did, when it ended. Bytes of shuffles and spills are as on disk. Immutable.
+ * The metrics of one task. Shuffle and spill sizes are bytes on disk. Immutable.
  *
- * @param times where its time went
- * @param resultBytes size of the answer that a task of a job's last stage sent to the driver
- * @param shuffleChunksRead chunks of map outputs that were read
- * @param fetchNanos time spent waiting for the bytes of map outputs
- * @param shuffleWriteNanos time spent making the output of a map task readable: what is left to sort, merge and write
- *     when its last row was given
+ * @param times the breakdown of the task's time
+ * @param resultBytes the size of the result that a task of the result stage sent to the driver
+ * @param shuffleChunksRead the number of map output chunks read
+ * @param fetchNanos the time spent waiting for map outputs (fetch wait time)
+ * @param shuffleWriteNanos the time that a map task spent sorting, merging and writing its output after its last row
  */
 public record TaskMetrics(
         TaskTimes times,
@@ -33,12 +32,12 @@ public record TaskMetrics(
         long shuffleWriteNanos)
         implements Serializable {
 
-    /** A task that did nothing. */
+    /** Returns metrics that are all zero. */
     public static TaskMetrics none() {
         return new TaskCounters().snapshot(0);
     }
 
-    /** How long it ran, without what came before the run. */
+    /** Returns the run time, excluding task deserialization. */
     public long runNanos() {
         return times.runNanos();
     }

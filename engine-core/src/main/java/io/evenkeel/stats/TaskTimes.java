@@ -3,20 +3,20 @@ package io.evenkeel.stats;
 import java.io.Serializable;
 
 /**
- * Where the time of one task went. Immutable.
+ * The breakdown of one task's time. Immutable.
  *
- * @param deserializeNanos before the run: reading the stage's program
- * @param deserializeCpuNanos the processor's time of the same; 0 where the JVM does not measure it
- * @param runNanos from then to the end
- * @param cpuNanos the processor's time of the same on the task's own thread; 0 where the JVM does not measure it
- * @param resultNanos part of the run: encoding the answer
- * @param gcMillis how long the JVM collected garbage meanwhile, for whatever task
+ * @param deserializeNanos the time spent deserializing the stage's code, before the run
+ * @param deserializeCpuNanos the CPU time of deserialization; 0 if the JVM does not measure it
+ * @param runNanos the time from the end of deserialization to the end of the task
+ * @param cpuNanos the CPU time of the run on the task's own thread; 0 if the JVM does not measure it
+ * @param resultNanos the part of the run spent serializing the result
+ * @param gcMillis the JVM's garbage collection time during the task, whichever task caused it
  */
 public record TaskTimes(
         long deserializeNanos, long deserializeCpuNanos, long runNanos, long cpuNanos, long resultNanos, long gcMillis)
         implements Serializable {
 
-    /** A task of which only the run was measured. */
+    /** Returns the times of a task of which only the run time was measured. */
     public static TaskTimes ofRun(long runNanos) {
         return new TaskTimes(0, 0, runNanos, 0, 0, 0);
     }

@@ -1,4 +1,4 @@
-/** Counters of tasks, as they grow and as they are reported. */
+/** Accumulators and task metrics. */
 @NullMarked
 package io.evenkeel.stats;
 

@@ -1,14 +1,14 @@
 package io.evenkeel.storage;
 
 /**
- * Where the rows of a persisted dataset are kept, and how. Immutable.
+ * The storage level of a persisted dataset: where and in which form its rows are cached. Immutable.
  *
- * <p>{@code _SER} keeps rows encoded: smaller, and decoded at each reading. {@code AND_DISK} writes to disk what memory has
- * no room for; without it such partitions are computed again. {@code _2} keeps a second copy on another
- * executor, {@code _3} two more on others.
+ * <p>{@code _SER} levels store serialized rows, which are smaller but are deserialized on every read. {@code AND_DISK}
+ * levels spill partitions that do not fit in memory to disk; memory-only levels recompute them. {@code _2} adds one
+ * replica on another executor, and {@code _3} adds two.
  */
 public enum StorageLevel {
-    /** Not at all. */
+    /** Not cached. */
     NONE(false, false, false, false, 1),
     DISK_ONLY(true, false, false, false, 1),
     DISK_ONLY_2(true, false, false, false, 2),
@@ -21,7 +21,7 @@ public enum StorageLevel {
     MEMORY_AND_DISK_2(true, true, false, true, 2),
     MEMORY_AND_DISK_SER(true, true, false, false, 1),
     MEMORY_AND_DISK_SER_2(true, true, false, false, 2),
-    /** Encoded, in memory outside the heap, else on disk. */
+    /** Serialized in off-heap memory, spilling to disk. */
     OFF_HEAP(true, true, true, false, 1);
 
     private final boolean disk;
@@ -50,12 +50,12 @@ public enum StorageLevel {
         return offHeap;
     }
 
-    /** Whether rows are kept as objects in memory, and not encoded. */
+    /** Returns whether rows are cached in memory as objects instead of in serialized form. */
     public boolean isDeserialized() {
         return deserialized;
     }
 
-    /** On how many executors the rows are kept. */
+    /** Returns the replication factor: the number of executors that store each partition. */
     public int copies() {
         return copies;
     }

@@ -3,13 +3,13 @@ package io.evenkeel.storage;
 import io.evenkeel.id.NodeId;
 
 /**
- * What is kept of a persisted dataset at a moment. Immutable.
+ * A snapshot of the storage status of a persisted dataset. Immutable.
  *
- * @param name the operation that made its rows and its place, such as {@code map at Main.java:12}
- * @param partitions how many it has
- * @param storedPartitions how many of them are kept
- * @param memoryBytes what they take in memory, all copies together
- * @param diskBytes what they take on disk, all copies together
+ * @param name the operation that produced its rows and its call site, such as {@code map at Main.java:12}
+ * @param partitions the total number of partitions
+ * @param storedPartitions the number of cached partitions
+ * @param memoryBytes their size in memory, including replicas
+ * @param diskBytes their size on disk, including replicas
  */
 public record StoredDataset(
         NodeId id,

@@ -1,4 +1,4 @@
-/** Files on local disks: directories, temporary files, and the only door to the file system. */
+/** Storage levels and the storage status of cached datasets. */
 @NullMarked
 package io.evenkeel.storage;
 

@@ -1,11 +1,11 @@
 package io.evenkeel.text;
 
-/** Where a line ends. */
+/** The line terminators that a text reader recognizes. */
 public enum LineEnding {
-    /** At {@code \n}; a {@code \r} before it is part of the line, as {@code sort} and {@code wc} have it. */
+    /** Lines end at {@code \n}. A preceding {@code \r} is part of the line, as in {@code sort} and {@code wc}. */
     LF,
-    /** At {@code \n} or {@code \r\n}; a {@code \r} elsewhere is part of the line. */
+    /** Lines end at {@code \n} or {@code \r\n}. Any other {@code \r} is part of the line. */
     LF_OR_CRLF,
-    /** At {@code \n}, {@code \r\n} or {@code \r}. */
+    /** Lines end at {@code \n}, {@code \r\n} or {@code \r}. */
     ANY
 }

@@ -1,14 +1,15 @@
 package io.evenkeel.text;
 
-/** What happens to bytes that the charset has no character for, and to characters it has no bytes for. */
+/** The handling of bytes that a charset cannot decode and of characters that it cannot encode. */
 public enum Malformed {
-    /** They become U+FFFD on reading and {@code ?} on writing, and the line is counted. */
+    /** Replaces them with U+FFFD when reading and with {@code ?} when writing, and counts the line as malformed. */
     REPLACE,
     /**
-     * Each such byte {@code b} becomes the lone surrogate U+DC00 + b, which the text output turns back into the byte: what
-     * is read and written again has the same bytes, a byte order mark included. Characters without bytes become {@code ?} and the line is counted.
+     * Decodes each invalid byte {@code b} as the lone surrogate U+DC00 + b, which the text writer converts back. Text
+     * that is read and written again therefore has the same bytes, including a byte order mark. Characters that cannot
+     * be encoded become {@code ?}, and the line is counted as malformed.
      */
     KEEP,
-    /** The job fails, naming file and byte offset. */
+    /** Fails the job with the file name and byte offset. */
     REFUSE
 }

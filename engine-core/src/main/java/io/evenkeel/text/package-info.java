@@ -1,4 +1,4 @@
-/** Text files: lines in, lines out. */
+/** Options for text files: line endings and the handling of malformed input. */
 @NullMarked
 package io.evenkeel.text;
 

@@ -24,13 +24,13 @@ import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
-/** One column of Parquet files, for tools; nothing but that column is read. Thread-safe. */
+/** Reads a single column of Parquet files for the command-line tools, skipping all other columns. Thread-safe. */
 public final class ParquetColumnFormat implements ColumnFormat {
 
-    /** The second one is that of encrypted files, which are refused by name. */
+    /** The magic bytes. The second value marks encrypted files, which are rejected with a specific message. */
     private static final Set<String> MAGIC = Set.of("PAR1", "PARE");
 
-    /** For the service loader. */
+    /** Creates the format; called by the service loader. */
     public ParquetColumnFormat() {}
 
     @Override

@@ -2,7 +2,7 @@ package io.evenkeel.parquet;
 
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 
-/** How the pages of columns are packed. */
+/** The compression codec of Parquet pages. */
 public enum ParquetCompression {
     NONE(CompressionCodecName.UNCOMPRESSED),
     SNAPPY(CompressionCodecName.SNAPPY),

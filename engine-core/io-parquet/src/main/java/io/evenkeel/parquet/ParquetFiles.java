@@ -6,7 +6,7 @@ import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.internal.config.SparkResultSettings.Use;
 
 /**
- * Parquet files as datasets of records, and datasets of records as Parquet files. Stateless.
+ * Reads Parquet files into datasets, and writes datasets of records as Parquet files. Stateless.
  *
  * <pre>{@code
  * record Sale(String shop, long cents, @Nullable LocalDate day) {}
@@ -19,13 +19,15 @@ public final class ParquetFiles {
 
     private ParquetFiles() {}
 
-    /** Files, named as text files are: a file, a directory, a glob, or several of these; says then how they are read. */
+    /**
+     * Returns a reader for Parquet files. The path is a file, a directory, a glob, or a comma-separated list of these.
+     */
     public static ParquetInput read(EngineSession session, String path) {
         SparkResultSettings.check(session.configuration(), Use.READ_FILES, Use.READ_PARQUET);
         return new ParquetInput(session, path);
     }
 
-    /** Files in a directory, one for each partition; says then how they are written. */
+    /** Returns a writer that saves the rows to a directory as Parquet files, one per partition. */
     public static <R> ParquetOutput<R> write(Dataset<R> rows, String directory) {
         return new ParquetOutput<>(rows, directory);
     }

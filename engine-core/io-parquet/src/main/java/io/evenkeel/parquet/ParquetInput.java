@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Says how Parquet files are read; ends with {@link #records}, {@link #rows} or {@link #maps}. Immutable: each call gives a new one. */
+/**
+ * Reads Parquet files. Set options, then call {@link #records}, {@link #rows} or {@link #maps}. Immutable: each option
+ * returns a new reader.
+ */
 public final class ParquetInput {
 
     private final EngineSession session;
@@ -33,15 +36,15 @@ public final class ParquetInput {
         this.where = where;
     }
 
-    /** How many partitions are wanted at least; there are no more than row groups. */
+    /** Sets the minimum number of partitions. There are never more partitions than row groups. */
     public ParquetInput minPartitions(int partitions) {
         return new ParquetInput(session, path, partitions, where);
     }
 
     /**
-     * Gives only the rows for which a condition holds; called again, those for which all of them do. Row groups and pages of files
-     * that have no such rows, as their statistics say, are not read, nor are files whose paths say it; {@code explain()} tells how
-     * many. The columns of the condition need not be among those that are read otherwise.
+     * Filters rows by a predicate, which is pushed down to the reader. Repeated calls are combined with AND. Row groups
+     * and pages whose statistics rule out a match are skipped, as are files whose paths do; {@code explain()} reports
+     * how many. The predicate may use columns that are not otherwise read.
      */
     public ParquetInput where(Condition condition) {
         return new ParquetInput(
@@ -52,11 +55,11 @@ public final class ParquetInput {
     }
 
     /**
-     * The rows as instances of a row class: each component from the column of its name. Columns that no component names are not
-     * read. The columns of all files are held against the class now.
+     * Returns the rows as instances of a row class. Properties are matched to columns by name, and other columns are
+     * not read (column pruning). This call validates the schemas of all files against the class.
      *
-     * @throws io.evenkeel.error.EngineException if there is nothing to read, a file is damaged, or a component has no column,
-     *     or one of another type; the message names file, column and type
+     * @throws io.evenkeel.error.EngineException if the input is missing, a file is corrupt, or a property has no column
+     *     or one of an incompatible type; the message names the file, column and type
      */
     public <R> Dataset<R> records(Class<R> type) {
         SparkResultSettings.check(session.configuration(), Use.READ_RECORDS);
@@ -67,25 +70,29 @@ public final class ParquetInput {
     }
 
     /**
-     * The rows as lists of values: {@code Integer}, {@code Long}, {@code String}, {@code BigDecimal}, {@code LocalDate} and so on
-     * as the columns have them, {@code byte[]} for bytes without a meaning, lists and maps for what has parts, and null where
-     * there is nothing.
+     * Returns the rows as lists of values. A value has the Java type of its column, such as {@code Integer},
+     * {@code Long}, {@code String}, {@code BigDecimal} or {@code LocalDate}. Binary columns without a logical type are
+     * {@code byte[]}, nested types are lists and maps, and missing values are null.
      *
-     * @param columns which, in the wanted order; those of all files if none are named
-     * @throws io.evenkeel.error.EngineException if there is nothing to read, a file is damaged, or no file has a column
+     * @param columns the columns to read, in order; if empty, all columns of all files
+     * @throws io.evenkeel.error.EngineException if the input is missing, a file is corrupt, or a requested column is in
+     *     no file
      */
     public Dataset<List<Object>> rows(String... columns) {
         List<String> names = List.of(columns);
         return read(files -> ChosenColumns.of(files, names, false), where);
     }
 
-    /** The rows as maps from column to value, as {@link #rows} has them; with a say in which columns. */
+    /**
+     * Returns the rows as maps from column name to value, with the same value types and column selection as
+     * {@link #rows}.
+     */
     public Dataset<Map<String, Object>> maps(String... columns) {
         List<String> names = List.of(columns);
         return read(files -> ChosenColumns.of(files, names, true), where);
     }
 
-    /** The names of the columns of all files, in the order in which they occur. */
+    /** Returns the column names of all files, in order of first occurrence. */
     public List<String> columns() {
         return InputListing.list(path).stream()
                 .flatMap(file -> Footer.read(file).names().stream())

@@ -8,7 +8,7 @@ import io.evenkeel.file.SaveMode;
 import io.evenkeel.internal.record.DecimalTypes;
 import java.util.List;
 
-/** Says how Parquet files are written; ends with {@link #saveRecords}. Immutable: each call gives a new one. */
+/** Writes Parquet files. Set options, then call {@link #saveRecords}. Immutable: each option returns a new writer. */
 public final class ParquetOutput<R> {
 
     private static final ByteSize ROW_GROUP = ByteSize.ofMib(32);
@@ -43,20 +43,22 @@ public final class ParquetOutput<R> {
         this.partitionColumns = partitionColumns;
     }
 
-    /** What happens to a directory that exists; by default it is an error. */
+    /** Sets the save mode, which applies if the directory exists. The default is {@link SaveMode#ERROR_IF_EXISTS}. */
     public ParquetOutput<R> mode(SaveMode chosen) {
         return new ParquetOutput<>(rows, directory, chosen, compression, rowGroup, partitionColumns, sparkCompatible);
     }
 
-    /** Short for {@link #mode} with {@link SaveMode#OVERWRITE}, or with {@link SaveMode#ERROR_IF_EXISTS} if false. */
+    /**
+     * Sets the {@link #mode} to {@link SaveMode#OVERWRITE} if true, and to {@link SaveMode#ERROR_IF_EXISTS} if false.
+     */
     public ParquetOutput<R> overwrite(boolean replace) {
         return mode(replace ? SaveMode.OVERWRITE : SaveMode.ERROR_IF_EXISTS);
     }
 
     /**
-     * Writes the values of these columns into the paths of the files and not into these, as Spark and Hive do: {@code
-     * dt=2026-12-01/country=DE/part-00000}. Rows are sorted by them, so that there are few files, and one at a time is open in a
-     * task. {@link ParquetInput} reads the columns again from the directory.
+     * Partitions the output by these columns, as Spark and Hive do: their values are stored in the paths instead of in
+     * the files, as in {@code dt=2026-12-01/country=DE/part-00000}. Rows are sorted by these columns, so that there are
+     * few files and a task has one file open at a time. {@link ParquetInput} restores the columns from the paths.
      */
     public ParquetOutput<R> partitionBy(String... columns) {
         return new ParquetOutput<>(rows, directory, mode, compression, rowGroup, List.of(columns), sparkCompatible);
@@ -72,16 +74,16 @@ public final class ParquetOutput<R> {
         return new ParquetOutput<>(rows, directory, mode, compression, rowGroup, partitionColumns, true);
     }
 
-    /** How the pages of columns are packed; by Snappy unless said. */
+    /** Sets the compression codec of the pages. The default is Snappy. */
     public ParquetOutput<R> compression(ParquetCompression chosen) {
         return new ParquetOutput<>(rows, directory, mode, chosen, rowGroup, partitionColumns, sparkCompatible);
     }
 
     /**
-     * About how many bytes of rows a row group holds, encoded and not yet packed; 32 MB unless said. A task holds one row
-     * group in memory, both when it writes and when it reads.
+     * Sets the approximate size of a row group, after encoding and before compression. The default is 32 MB. A task
+     * holds one row group in memory, both when writing and when reading.
      *
-     * @throws EngineException if it is below 1 KB
+     * @throws EngineException if the size is below 1 KB
      */
     public ParquetOutput<R> rowGroupSize(ByteSize size) {
         if (size.bytes() < MIN_ROW_GROUP_BYTES) {
@@ -91,11 +93,11 @@ public final class ParquetOutput<R> {
     }
 
     /**
-     * Runs the job. The directory is complete when it holds {@code _SUCCESS}; a job that fails leaves nothing, and what
-     * it would have replaced stays as it was.
+     * Runs the job. The directory is complete when it contains {@code _SUCCESS}. A failed job leaves no output and does
+     * not change existing data.
      *
      * @param type the class of the rows: a record, a JavaBean or another row class, with a column for each property
-     * @throws EngineException if the class has a component that Parquet has no column for, or the job fails
+     * @throws EngineException if a property has a type that Parquet cannot store, or the job fails
      */
     public void saveRecords(Class<R> type) {
         ParquetFormat<R> format = new ParquetFormat<>(

@@ -1,4 +1,4 @@
-/** Parquet files: records in and out. */
+/** Reading and writing Parquet files. */
 @NullMarked
 package io.evenkeel.parquet;
 
