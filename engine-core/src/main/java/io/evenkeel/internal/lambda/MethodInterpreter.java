@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
@@ -71,6 +72,9 @@ final class MethodInterpreter extends Interpreter<Value> {
             short[].class,
             int[].class,
             long[].class);
+
+    /** Makes {@code String.format} print the hash code of an argument. */
+    private static final Pattern HASH_CONVERSION = Pattern.compile("%[-0-9$<.]*[hH]");
 
     private final Calls calls;
     private final Findings findings;
@@ -197,6 +201,9 @@ final class MethodInterpreter extends Interpreter<Value> {
         if (constant instanceof ConstantDynamic dynamic) {
             findings.unknown("loads a dynamic constant", List.of(), void.class);
             return computed(Type.getType(dynamic.getDescriptor()));
+        } else if (constant instanceof String format
+                && HASH_CONVERSION.matcher(format).find()) {
+            findings.hashesElements();
         }
         return constant instanceof Type || constant instanceof Handle
                 ? Computed.UNKNOWN

@@ -217,6 +217,7 @@ class LambdaAnalyzerTest {
                         order -> Objects.hashCode(DayOfWeek.MONDAY),
                         order -> Objects.hash(order.id(), DayOfWeek.MONDAY),
                         order -> new Shift(order.id(), DayOfWeek.MONDAY).hashCode(),
+                        order -> String.format("%h", DayOfWeek.MONDAY),
                         order -> CODE.hashCode()))
                 .noneMatch(LambdaAnalyzer::isPure);
     }
