@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** How values of one class are hashed and compared as keys. Immutable. */
@@ -75,6 +76,9 @@ abstract class KeyShape {
                     type.getName() + " can't be a key: it has no equals and hashCode of its own, so equal keys"
                             + " would not meet; make it a record, or write both methods");
         }
+        if (StableHashCode.isFollowed(type)) {
+            return new Own(type);
+        }
         for (Class<?> owner = type; owner != null && owner.getClassLoader() != null; owner = owner.getSuperclass()) {
             for (Field field : owner.getDeclaredFields()) {
                 if (field.getType().isEnum() && (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0) {
@@ -85,7 +89,7 @@ abstract class KeyShape {
                 }
             }
         }
-        return new Own();
+        return new Own(type);
     }
 
     private static boolean declares(Class<?> type, String method, Class<?>... parameters) {
@@ -149,9 +153,15 @@ abstract class KeyShape {
     /** A value that knows itself when it equals another. */
     private static final class Own extends KeyShape {
 
+        private final ToIntFunction<Object> hashCode;
+
+        Own(Class<?> type) {
+            hashCode = StableHashCode.function(type);
+        }
+
         @Override
         long hash(Object value) {
-            return StructuralHash.mix(value.hashCode());
+            return StructuralHash.mix(hashCode.applyAsInt(value));
         }
 
         @Override

@@ -58,6 +58,7 @@ class StructuralEqualityTest {
 
     private static final class Coloured {
         private final TimeUnit unit = TimeUnit.DAYS;
+        private final int hash = unit.hashCode();
 
         @Override
         public boolean equals(@Nullable Object other) {
@@ -66,7 +67,7 @@ class StructuralEqualityTest {
 
         @Override
         public int hashCode() {
-            return unit.hashCode();
+            return hash;
         }
     }
 

@@ -1,0 +1,112 @@
+package io.evenkeel.internal.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigDecimal;
+import java.time.DayOfWeek;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** The oracle is the real {@code hashCode} of the same key with names in place of the enum constants. */
+class StableHashCodeTest {
+
+    private record Plain(int number, double share, Object part) {}
+
+    /** As Lombok generates it. */
+    private static class Bean {
+        private final Object part;
+        private final long id = 1L << 40;
+
+        Bean(Object part) {
+            this.part = part;
+        }
+
+        Object getPart() {
+            return part;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Bean bean && bean.part.equals(part);
+        }
+
+        @Override
+        public int hashCode() {
+            Object value = getPart();
+            return (59 + (int) (id >>> 32 ^ id)) * 59 + (value == null ? 43 : value.hashCode());
+        }
+    }
+
+    private static final class Derived extends Bean {
+        private final byte[] bytes = {1, 2};
+
+        Derived(Object part) {
+            super(part);
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Derived && super.equals(other);
+        }
+
+        @Override
+        public int hashCode() {
+            return combine(super.hashCode(), Objects.hashCode(getPart()), Arrays.hashCode(bytes), null);
+        }
+
+        private static int combine(@Nullable Object... parts) {
+            return Arrays.hashCode(parts);
+        }
+    }
+
+    private record Lenient(String city, DayOfWeek day) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Lenient same && same.city.equalsIgnoreCase(city) && same.day == day;
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(city.toLowerCase(Locale.ROOT), day);
+        }
+    }
+
+    private static final List<UnaryOperator<Object>> WRAPPERS = List.of(
+            Bean::new,
+            Derived::new,
+            part -> new Plain(7, 0.5, part),
+            part -> List.of(part, new BigDecimal("1.50")),
+            part -> Set.of(part, 1),
+            part -> Map.of(part, part, 2, part),
+            part -> Map.entry("key", part),
+            Optional::of);
+
+    @Test
+    void hashesEnumsAndClassesByNameAtAnyDepthAndChangesNoOtherHash() {
+        for (UnaryOperator<Object> outer : WRAPPERS) {
+            for (UnaryOperator<Object> inner : WRAPPERS) {
+                Map.of(DayOfWeek.MONDAY, "MONDAY", String.class, "java.lang.String", "text", "text")
+                        .forEach((part, name) -> assertThat(
+                                        StructuralHash.hash(new Bean(outer.apply(inner.apply(part)))))
+                                .isEqualTo(StructuralHash.mix(new Bean(outer.apply(inner.apply(name))).hashCode())));
+            }
+        }
+    }
+
+    @Test
+    void keyWithAnEnumFieldKeepsItsOwnEquality() {
+        Lenient key = new Lenient("OSLO", DayOfWeek.MONDAY);
+
+        assertThat(StructuralHash.hash(key)).isEqualTo(StructuralHash.mix(Objects.hash("oslo", "MONDAY")));
+        assertThat(StructuralEquality.equals(key, new Lenient("Oslo", DayOfWeek.MONDAY)))
+                .isTrue();
+    }
+}
