@@ -216,6 +216,10 @@ final class SparkSubmission {
         }
         engineJars(home.resolve("jars")).forEach(jar -> jars.add(located(jar, libraryUri)));
         command.addAll(List.of(JARS, String.join(",", jars)));
+        if (isDriverOnStandaloneWorker()) { // which starts it without the options that Spark needs on Java 17
+            String options = String.join(" ", SparkJvm.opened()) + " " + driverJavaOptions(home);
+            command.addAll(List.of(SettingFlag.DRIVER_JAVA_OPTIONS.flag(), options.strip()));
+        }
         addProgram(command);
         return command;
     }
@@ -226,6 +230,23 @@ final class SparkSubmission {
                 || flags.stream()
                         .anyMatch(flag -> flag.getValue().equals(Optional.of("spark.submit.deployMode=cluster")));
         return isClusterMode && String.valueOf(master()).startsWith("spark://");
+    }
+
+    /** Returns the driver's JVM options as {@code spark-submit} would resolve them. */
+    private String driverJavaOptions(Path home) {
+        String key = "spark.driver.extraJavaOptions";
+        Path settings = Path.of(environment.variables().getOrDefault("SPARK_CONF_DIR", home + "/conf"));
+        Path file = value(CommandGrammar.PROPERTIES_FILE).map(Path::of).orElse(settings.resolve("spark-defaults.conf"));
+        return value(SettingFlag.DRIVER_JAVA_OPTIONS.flag())
+                .or(() -> flags.stream()
+                        .filter(flag -> CONF.contains(flag.getKey()))
+                        .flatMap(flag -> flag.getValue().stream())
+                        .filter(pair -> pair.startsWith(key + "="))
+                        .map(pair -> pair.substring(key.length() + 1))
+                        .reduce((earlier, later) -> later))
+                .orElseGet(() -> Files.exists(file)
+                        ? ConfigurationLayer.ofFile(file).values().getOrDefault(key, "")
+                        : "");
     }
 
     /** Returns where Spark is to get a jar. The distribution has its jars in {@code lib} and directly below it. */

@@ -72,6 +72,18 @@ class SparkSubmissionTest {
     }
 
     @Test
+    void aDriverOnAStandaloneWorkerGetsTheOptionsForJava17BeforeItsOwn(@TempDir Path settings) throws IOException {
+        Files.writeString(settings.resolve("spark-defaults.conf"), "spark.driver.extraJavaOptions -Da=b");
+        launcher.withVariable("SPARK_CONF_DIR", settings.toString());
+
+        List<String> command = command("--master", "spark://a:1", "--deploy-mode", "cluster");
+
+        assertThat(command.get(command.lastIndexOf("--driver-java-options") + 1))
+                .contains("java.base/sun.nio.ch")
+                .endsWith(" -Da=b");
+    }
+
+    @Test
     void theUserHasTheLastWordOnWhoseClassesCount() {
         assertThat(command("--conf", "spark.driver.userClassPathFirst=false"))
                 .containsSubsequence("spark.driver.userClassPathFirst=true", "spark.driver.userClassPathFirst=false");
