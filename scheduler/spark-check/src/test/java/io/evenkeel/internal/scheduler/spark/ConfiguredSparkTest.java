@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -219,17 +220,38 @@ class ConfiguredSparkTest {
     }
 
     @Test
-    void theHadoopConfigurationOfTheContextAppliesWhileASessionIsOpen() {
+    void changesToTheHadoopConfigurationApplyAndOutliveOtherSessions() {
         String property = "spark.hadoop.fs.test.option";
+        context.hadoopConfiguration().set("fs.test.option", "set later");
         try (EngineSession other = TestSpark.sessionOn(context).build()) {
-            context.hadoopConfiguration().set("fs.test.option", "set later");
             other.text("any");
-
-            assertThat(System.getProperty(property)).isEqualTo("set later");
-            assertThat(System.getProperty("spark.hadoop.fs.trash.interval")).isNull();
-        } finally {
-            context.hadoopConfiguration().unset("fs.test.option");
+            session.text("any");
         }
+        assertThat(System.getProperty(property)).isEqualTo("set later");
+        assertThat(System.getProperty("spark.hadoop.fs.trash.interval"))
+                .as("a default")
+                .isNull();
+
+        context.hadoopConfiguration().unset("fs.test.option");
+        session.text("any");
         assertThat(System.getProperty(property)).isNull();
+    }
+
+    @Test
+    void aHotKeyOfAnAggregationIsCombinedInPartsInOrder() {
+        try (EngineSession wide = TestSpark.withEagerSkewRules(TestSpark.sessionOn(context))
+                .config("evenkeel.default.parallelism", "6")
+                .build()) {
+            KeyedDataset<Long, String> joined = wide.range(0, 2_000)
+                    .keyBy(row -> row % 2 == 0 ? 0 : row)
+                    .mapValues(row -> row + ",")
+                    .withoutMapSideCombining()
+                    .reduceByKey(String::concat);
+
+            String even =
+                    LongStream.range(0, 1_000).mapToObj(row -> 2 * row + ",").collect(Collectors.joining());
+            assertThat(joined.collect()).hasSize(1_001).contains(new Pair<>(0L, even));
+            assertThat(joined.explain()).contains("two-stage: ");
+        }
     }
 }

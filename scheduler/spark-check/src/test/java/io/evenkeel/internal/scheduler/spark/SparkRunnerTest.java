@@ -24,6 +24,7 @@ import org.apache.spark.TaskContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What programs ask of a session, on a real Spark. */
@@ -199,6 +200,24 @@ class SparkRunnerTest {
         Thread.sleep(500);
         session.cancelJobs("enough");
         assertThatThrownBy(() -> job.get(30, TimeUnit.SECONDS)).hasMessageContaining("enough");
+    }
+
+    @Test
+    @Timeout(120)
+    void cancellingFreesTheSlotsOfTasksThatIgnoreInterrupts() throws Exception {
+        String started = directory.resolve("started").toString();
+        CompletableFuture<Long> endless = session.range(0, Long.MAX_VALUE / 8)
+                .filter(row -> row % (1 << 20) == 0 && Files.createDirectories(Path.of(started)) == null)
+                .repartition(2)
+                .countAsync();
+        while (!Files.exists(Path.of(started))) {
+            Thread.sleep(10);
+        }
+
+        session.cancelJobs("enough");
+
+        assertThatThrownBy(endless::get).hasMessageContaining("enough");
+        assertThat(session.range(0, 10).collect()).hasSize(10);
     }
 
     @Test

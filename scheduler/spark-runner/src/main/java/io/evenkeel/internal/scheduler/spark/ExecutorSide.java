@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A session's part in a JVM of Spark's. Spark starts the JVM and hands it nothing but tasks, so the first of them makes it, and
- * the others find it here: the one place with static state.
+ * the others find it here, in static state.
  *
  * <p>Thread-safe: concurrent maps.
  */
@@ -53,7 +53,6 @@ final class ExecutorSide implements Closeable {
     private final ExecutorSize size;
     private final Map<TaskAttemptId, RunningTask> running = new ConcurrentHashMap<>();
     private final AtomicLong nextStore = new AtomicLong();
-    private final StoreProperties stores = new StoreProperties();
 
     /** The version of the session whose store settings apply; guarded by this object's lock. */
     private long version = -1;
@@ -111,7 +110,7 @@ final class ExecutorSide implements Closeable {
         boolean isDriver = services.executor().value().equals("driver");
         if (session.version() > version && !isDriver) {
             version = session.version();
-            stores.apply(session.stores());
+            StoreProperties.OF_THIS_JVM.set(session.session(), session.stores());
         }
     }
 
@@ -136,6 +135,7 @@ final class ExecutorSide implements Closeable {
     private static void discard(long session) {
         ExecutorSide side = SESSIONS.remove(session);
         if (side != null) {
+            StoreProperties.OF_THIS_JVM.remove(session);
             side.close();
         }
     }
@@ -169,7 +169,6 @@ final class ExecutorSide implements Closeable {
 
     @Override
     public void close() {
-        stores.apply(Map.of());
         services.broadcasts().close();
         services.blocks().close();
         try {

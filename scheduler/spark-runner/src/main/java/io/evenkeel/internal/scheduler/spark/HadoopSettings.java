@@ -14,23 +14,28 @@ import org.apache.spark.api.java.JavaSparkContext;
 final class HadoopSettings implements AutoCloseable {
 
     private final JavaSparkContext context;
-    private final StoreProperties properties = new StoreProperties();
+    private final long session;
 
     /** Spark's initial values of the settings that the session has set itself. */
     private final Map<String, String> overridden;
 
-    HadoopSettings(JavaSparkContext context) {
+    private boolean isClosed;
+
+    HadoopSettings(JavaSparkContext context, long session) {
+        this.session = session;
         this.context = context;
         this.overridden = read();
-        overridden.keySet().retainAll(ResolvedConfiguration.storesOfThisJvm().keySet());
+        overridden.keySet().retainAll(StoreProperties.OF_THIS_JVM.namesSetElsewhere());
         refresh();
     }
 
     /** Applies the current configuration to this JVM and returns all settings that executors need. */
     synchronized Map<String, String> refresh() {
-        Map<String, String> current = read();
-        current.entrySet().removeAll(overridden.entrySet());
-        properties.apply(current);
+        if (!isClosed) {
+            Map<String, String> current = read();
+            current.entrySet().removeAll(overridden.entrySet());
+            StoreProperties.OF_THIS_JVM.set(session, current);
+        }
         return ResolvedConfiguration.storesOfThisJvm();
     }
 
@@ -57,6 +62,7 @@ final class HadoopSettings implements AutoCloseable {
     /** Restores the system properties. */
     @Override
     public synchronized void close() {
-        properties.apply(Map.of());
+        isClosed = true;
+        StoreProperties.OF_THIS_JVM.remove(session);
     }
 }

@@ -173,7 +173,9 @@ final class SparkJob implements Runnable {
                     left.add(stage);
                 } else {
                     ofOthers.add(map.output());
-                    events.publish(new EngineEvent.StageSkipped(map.id(), map.tasks()));
+                    if (!stage.isAhead()) {
+                        events.publish(new EngineEvent.StageSkipped(map.id(), map.tasks()));
+                    }
                 }
             }
         }
@@ -215,18 +217,20 @@ final class SparkJob implements Runnable {
     }
 
     private void write(List<PlannedStage> ready) {
+        List<PlannedStage> started = new ArrayList<>();
         for (PlannedStage stage : ready) {
             ShuffleMapStage map = (ShuffleMapStage) stage.spec();
             StageReads reads = spark.reported().decide(map);
-            started(stage, reads.tasks());
+            if (reads.tasks() > 0) { // a stage that combines hot keys has none unless a key is hot
+                started(stage, reads.tasks());
+                started.add(stage);
+            }
             spark.shuffles().made(map.output(), spark.rdds().shuffle(job.id(), stage, reads, map.reducers()));
         }
         spark.rdds().write(ready.stream().map(SparkJob::output).toList());
         spark.reported().await();
-        for (PlannedStage stage : ready) {
-            spark.reported().written(output(stage));
-            ended(stage);
-        }
+        ready.forEach(stage -> spark.reported().written(output(stage)));
+        started.forEach(this::ended);
     }
 
     private void started(PlannedStage stage, int tasks) {

@@ -119,7 +119,7 @@ public final class SparkRunner implements PlanRunner {
         this.requestedSlots = settings.contains("spark.default.parallelism")
                 ? 1
                 : Cores.requestedSlots(settings, () -> StandaloneWorkers.cores(context.master()));
-        this.hadoop = new HadoopSettings(context);
+        this.hadoop = new HadoopSettings(context, session);
         this.ownsContext = ownsContext;
         this.configuration = configuration;
         this.events = events;

@@ -31,4 +31,20 @@ record StagePartition(
 
     /** A partition of the cached RDD with the given number among the stage's cached inputs. */
     record Cached(int input, Partition partition) implements Serializable {}
+
+    /** Compares by identity, as Spark's partitions do: the components reach through the whole lineage. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other;
+    }
+
+    @Override
+    public int hashCode() {
+        return index;
+    }
+
+    @Override
+    public String toString() {
+        return "partition " + index;
+    }
 }
