@@ -79,7 +79,7 @@
     <!-- Which JVM runs the tests; the profile jdk25 points it elsewhere. -->
     <test.jvm>${java.home}/bin/java</test.jvm>
     <!-- Test groups left out of the ordinary build; each has a profile that runs it. -->
-    <test.excludedGroups>slow,faults,fuzz,shared-logs,labelled,screenshots,hdfs,kafka,databases,installed,spark-versions</test.excludedGroups>
+    <test.excludedGroups>slow,faults,fuzz,shared-logs,labelled,screenshots,hdfs,kafka,databases,installed,spark-versions,cluster,spark-speed</test.excludedGroups>
     <test.groups/>
     <!-- Test JVMs that run at the same time. The two largest modules use two. -->
     <test.forks>1</test.forks>
@@ -545,6 +545,22 @@
       <id>databases</id>
       <properties>
         <test.groups>databases</test.groups>
+        <test.excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Runs programs on Spark clusters in Linux namespaces; needs root: mvn test -Pcluster -->
+      <id>cluster</id>
+      <properties>
+        <test.groups>cluster</test.groups>
+        <test.excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Measures workloads on such a cluster, against Spark's RDDs and SQL: mvn test -Pspark-speed -->
+      <id>spark-speed</id>
+      <properties>
+        <test.groups>spark-speed</test.groups>
         <test.excludedGroups/>
       </properties>
     </profile>

@@ -11,13 +11,15 @@ final class SparkSettings {
     private SparkSettings() {}
 
     static SparkConf of(RunRequest request) {
-        return new SparkConf()
-                .setIfMissing("spark.master", "local[2]")
-                .setAppName(request.workload() + " " + request.variant())
+        SparkConf settings = new SparkConf();
+        if (!settings.contains("spark.master")) {
+            settings.setMaster("local[2]")
+                    .set("spark.driver.host", "127.0.0.1")
+                    .set("spark.driver.bindAddress", "127.0.0.1");
+        }
+        return settings.setAppName(request.workload() + " " + request.variant())
                 .set("spark.ui.enabled", "false")
                 .set("spark.serializer", "org.apache.spark.serializer.KryoSerializer")
-                .set("spark.driver.host", "127.0.0.1")
-                .set("spark.driver.bindAddress", "127.0.0.1")
                 .set("spark.default.parallelism", String.valueOf(PARTITIONS))
                 .set("spark.local.dir", request.directory().resolve("spark").toString())
                 .set("spark.hadoop.validateOutputSpecs", "false");
