@@ -43,8 +43,13 @@ public final class GroupQuestions implements TableQuestions {
     }
 
     @Override
+    public String title() {
+        return "h2o group-by";
+    }
+
+    @Override
     public String summary() {
-        return "h2o's ten questions on groups of 10,000,000 rows with nine columns, which are loaded and kept first";
+        return "h2o's ten group-by queries on 10,000,000 cached rows with nine columns";
     }
 
     @Override

@@ -15,6 +15,11 @@ final class GroupWorkload implements Workload {
     }
 
     @Override
+    public String title() {
+        return "group by key";
+    }
+
+    @Override
     public String summary() {
         return "group by key, then count and maximum, of 20,000,000 pairs of longs";
     }

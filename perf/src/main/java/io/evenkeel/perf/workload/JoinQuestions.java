@@ -27,8 +27,13 @@ final class JoinQuestions implements TableQuestions {
     }
 
     @Override
+    public String title() {
+        return "h2o join";
+    }
+
+    @Override
     public String summary() {
-        return "h2o's five questions on joins of 10,000,000 rows with 10, 10,000 and as many, loaded and kept first";
+        return "h2o's five joins of 10,000,000 cached rows with 10, 10,000 and 10,000,000 rows";
     }
 
     @Override

@@ -23,9 +23,13 @@ final class JoinWorkload implements Workload {
     }
 
     @Override
+    public String title() {
+        return "skewed join";
+    }
+
+    @Override
     public String summary() {
-        return "join of 20,000,000 facts with 100,000 dimensions (one key 40 %), or with 2,000,000 (big: five keys 8"
-                + " %)";
+        return "20,000,000 facts joined with 100,000 rows (one key 40 %) or 2,000,000 (big: five keys 8 %)";
     }
 
     @Override

@@ -20,24 +20,35 @@ final class PerformancePage {
     private static final String HEAD = """
         # Performance
 
-        `bin/evenkeel perf report` writes this page down to *Single parts* from the runs of one machine; don't edit that.
-
-        Each run is a process of its own with two worker threads, measured from its start to its end, with what Java takes to
-        become warm. A record is a function of its number, so each engine computes the same rows; a result that differs from
-        the others' in its rows or in the sum of their hashes is an error. What only checks the result is not measured, nor is
-        making the files and tables that a run reads. The workloads are in `perf/src/main`, those of the others in
-        `perf/peers`; `bin/evenkeel perf list` says what they do.
+        `bin/evenkeel perf report` generates this page, up to [Other measurements](#other-measurements), from the runs
+        recorded on one machine. The engine was tuned on these workloads; [everyday jobs](#everyday-jobs) gain much
+        less.
 
         """;
 
-    private static final String TAIL = """
-        In brackets is how many times as long as this engine it took; more than 1 is slower than this engine. All figures are
-        medians; the last table says of how many runs, which took turns. A size of 1 is what `bin/evenkeel perf list` says.
-        *spark-rdd* is Apache Spark's RDD API, *spark-sql* its SQL with adaptive execution, *streams* Java's streams on
-        records, *plain* a program for this one workload with arrays of primitive values. DuckDB's memory is its limit,
-        others' their heap.
+    private static final String METHOD = """
 
-        ## Measuring it yourself
+        Variants name the input format, the join strategy or the key distribution: `hot50` has one key with 50 % of the
+        rows, `uniform10m` has 10 million equally frequent keys, and `zipf12` follows Zipf's law with exponent 1.2. The
+        code is in `perf/src/main`, and that for the other engines in `perf/peers`.
+
+        ## Method
+
+        Each run is a separate process with two worker threads, timed from start to exit, including JVM warm-up.
+        Generating the input and verifying the result are not timed. All engines process the same deterministic rows; a
+        result whose row count or sum of row hashes differs from the others is an error.
+
+        * *spark-rdd* is Spark's RDD API, *spark-sql* is Spark SQL with adaptive query execution, *streams* is Java
+          streams over records, and *plain* is a Java program written for the one workload, with primitive arrays.
+        * *memory* is DuckDB's memory limit and the heap size of the others. *size* multiplies the workload's input.
+        * A value in parentheses is the ratio to Evenkeel: above 1, the other engine is slower or uses more memory.
+        * [Evenkeel's runs](#evenkeels-runs) shows the number of runs. Where there are several, the engines alternate
+          and the figure is the median.
+        """;
+
+    private static final String TAIL = """
+
+        ## Running the benchmarks
 
         ```
         mvn -B -Pquick,peers -pl perf/peers -am package
@@ -45,12 +56,12 @@ final class PerformancePage {
         bin/evenkeel perf report
         ```
 
-        Runs are kept in `results.jsonl` of the directory that is measured in. A run of another engine is not repeated as
-        long as there are enough of it and a short canary says that the machine is as fast as it was then, within 10 %;
-        `--fresh` repeats it all the same.
+        Runs are recorded in `results.jsonl` in the benchmark directory. Recorded runs of other engines are reused if
+        there are enough of them and a short calibration shows that the machine's speed is still within 10 %; `--fresh`
+        repeats them anyway.
 
-        Single parts are measured by JMH: codecs, the map of sums, the sort of pointers, sorting with and without spills,
-        writers and readers of shuffles, the scheduler's decisions. What each tells stands in its comment.
+        JMH benchmarks cover codecs, the aggregation map, pointer sorting, sorting with and without spills, shuffle
+        writers and readers, and scheduler decisions. The class comment of each explains what it measures.
 
         ```
         mvn -B -DskipTests -pl perf -am package
@@ -59,7 +70,12 @@ final class PerformancePage {
         ```
         """;
 
-    private static final String BY_HAND = "\n## Single parts\n";
+    private static final String BY_HAND = "\n## Other measurements\n";
+
+    /** The length of a bar of the chart for the ratio 1. */
+    private static final int BAR_UNIT = 5;
+
+    private static final int MAX_BAR = 70;
 
     private static final double MICROS = 1e6;
 
@@ -77,6 +93,10 @@ final class PerformancePage {
 
         boolean isOfTables() {
             return Workloads.named(workload) instanceof TableQuestions;
+        }
+
+        String label() {
+            return PerformancePage.label(Workloads.named(workload));
         }
 
         private String key() {
@@ -110,27 +130,67 @@ final class PerformancePage {
             }
         });
         StringBuilder page = new StringBuilder(HEAD);
-        page.append("Machine: ").append(machine).append(".\n\n## Seconds of the whole process\n\n");
+        page.append("Machine: ").append(machine).append(".\n");
+        page.append("Runs per engine and case: ")
+                .append(runs(cases.values().stream()
+                        .flatMap(byEngine -> byEngine.values().stream())
+                        .toList()))
+                .append(".\n\n");
+        summary(page, whole, parts);
+        page.append("\n## Workloads\n\n| workload | description |\n| --- | --- |\n");
+        for (Workload workload : Workloads.all()) {
+            page.append(String.format("| %s | %s |%n", label(workload), workload.summary()));
+        }
+        page.append(METHOD).append("\n## Wall time, seconds\n\n");
         table(page, "%.1f", whole, Row::seconds);
         if (!parts.isEmpty()) {
             page.append(
-                    "\n## Seconds of each question\n\nWhat one process does in its order, from cold; with the usual size and memory.\n\n");
+                    "\n## Time per query, seconds\n\nOne process runs the queries in this order, from a cold start.\n\n");
             table(page, "%.2f", usual(parts), Row::seconds);
         }
-        page.append("\n## Most memory held at a time, MB\n\n");
+        page.append("\n## Peak resident memory, MB\n\n");
         table(page, "%.0f", usual(whole), Row::megabytes);
-        page.append("\n## This engine's runs\n\n");
+        page.append("\n## Evenkeel's runs\n\n");
         ownRuns(page, cases);
-        page.append('\n').append(TAIL);
-        page.append("\n## All workloads together\n\n");
-        page.append("How many times as long other engines take, as the geometric mean of the rows that both have.\n\n")
-                .append("| of | memory | size | engine | rows | mean | least | most |\n|")
+        return page.append(TAIL).toString();
+    }
+
+    private static void summary(StringBuilder page, List<Row> whole, List<Row> parts) {
+        List<Row> pairs = whole.stream().filter(row -> !row.of.isOfTables()).toList();
+        List<Row> tables = whole.stream().filter(row -> row.of.isOfTables()).toList();
+        page.append("## Summary\n\nThe time of each other engine divided by Evenkeel's, as the geometric mean over the")
+                .append(" cases that both ran. The chart shows\nwhole programs with the default memory and size;")
+                .append(" a longer bar is slower.\n\n```\n");
+        bars(page, usual(pairs), "programs on pairs and words");
+        bars(page, usual(tables), "programs on tables");
+        page.append("```\n\n| kind | memory | size | engine | cases | mean | min | max |\n|")
                 .append(" --- |".repeat(8))
                 .append('\n');
-        ratios(page, whole.stream().filter(row -> !row.of.isOfTables()).toList(), "programs on pairs and words");
-        ratios(page, whole.stream().filter(row -> row.of.isOfTables()).toList(), "programs on tables");
-        ratios(page, parts, "single questions");
-        return page.toString();
+        ratios(page, pairs, "programs on pairs and words");
+        ratios(page, tables, "programs on tables");
+        ratios(page, parts, "single queries");
+    }
+
+    private static void bars(StringBuilder page, List<Row> rows, String name) {
+        if (rows.stream().noneMatch(row -> row.byEngine.size() > 1)) {
+            return;
+        }
+        page.append(name).append('\n');
+        for (String engine : ENGINES) {
+            rows.stream()
+                    .mapToDouble(row -> Math.log(row.seconds(engine) / row.seconds(OWN)))
+                    .filter(log -> !Double.isNaN(log))
+                    .average()
+                    .ifPresent(log -> {
+                        double mean = Math.exp(log);
+                        String bar = "█".repeat((int) Math.min(MAX_BAR, Math.round(mean * BAR_UNIT)));
+                        page.append(String.format(Locale.ROOT, "  %-9s %s %.2f%n", engine, bar, mean));
+                    });
+        }
+    }
+
+    private static String label(Workload workload) {
+        return workload.name() + " " + workload.title();
     }
 
     private static List<Row> usual(List<Row> rows) {
@@ -169,14 +229,14 @@ final class PerformancePage {
     private static void table(StringBuilder page, String format, List<Row> rows, Figure figure) {
         boolean ofParts = rows.stream().anyMatch(row -> !row.part.isEmpty());
         page.append("| workload | variant | memory | size | ")
-                .append(ofParts ? "question | " : "")
+                .append(ofParts ? "query | " : "")
                 .append(String.join(" | ", ENGINES))
                 .append(" |\n| --- | --- | --- | --- |")
                 .append(" --- |".repeat(ENGINES.size() + (ofParts ? 1 : 0)))
                 .append('\n');
         for (Row row : rows) {
             Case of = row.of;
-            page.append(String.format("| %s | %s | %s | %s |", of.workload, of.variant, of.heap, number(of.scale)))
+            page.append(String.format("| %s | %s | %s | %s |", of.label(), of.variant, of.heap, number(of.scale)))
                     .append(ofParts ? " " + row.part + " |" : "");
             double own = figure.of(row, OWN);
             for (String engine : ENGINES) {
@@ -194,7 +254,7 @@ final class PerformancePage {
     }
 
     private static void ownRuns(StringBuilder page, Map<Case, Map<String, List<Measurement>>> cases) {
-        page.append("| workload | variant | memory | size | runs | µs a record | CPU s | GC s | spilled MB |")
+        page.append("| workload | variant | memory | size | runs | µs/record | CPU s | GC s | spilled MB |")
                 .append(" largest/median task |\n")
                 .append("| --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |\n");
         cases.forEach((each, byEngine) -> {
@@ -206,7 +266,7 @@ final class PerformancePage {
             page.append(String.format(
                     Locale.ROOT,
                     "| %s | %s | %s | %s | %s | %s | %.1f | %.1f | %.0f | %.2f |%n",
-                    each.workload,
+                    each.label(),
                     each.variant,
                     each.heap,
                     number(each.scale),
@@ -221,6 +281,9 @@ final class PerformancePage {
 
     /** Of how many runs of each engine the medians are, such as {@code 3} or {@code 2 to 3}. */
     private static String runs(Collection<List<Measurement>> ofEngines) {
+        if (ofEngines.isEmpty()) {
+            return "0";
+        }
         IntSummaryStatistics runs = ofEngines.stream().mapToInt(List::size).summaryStatistics();
         return runs.getMin() == runs.getMax() ? String.valueOf(runs.getMin()) : runs.getMin() + " to " + runs.getMax();
     }

@@ -12,8 +12,13 @@ final class RepartitionWorkload implements Workload {
     }
 
     @Override
+    public String title() {
+        return "repartition";
+    }
+
+    @Override
     public String summary() {
-        return "shuffle of 20,000,000 records of 98 bytes to so many partitions";
+        return "shuffle of 20,000,000 records of 98 bytes; the variant is the number of partitions";
     }
 
     @Override

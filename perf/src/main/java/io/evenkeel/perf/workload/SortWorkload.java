@@ -21,6 +21,11 @@ final class SortWorkload implements Workload {
     }
 
     @Override
+    public String title() {
+        return "sort";
+    }
+
+    @Override
     public String summary() {
         return "sort of 20,000,000 records of 98 bytes by a long, written as text";
     }

@@ -21,8 +21,13 @@ final class StationWorkload implements TableQuestions {
     }
 
     @Override
+    public String title() {
+        return "stations";
+    }
+
+    @Override
     public String summary() {
-        return "least, mean and highest temperature of each station, of 100,000,000 lines such as 'Hamburg;12.0'";
+        return "minimum, mean and maximum temperature by station, of 100,000,000 lines like 'Hamburg;12.0'";
     }
 
     @Override

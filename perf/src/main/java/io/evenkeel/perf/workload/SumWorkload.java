@@ -12,6 +12,11 @@ final class SumWorkload implements Workload {
     }
 
     @Override
+    public String title() {
+        return "sum by key";
+    }
+
+    @Override
     public String summary() {
         return "sum by key of 50,000,000 pairs of longs";
     }

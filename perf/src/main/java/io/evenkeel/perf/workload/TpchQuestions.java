@@ -36,8 +36,13 @@ final class TpchQuestions implements TableQuestions {
     }
 
     @Override
+    public String title() {
+        return "TPC-H";
+    }
+
+    @Override
     public String summary() {
-        return "eight questions of TPC-H, of files with 4,500,000 orders, as many as there are at scale 3";
+        return "eight TPC-H queries on files with 4,500,000 orders (scale factor 3)";
     }
 
     @Override

@@ -11,17 +11,24 @@ import java.util.List;
 final class WordCountWorkload implements Workload {
 
     private final String name;
+    private final String title;
     private final String size;
 
     /** One that reads a text of such a size. */
-    WordCountWorkload(String name, String size) {
+    WordCountWorkload(String name, String title, String size) {
         this.name = name;
+        this.title = title;
         this.size = size;
     }
 
     @Override
     public String name() {
         return name;
+    }
+
+    @Override
+    public String title() {
+        return title;
     }
 
     @Override

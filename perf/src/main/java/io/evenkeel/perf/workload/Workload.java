@@ -14,6 +14,9 @@ interface Workload {
     /** What it is called on the command line. */
     String name();
 
+    /** Returns its short name in reports. */
+    String title();
+
     /** One line that says what it does. */
     String summary();
 

@@ -10,13 +10,13 @@ final class Workloads {
 
     static List<Workload> all() {
         return List.of(
-                new WordCountWorkload("W1", "1 GB"),
+                new WordCountWorkload("W1", "word count", "1 GB"),
                 new SumWorkload(),
                 new GroupWorkload(),
                 new SortWorkload(),
                 new JoinWorkload(),
                 new RepartitionWorkload(),
-                new WordCountWorkload("W8", "1,000 bytes"),
+                new WordCountWorkload("W8", "start-up", "1,000 bytes"),
                 new GroupQuestions(),
                 new JoinQuestions(),
                 new StationWorkload(),

@@ -80,18 +80,19 @@ class RecordedRunsTest {
                 recorded(run("evenkeel", "W10", 4)),
                 recorded(run("evenkeel", "W3", 2)),
                 recorded(run("spark-rdd", "W3", 18)));
-        assertThat(PerformancePage.writtenByHand("# Old\n\n## Single parts\n\nkept\n"))
-                .isEqualTo("\n## Single parts\n\nkept\n");
+        assertThat(PerformancePage.writtenByHand("# Old\n\n## Other measurements\n\nkept\n"))
+                .isEqualTo("\n## Other measurements\n\nkept\n");
         assertThat(PerformancePage.write(runs, "a machine"))
-                .contains("Machine: a machine.")
-                .contains("| W2 | hot50 | 4g | 1 | 12.0 | 48.0 (4.00) | | | | |")
-                .contains("| W3 | hot50 | 4g | 1 | 2.0 | 18.0 (9.00) | | | | |")
-                .contains("| W3 | hot50 | 4g | 1 | load | 0.50 | 0.50 (1.00) | | | | |")
-                .containsSubsequence("| W3 |", "| W10 |", "| W2 |")
-                .contains("| W2 | hot50 | 4g | 1 | 1 to 3 | 0.240 | 24.0 | 0.5 | 0 | 1.20 |")
-                .contains("| W3 | hot50 | 4g | 1 | 1 | 0.100 | 4.0 | 0.5 | 0 | 1.20 |")
+                .contains("Machine: a machine.\nRuns per engine and case: 1 to 3.")
+                .contains("  spark-rdd " + "█".repeat(30) + " 6.00")
+                .contains("| W2 sum by key | hot50 | 4g | 1 | 12.0 | 48.0 (4.00) | | | | |")
+                .contains("| W3 group by key | hot50 | 4g | 1 | 2.0 | 18.0 (9.00) | | | | |")
+                .contains("| W3 group by key | hot50 | 4g | 1 | load | 0.50 | 0.50 (1.00) | | | | |")
+                .containsSubsequence("## Wall time", "| W3 group by key |", "| W10 h2o join |", "| W2 sum by key |")
+                .contains("| W2 sum by key | hot50 | 4g | 1 | 1 to 3 | 0.240 | 24.0 | 0.5 | 0 | 1.20 |")
+                .contains("| W3 group by key | hot50 | 4g | 1 | 1 | 0.100 | 4.0 | 0.5 | 0 | 1.20 |")
                 .contains("| programs on pairs and words | 4g | 1 | spark-rdd | 2 | 6.00 | 4.00 | 9.00 |")
-                .contains("| single questions | 4g | 1 | spark-rdd | 2 | 1.00 | 1.00 | 1.00 |")
+                .contains("| single queries | 4g | 1 | spark-rdd | 2 | 1.00 | 1.00 | 1.00 |")
                 .doesNotContain("programs on tables");
     }
 
