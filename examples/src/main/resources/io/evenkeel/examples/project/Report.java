@@ -6,7 +6,7 @@ import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 
-/** What was sold in which country: joins orders with customers. */
+/** Joins orders with customers and prints the sales of each country. */
 public final class Report {
 
     record Order(long id, String customer, BigDecimal amount) {}
@@ -29,7 +29,7 @@ public final class Report {
         }
     }
 
-    /** The largest first. */
+    /** Returns the sales of each country, largest first. */
     static List<Sale> sales(EngineSession session, String directory) {
         KeyedDataset<String, Customer> customers = session.csv(directory + "/customers.csv")
                 .records(Customer.class)

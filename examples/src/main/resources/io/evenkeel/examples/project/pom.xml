@@ -40,7 +40,7 @@
         <version>3.6.1</version>
       </plugin>
       <plugin>
-        <!-- One jar with everything: java -jar target/my-report.jar -->
+        <!-- Builds an executable fat jar: java -jar target/my-report.jar -->
         <artifactId>maven-shade-plugin</artifactId>
         <version>3.6.2</version>
         <executions>
@@ -64,7 +64,7 @@
                 </filter>
               </filters>
               <transformers>
-                <!-- The engine finds its parts by these files: several jars have them. -->
+                <!-- Merges the META-INF/services files, by which the engine finds its modules. -->
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>com.example.Report</mainClass>

@@ -16,17 +16,19 @@ record PluginSettings(boolean redactKeys, String reports, boolean levelJoins) {
     static final Setting<Boolean> REDACT_KEYS = Setting.flag(
             "spark.evenkeel.redactKeys",
             false,
-            "Hashes stand in place of keys, in the log and in reports. Keys then never leave their executor.");
+            "Whether to replace keys by hashes in the log and in reports. Keys then never leave their executor.");
 
     static final Setting<String> REPORTS = Setting.text(
             "spark.evenkeel.reports",
             "",
             "a directory",
-            "Where the report is written at the end, as `APPLICATION.html` and `APPLICATION.json`; any path that Spark"
-                    + " itself could write to.");
+            "Directory to which the final report is written, as `APPLICATION.html` and `APPLICATION.json`. It can be"
+                    + " any path that Spark can write to.");
 
     static final Setting<Boolean> LEVEL_JOINS = Setting.flag(
-            "spark.evenkeel.levelJoins", false, "Joins that adaptive execution would leave skewed are levelled.");
+            "spark.evenkeel.levelJoins",
+            false,
+            "Whether to split skewed joins that adaptive query execution would leave as they are.");
 
     /**
      * Reads the settings of a job.
