@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * A Java example of a page of the documentation, run as it stands there: its records become members of a class, the rest
- * its main method. Immutable.
+ * its main method. An example that has imports gets no others by default. Immutable.
  */
 public record PageProgram(String text) {
 
@@ -54,15 +54,19 @@ public record PageProgram(String text) {
      */
     public String run(Path directory, String imports, String before, String after)
             throws IOException, InterruptedException {
+        StringBuilder ownImports = new StringBuilder();
         StringBuilder members = new StringBuilder();
         StringBuilder main = new StringBuilder(before);
         for (String line : text.split("\n")) {
-            (line.startsWith("record ") ? members : main).append(line).append('\n');
+            StringBuilder target =
+                    line.startsWith("import ") ? ownImports : line.startsWith("record ") ? members : main;
+            target.append(line).append('\n');
         }
         Path source = Files.writeString(
                 directory.resolve("Program.java"),
-                IMPORTS + imports + "public class Program {\n" + members
-                        + "public static void main(String[] arguments) throws Exception {\n" + main + after + "}\n}\n");
+                (ownImports.isEmpty() ? IMPORTS : ownImports.toString()) + imports + "public class Program {\n"
+                        + members + "public static void main(String[] arguments) throws Exception {\n" + main + after
+                        + "}\n}\n");
         Path errors = directory.resolve("errors.txt");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

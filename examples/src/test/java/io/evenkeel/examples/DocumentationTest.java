@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program of the README, and where those of the other pages are tried. */
+/** Runs the example of the README, and lists the tests that run those of the other pages. */
 final class DocumentationTest {
 
     private static final Path ROOT = Path.of(System.getProperty("evenkeel.root", ""));
@@ -32,12 +32,15 @@ final class DocumentationTest {
             "docs/start.md", "examples/src/test/java/io/evenkeel/examples/project/NewProjectTest.java");
 
     @Test
-    void theProgramOfTheReadmeCountsWords(@TempDir Path directory) throws Exception {
-        Files.writeString(directory.resolve("input.txt"), "to be or not to be\n");
+    void theProgramOfTheReadmeCountsClicksByCountry(@TempDir Path directory) throws Exception {
+        Files.writeString(directory.resolve("users.csv"), "id,country\nann,CH\nbob,IT\ncrawler,US\neve,CH\n");
+        Files.writeString(
+                directory.resolve("clicks.csv"), "user,page\nann,a\neve,b\nunknown,a\n" + "crawler,c\n".repeat(5));
         List<PageProgram> programs = PageProgram.of("README.md");
         assertThat(programs).hasSize(1);
         assertThat(programs.get(0).run(directory, "", "", "").lines())
-                .contains("(to, 2)", "(be, 2)", "(or, 1)", "(not, 1)");
+                .contains("(CH, 2)", "(US, 5)")
+                .noneMatch(line -> line.startsWith("(IT"));
     }
 
     @Test
