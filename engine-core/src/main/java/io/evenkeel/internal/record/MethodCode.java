@@ -8,6 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -36,10 +37,22 @@ final class MethodCode {
         }
     }
 
-    /** Returns whether a method uses one field and calls nothing but null checks. */
+    /** Returns whether a method uses one field, computes nothing, and calls nothing but null checks. */
     static boolean onlyAccesses(Method method, String field) {
         Set<String> used = new HashSet<>();
         MethodVisitor uses = new MethodVisitor(Opcodes.ASM9) {
+            @Override
+            public void visitInsn(int opcode) {
+                if (opcode >= Opcodes.IADD && opcode <= Opcodes.I2S) {
+                    used.add("<arithmetic>");
+                }
+            }
+
+            @Override
+            public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+                used.add(name + descriptor);
+            }
+
             @Override
             public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
                 used.add(name);

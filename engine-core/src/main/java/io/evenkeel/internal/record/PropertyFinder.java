@@ -126,7 +126,7 @@ final class PropertyFinder {
         }
         Map<String, Members> pairs = new TreeMap<>();
         for (Method method : methods) {
-            String stem = method.getName().replaceFirst("^(get|is)(?=\\p{Lu})", "");
+            String stem = stemOfGetter(method);
             Method setter = setter(methods, List.of(stem), method.getReturnType());
             if (!stem.equals(method.getName())
                     && method.getParameterCount() == 0
@@ -143,6 +143,15 @@ final class PropertyFinder {
     private static void addField(Field field, List<Method> methods, Map<String, Members> found, Set<String> taken) {
         String name = propertyName(field, methods);
         Method getter = getter(methods, name);
+        if (getter == null && !Modifier.isTransient(field.getModifiers())) {
+            getter = plainGetter(field, methods);
+            if (getter != null && !stemOfGetter(getter).equals(stem(name))) {
+                if (!Modifier.isPublic(field.getModifiers())) {
+                    return; // The pair of accessors names the property.
+                }
+                getter = null;
+            }
+        }
         if (getter != null) {
             taken.add(getter.getName());
         }
@@ -181,6 +190,28 @@ final class PropertyFinder {
                         && !method.getName().equals("hashCode"))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** The getter of a pair of accessors that pass a field on unchanged under another name, as {@code getActive} for {@code isActive}. */
+    private static @Nullable Method plainGetter(Field field, List<Method> methods) {
+        for (Method method : methods) {
+            String stem = stemOfGetter(method);
+            if (!stem.equals(method.getName())
+                    && method.getParameterCount() == 0
+                    && method.getReturnType() == field.getType()) {
+                Method setter = setter(methods, List.of(stem), field.getType());
+                if (setter != null
+                        && MethodCode.onlyAccesses(method, field.getName())
+                        && MethodCode.onlyAccesses(setter, field.getName())) {
+                    return method;
+                }
+            }
+        }
+        return null;
+    }
+
+    private static String stemOfGetter(Method method) {
+        return method.getName().replaceFirst("^(get|is)(?=\\p{Lu})", "");
     }
 
     private static @Nullable Method setter(List<Method> methods, List<String> stems, Class<?> type) {

@@ -4,6 +4,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.error.Thrown;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -27,6 +28,12 @@ final class RowCreator {
     private final int[] assigned;
     private final boolean isInOrder;
 
+    /** The parameters whose properties are stored as they are in a field; none for a record. */
+    private final int[] storedParameters;
+
+    /** The assigned properties with a field, if a setter without a field of its own may change them. */
+    private final int[] overwritable;
+
     private RowCreator(Constructor<?> constructor, List<Property> properties, int[] parameters) {
         this.constructor = PropertyFinder.accessible(constructor, constructor.getDeclaringClass());
         this.properties = properties;
@@ -36,6 +43,17 @@ final class RowCreator {
                 .toArray();
         this.isInOrder =
                 Arrays.equals(parameters, IntStream.range(0, properties.size()).toArray());
+        this.storedParameters = IntStream.range(0, parameters.length)
+                .filter(parameter -> {
+                    Property.Members members =
+                            properties.get(parameters[parameter]).members();
+                    return members.field() != null && members.field().getType() == members.erasure();
+                })
+                .toArray();
+        int[] withField = Arrays.stream(assigned)
+                .filter(index -> properties.get(index).members().field() != null)
+                .toArray();
+        this.overwritable = withField.length < assigned.length ? withField : new int[0];
     }
 
     /**
@@ -93,13 +111,15 @@ final class RowCreator {
         Property current = null;
         try {
             Object row = constructor.newInstance(arguments);
+            undoConversions(row, arguments);
             for (int index : assigned) {
                 current = properties.get(index);
-                Method setter = current.members().setter();
-                if (setter != null) {
-                    setter.invoke(row, values[index]);
-                } else {
-                    Objects.requireNonNull(current.members().field()).set(row, values[index]);
+                assign(current, row, values[index]);
+            }
+            for (int index : overwritable) {
+                current = properties.get(index);
+                if (values[index] != null && !Objects.deepEquals(current.getDeclared(row), values[index])) {
+                    assign(current, row, values[index]);
                 }
             }
             return row;
@@ -117,6 +137,46 @@ final class RowCreator {
                     ErrorCode.INVALID_ARGUMENT,
                     "rows of " + constructor.getDeclaringClass().getName() + " can't be created: " + e,
                     e);
+        }
+    }
+
+    private static void assign(Property property, Object row, @Nullable Object value)
+            throws ReflectiveOperationException {
+        Method setter = property.members().setter();
+        if (setter != null) {
+            setter.invoke(row, value);
+        } else {
+            Objects.requireNonNull(property.members().field()).set(row, value);
+        }
+    }
+
+    /**
+     * Columns hold the values of fields, so a constructor that converts an argument ({@code cents = euros * 100}) must not be applied to
+     * them. One that normalizes it ({@code name.strip()}) is, and is recognized by leaving its own result unchanged.
+     */
+    private void undoConversions(Object row, @Nullable Object[] arguments) throws ReflectiveOperationException {
+        for (int parameter : storedParameters) {
+            Field field = Objects.requireNonNull(
+                    properties.get(parameters[parameter]).members().field());
+            Object stored = field.get(row);
+            if (!Objects.deepEquals(stored, arguments[parameter]) && !keeps(arguments, parameter, field, stored)) {
+                field.set(row, arguments[parameter]);
+            }
+        }
+    }
+
+    /** Returns whether the constructor stores this value of a parameter unchanged. */
+    private boolean keeps(@Nullable Object[] arguments, int parameter, Field field, @Nullable Object value)
+            throws ReflectiveOperationException {
+        @Nullable Object[] changed = arguments.clone();
+        changed[parameter] = value;
+        try {
+            return Objects.deepEquals(field.get(constructor.newInstance(changed)), value);
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof VirtualMachineError error) {
+                throw error;
+            }
+            return false;
         }
     }
 }

@@ -139,6 +139,66 @@ class RowClassTest {
                 .containsExactly("Bo", "[a, b]", "1970-01-01T00:00:00.005Z");
     }
 
+    static final class Invoice {
+        final String key;
+        final long cents;
+        final String city;
+
+        Invoice(String number, long euros, String town) {
+            key = "no. " + number;
+            cents = euros * 100;
+            city = town.strip();
+        }
+    }
+
+    static final class Account {
+        private @Nullable Boolean isActive;
+
+        @Nullable
+        String strName;
+
+        long cents;
+
+        public @Nullable Boolean getActive() {
+            return isActive;
+        }
+
+        public void setActive(@Nullable Boolean active) {
+            isActive = active;
+        }
+
+        public @Nullable String getName() {
+            return strName;
+        }
+
+        public void setName(@Nullable String name) {
+            strName = name;
+        }
+
+        public long getEuros() {
+            return cents / 100;
+        }
+
+        public void setEuros(long euros) {
+            cents = euros * 100;
+        }
+    }
+
+    @Test
+    void aConstructorNormalizesValuesButDoesNotConvertThemAgain() throws Exception {
+        Invoice row = (Invoice) RowClass.of(Invoice.class).create(new Object[] {"no. 7", 250L, " Rome "});
+        assertThat(List.<Object>of(row.key, row.cents, row.city)).containsExactly("no. 7", 250L, "Rome");
+    }
+
+    @Test
+    void accessorsUnderOtherNamesDoNotOverwriteFields() throws Exception {
+        RowClass rows = RowClass.of(Account.class);
+        assertThat(rows.properties()).map(Property::name).containsExactly("isActive", "cents", "euros", "name");
+        Object row = rows.create(new Object[] {true, 250L, 2L, "Bo"});
+        assertThat(rows.properties().stream().map(property -> String.valueOf(property.get(row))))
+                .containsExactly("true", "250", "2", "Bo");
+    }
+
     @Test
     void aSetterThatThrowsIsNamed() {
         assertThatThrownBy(() -> RowClass.of(Bean.class).create(new Object[3]))
