@@ -92,7 +92,7 @@ public record TimeFormats(
     Optional<Object> parse(Class<?> type, String text) {
         TimePattern pattern = patternOf(type);
         Optional<Object> value =
-                pattern == null ? Optional.empty() : pattern.parse(text).flatMap(time -> as(type, time));
+                pattern == null ? Optional.empty() : pattern.parse(text, zone).flatMap(time -> as(type, time));
         if (value.isPresent()
                 || epochUnit == null
                 || !isTimestamp(type)

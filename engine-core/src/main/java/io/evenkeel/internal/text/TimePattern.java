@@ -30,6 +30,7 @@ public final class TimePattern implements Serializable {
 
     private final String pattern;
     private final boolean hasZone;
+    private final boolean hasZoneName;
     private transient volatile @Nullable DateTimeFormatter formatter;
 
     /** @throws EngineException if it is no pattern */
@@ -37,6 +38,7 @@ public final class TimePattern implements Serializable {
         this.pattern = pattern;
         String letters = pattern.replaceAll("'[^']*'", "");
         this.hasZone = letters.matches("(?s).*[VvzOXxZ].*");
+        this.hasZoneName = letters.contains("z");
         if (letters.contains("Y") && !letters.contains("w")) {
             throw invalid("Y is the week-based year; use y");
         }
@@ -77,15 +79,24 @@ public final class TimePattern implements Serializable {
         return hasZone;
     }
 
+    /** Returns whether it has the name of a zone, such as {@code CET}. */
+    boolean hasZoneName() {
+        return hasZoneName;
+    }
+
     void requireReadable() {
-        if (parse(format(SAMPLE)).isEmpty()) {
+        if (parse(format(SAMPLE), SAMPLE.getZone()).isEmpty()) {
             throw invalid(
                     "it does not determine a date and time; it needs y and M (m is the minute), and H, or h with a");
         }
     }
 
-    /** Returns a {@code ZonedDateTime} if the text has a zone, else a {@code LocalDateTime}. The day and the time may be missing. */
-    Optional<TemporalAccessor> parse(String text) {
+    /**
+     * Returns a {@code ZonedDateTime} if the text has a zone, else a {@code LocalDateTime}. The day and the time may be missing.
+     *
+     * @param preferred the zone that is meant by a name that several have
+     */
+    Optional<TemporalAccessor> parse(String text, @Nullable ZoneId preferred) {
         try {
             TemporalAccessor parsed = formatter().parse(text);
             LocalDate date = parsed.query(TemporalQueries.localDate());
@@ -101,6 +112,9 @@ public final class TimePattern implements Serializable {
             ZoneId zone = parsed.query(TemporalQueries.zone());
             if (zone == null) {
                 return Optional.of(local);
+            }
+            if (hasZoneName && !parsed.isSupported(ChronoField.OFFSET_SECONDS)) {
+                return ZoneNames.resolve(text, local, zone, preferred).map(TemporalAccessor.class::cast);
             }
             return Optional.of(time == null ? local.atZone(zone) : ZonedDateTime.from(parsed));
         } catch (DateTimeException e) {

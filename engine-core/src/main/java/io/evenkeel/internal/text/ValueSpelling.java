@@ -92,6 +92,7 @@ public record ValueSpelling(
         TimePattern pattern = times.patternOf(type);
         return pattern != null
                 ? "it does not match the pattern " + pattern
+                        + (pattern.hasZoneName() ? ", or its zone name is ambiguous and needs timeZone(…)" : "")
                 : "it is no " + known.title() + ValueAdvice.of(type, text);
     }
 
