@@ -28,7 +28,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/** What the actions do in each partition. Stateless. */
+/** The per-partition part of each action. Stateless. */
 final class Actions {
 
     private static final int CHECK_EVERY = 1 << 12;
@@ -56,7 +56,7 @@ final class Actions {
         });
     }
 
-    /** {@link #count} for who looks at which partition has how many: answers are those of partitions as they are planned. */
+    /** Works like {@link #count}, but preserves the planned partitions for callers that need the count of each. */
     static <T> PartitionAction<T, Long> countEach() {
         PartitionAction<T, Long> counting = count();
         return (rows, context) -> counting.run(rows, context);
@@ -76,7 +76,7 @@ final class Actions {
         };
     }
 
-    /** The first rows in an order, sorted. */
+    /** Returns the smallest rows by a comparator, sorted. */
     static <T> PartitionAction<T, List<T>> smallest(int most, SerializableComparator<? super T> order) {
         DriverHeap driver = DriverHeap.current();
         return (rows, context) -> {
@@ -101,20 +101,20 @@ final class Actions {
         };
     }
 
-    /** A queue takes no null, and rows may be. */
+    /** Wraps a row in an array, because rows may be null and the queue rejects null. */
     @SuppressWarnings("unchecked") // nobody looks at the array's class
     private static <T> T[] boxed(T row) {
         return (T[]) new Object[] {row};
     }
 
-    /** The rows of a partition reduced to one, in a list that is empty where there is none. */
+    /** Reduces a partition to a list of one row, or to an empty list if it has no rows. */
     @SuppressWarnings("unchecked") // rows are combined to such as they are
     static <T> PartitionAction<T, List<T>> reduce(SerializableBiFunction<T, T, T> function) {
         return (PartitionAction<T, List<T>>) (PartitionAction<?, ?>) combine(
                 SameValue.function(), Combiners.untyped(new ObjectCombiner<T, T>(row -> row, function, function)));
     }
 
-    /** What a partition's rows are combined to, in a list that is empty where there are none. */
+    /** Aggregates a partition to a list of one state, or to an empty list if it has no rows. */
     @SuppressWarnings("NullAway") // rows may be null
     static PartitionAction<Object, List<Object>> combine(
             SerializableFunction<Object, Object> input, Combiner<Object, Object> combiner) {
@@ -126,7 +126,7 @@ final class Actions {
         });
     }
 
-    /** Functions of what another one gives, and that one. */
+    /** Returns each function composed with {@code input}, and a function that only calls {@code input}. */
     private static List<SerializableFunction<Object, Object>> ofInput(
             SerializableFunction<Object, Object> input, List<SerializableFunction<Object, Object>> functions) {
         List<SerializableFunction<Object, Object>> all = new ArrayList<>();
@@ -135,7 +135,7 @@ final class Actions {
         return all;
     }
 
-    /** What a partition's rows are added up to, alone in a list. */
+    /** Aggregates a partition to a list of exactly one value. */
     @SuppressWarnings("unchecked") // rows are combined to what the functions give
     static <T, A> PartitionAction<T, List<A>> aggregate(
             SerializableSupplier<A> zero, SerializableBiFunction<A, ? super T, A> add) {
@@ -171,7 +171,7 @@ final class Actions {
         };
     }
 
-    /** How many numbers lie between bounds; a number outside is not counted. */
+    /** Counts the values in each bucket, ignoring values outside the bounds. */
     static <T> PartitionAction<T, long[]> histogram(
             SerializableToDoubleFunction<? super T> number, HistogramBounds bounds) {
         return (rows, context) -> {
@@ -187,7 +187,7 @@ final class Actions {
         };
     }
 
-    /** The row as it can be kept in a list: values of a group are copied. */
+    /** Returns a row that is safe to retain: the values of a group are copied. */
     @SuppressWarnings({"unchecked", "NullAway"}) // a copy is of the row's type, as users see it; rows may be null
     private static <T> T lasting(T row) {
         return (T) Detachable.detach(row);

@@ -1,13 +1,13 @@
 package io.evenkeel.dataset;
 
-/** Finds the loader that knows a program's classes. Stateless. */
+/** Finds the class loader of the application. Stateless. */
 final class ApplicationLoader {
 
     private ApplicationLoader() {}
 
     /**
-     * The thread's, as programs in containers expect, unless it does not know the class that opens the session: {@code java
-     * Report.java} gives the program a loader of its own, and the thread another.
+     * Returns the thread's context class loader, as containers expect, unless it cannot load the class that opens the
+     * session. That happens with {@code java Report.java}, which loads the application with a separate loader.
      */
     static ClassLoader of(Class<?> caller) {
         ClassLoader context = Thread.currentThread().getContextClassLoader();

@@ -3,7 +3,7 @@ package io.evenkeel.dataset;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** The answer of a job that runs on a thread of its own; cancelling it cancels the job. Thread-safe. */
+/** The future of a job that runs on a dedicated thread. Cancelling it cancels the job. Thread-safe. */
 final class AsyncJob<R> extends CompletableFuture<R> {
 
     private final Thread thread;
@@ -27,7 +27,7 @@ final class AsyncJob<R> extends CompletableFuture<R> {
         }
     }
 
-    /** Ends the job, whatever the argument says: nobody could get its answer any more. */
+    /** Cancels the job regardless of the argument, since its result can no longer be retrieved. */
     @Override
     public boolean cancel(boolean mayInterruptIfRunning) {
         boolean isCancelled = super.cancel(mayInterruptIfRunning);

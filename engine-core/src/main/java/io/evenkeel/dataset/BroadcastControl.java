@@ -6,7 +6,7 @@ import io.evenkeel.internal.broadcast.DriverBroadcasts;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.plan.PlanRunner;
 
-/** Does for the program's handles what they are told. Immutable. */
+/** Forwards the operations of broadcast handles to the runner. Immutable. */
 record BroadcastControl(PlanRunner runner) implements Broadcast.Control {
 
     @Override

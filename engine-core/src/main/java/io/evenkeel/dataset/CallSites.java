@@ -4,12 +4,12 @@ import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.internal.plan.CallSite;
 import java.util.List;
 
-/** Finds where the user called: the first frame outside this package and the JDK. Stateless. */
+/** Finds the user's call site: the first stack frame outside this package and the JDK. Stateless. */
 final class CallSites {
 
     private static final String HERE = CallSites.class.getPackageName() + ".";
 
-    /** What modules of their own offer calls for the user. */
+    /** The packages of connector modules, which call operations on behalf of the user. */
     private static final List<String> CONNECTORS = List.of("io.evenkeel.parquet.", "io.evenkeel.kafka.");
 
     /** The libraries of JVM languages, which may call an operation on behalf of the user. */
@@ -29,7 +29,7 @@ final class CallSites {
         return new CallSite(operation, place);
     }
 
-    /** The JDK stands between where an action is handed over as a method reference. */
+    /** Skips JDK frames too, which intervene when an action is passed as a method reference. */
     private static boolean isUsers(String className) {
         return !className.startsWith(HERE)
                 && !className.startsWith(BROADCAST)

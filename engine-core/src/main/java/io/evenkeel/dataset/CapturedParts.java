@@ -12,19 +12,19 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a value takes along when it is serialised: what a lambda captured, fields, elements. Stateless. */
+/** Lists the objects that are serialized with a value: lambda captures, fields and elements. Stateless. */
 final class CapturedParts {
 
     private CapturedParts() {}
 
     /**
-     * An object within another one.
+     * An object referenced by another.
      *
-     * @param name where it stands, for messages, such as {@code " → field table"}
+     * @param name the reference, for messages, such as {@code " → field table"}
      */
     record Part(String name, Object value) {}
 
-    /** The parts that are objects; what can't be looked into has none. */
+    /** Returns the non-primitive parts of a value, or none if it is inaccessible. */
     static List<Part> of(Object value) {
         if (value instanceof Object[] array) {
             return elements(Arrays.asList(array));

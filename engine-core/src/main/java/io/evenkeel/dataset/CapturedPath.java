@@ -10,21 +10,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Looks for the value that keeps a function from being serialised, or makes it large: through what a lambda captured, and on
- * through fields and elements. Confined to one search.
+ * Finds the value that makes a function unserializable or large, by following lambda captures, fields and elements.
+ * Confined to one search.
  */
 final class CapturedPath {
 
     private static final int MAX_DEPTH = 50;
 
-    /** Among more, none is looked for that outweighs the others. */
+    /** A value with more parts is not searched for a dominant one. */
     private static final int MAX_PARTS = 100;
 
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private CapturedPath() {}
 
-    /** The way to the culprit, in words. */
+    /** Describes the reference path to the unserializable value. */
     static String toUnserializable(Serializable function) {
         return new CapturedPath()
                 .search(function, "the function", 0)
@@ -56,7 +56,7 @@ final class CapturedPath {
         }
     }
 
-    /** The way to the smallest value that has most of a function's bytes, in words. */
+    /** Describes the reference path to the smallest value that accounts for most of a function's size. */
     static String toLargest(Serializable function) {
         String path = "the function";
         Object value = function;
@@ -71,7 +71,7 @@ final class CapturedPath {
         return path + " (" + value.getClass().getTypeName() + ")";
     }
 
-    /** The part that has at least half of a value's bytes. */
+    /** Returns the part that accounts for at least half of a value's serialized size. */
     private static Optional<Part> mostOf(Object value) {
         List<Part> parts = CapturedParts.of(value);
         if (parts.size() > MAX_PARTS) {

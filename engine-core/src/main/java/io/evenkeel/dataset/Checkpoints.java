@@ -15,12 +15,12 @@ import io.evenkeel.storage.StorageLevel;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes datasets down and cuts off what made them. Stateless. */
+/** Checkpoints datasets and truncates their lineage. Stateless. */
 final class Checkpoints {
 
     private Checkpoints() {}
 
-    /** Writes the rows to a directory; gives a node that reads them from there. */
+    /** Writes the rows to a directory, and returns a node that reads them from there. */
     static PlanNode reliable(EngineSession session, PlanNode node, String directory, CallSite site) {
         JobOutput output = JobOutput.prepare(directory, false, List.of());
         try {
@@ -39,7 +39,7 @@ final class Checkpoints {
         }
     }
 
-    /** Lets the executors keep the rows; gives a node that reads them there and has nothing else. */
+    /** Caches the rows on the executors, and returns a node without lineage that reads them from there. */
     static PlanNode local(EngineSession session, PlanNode node, StorageLevel level, CallSite site) {
         if (!level.usesDisk()) {
             throw new EngineException(
@@ -70,7 +70,7 @@ final class Checkpoints {
         return cut;
     }
 
-    /** Computes all partitions; gives how many are kept then. */
+    /** Computes all partitions, and returns the number that were cached. */
     private static int run(EngineSession session, CacheNode computing, CallSite site) {
         try {
             session.<Object, Long>run(computing, Actions.count(), site, (partition, rows) -> {});

@@ -9,8 +9,8 @@ import java.util.Locale;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tries at the call whether a function can be sent to a task, so that a mistake shows where it was made and not in a
- * scheduler. Stateless.
+ * Checks that a function is serializable when it is passed to an operation, so that the error is reported at the call
+ * site and not in the scheduler. Stateless.
  */
 final class ClosureCheck {
 
@@ -19,7 +19,7 @@ final class ClosureCheck {
     private ClosureCheck() {}
 
     /**
-     * Checks a function of the program, and warns of one that is large: each task reads it anew.
+     * Checks a user function, and warns if it is large, because every task deserializes it.
      *
      * @throws EngineException with {@link ErrorCode#FUNCTION_NOT_SERIALIZABLE}, naming the call and the captured field
      */
@@ -31,9 +31,9 @@ final class ClosureCheck {
     }
 
     /**
-     * Checks what was made of functions that were checked before.
+     * Checks an object composed of functions that were already checked.
      *
-     * @return its bytes, serialised
+     * @return its serialized size in bytes
      * @throws EngineException as {@link #check} does
      */
     static long require(Serializable function, CallSite site) {

@@ -11,12 +11,12 @@ import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.record.Pair;
 import java.util.Optional;
 
-/** The plans of operations that combine the values of a key. Stateless. */
+/** Plans aggregations by key. Stateless. */
 final class Combining {
 
     private Combining() {}
 
-    /** Combines before the shuffle and after it; in two steps, the first of them in so many parts, where that is asked for. */
+    /** Combines on the map side and after the shuffle. If {@code parts} exceeds 1, a salted first stage is added. */
     static <K, V, C> KeyedDataset<K, C> plan(
             KeyedDataset<K, V> rows, CallSite site, Combiner<Object, Object> combiner, int parts) {
         ReduceOperator.Aggregate aggregate = new ReduceOperator.Aggregate(combiner);
@@ -35,14 +35,14 @@ final class Combining {
         return partial.reduced(site, new ReduceOperator.Aggregate(merging), Optional.of(merging));
     }
 
-    /** Combines after the shuffle only: what is sent is made of one value each. */
+    /** Combines only after the shuffle. Each shuffled state is created from a single value. */
     static <K, V, C> KeyedDataset<K, C> afterwards(
             KeyedDataset<K, V> rows, CallSite site, Combiner<Object, Object> combiner) {
         KeyedDataset<K, Object> single = rows.mapped(site, value -> combiner.create(value));
         return single.reduced(site, new ReduceOperator.Aggregate(merging(combiner)), Optional.empty());
     }
 
-    /** Combines what was combined. */
+    /** Returns a combiner that merges partial results. */
     static Combiner<Object, Object> merging(Combiner<Object, Object> combiner) {
         return Combiners.untyped(new ObjectCombiner<>(part -> part, combiner::merge, combiner::merge));
     }

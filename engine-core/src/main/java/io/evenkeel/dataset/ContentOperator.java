@@ -9,7 +9,7 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Pair;
 
-/** Each row under a hash of all that is in it, also where rows of its class can't be keys. */
+/** Keys each row by a hash of its encoded content, which also works for classes that cannot be keys. */
 record ContentOperator<T>() implements Operator<T, Pair<Long, T>> {
 
     private static final int USUAL_BYTES = 256;

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Finds out, once and by a job of its own, what the cuts of CSV files lie in. Stateless. */
+/** Runs a one-time job that determines whether the split points of CSV files are inside quotes. Stateless. */
 final class CsvCuts {
 
     private CsvCuts() {}
 
-    /** Settles every CSV source in a plan. */
+    /** Resolves the split points of every CSV source in a plan. */
     static void settle(EngineSession session, PlanNode plan) {
         for (PlanNode node : PlanOrder.of(plan)) {
             if (node instanceof SourceNode source && source.source() instanceof CsvFileSource<?> csv) {

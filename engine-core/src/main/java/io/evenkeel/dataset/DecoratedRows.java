@@ -11,8 +11,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Pairs rows with the field that they are ordered by. A comparator computes the field again for each comparison, which only a
- * pure function allows. Stateless.
+ * Pairs rows with the field that they are ordered by. A comparator computes the field again for each comparison, which
+ * only a pure function allows. Stateless.
  */
 final class DecoratedRows {
 
@@ -28,7 +28,7 @@ final class DecoratedRows {
         return SerializableComparator.<Pair<C, T>, C>comparing(new Projections.PairKey<>());
     }
 
-    /** The rows of a group of pairs, read as lazily as the group is. Confined to the task's thread. */
+    /** The rows of a group of pairs, read as lazily as the group. Confined to the task's thread. */
     static final class Undecorated<C, T> extends Detachable implements Iterable<T> {
         private final Iterable<Pair<C, T>> pairs;
 

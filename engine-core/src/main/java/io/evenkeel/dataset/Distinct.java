@@ -16,16 +16,16 @@ import io.evenkeel.internal.plan.ReduceOperator;
 import java.util.List;
 import java.util.Optional;
 
-/** The plans of set operations: rows are keys, and a number that needs no object stands for each. Stateless. */
+/** Plans set operations. Each row becomes a key, with a primitive placeholder as its value. Stateless. */
 final class Distinct {
 
-    /** Of equal rows one is sent. */
+    /** Removes duplicates on the map side. */
     static final Combiner<Object, Object> ONE_PER_KEY =
             Combiners.untyped(new LongCombiner<Long>(LongCombiner.Kind.MAX));
 
     private Distinct() {}
 
-    /** Each row once. */
+    /** Returns the distinct rows. */
     static PlanNode of(EngineSession session, PlanNode node, CallSite site) {
         return rows(
                 session,
@@ -33,7 +33,7 @@ final class Distinct {
                 Reductions.plan(session, site, new ReduceOperator.Aggregate(ONE_PER_KEY), List.of(side(node, true))));
     }
 
-    /** The rows of one input that the other has not. */
+    /** Returns the rows of {@code node} that do not occur in {@code other}. */
     static PlanNode subtract(EngineSession session, PlanNode node, PlanNode other, CallSite site) {
         return rows(
                 session,
@@ -45,7 +45,7 @@ final class Distinct {
                         List.of(side(node, false), side(other, true))));
     }
 
-    /** The rows that both inputs have, each once. */
+    /** Returns the distinct rows that occur in both inputs. */
     static PlanNode intersection(EngineSession session, PlanNode node, PlanNode other, CallSite site) {
         PlanNode groups = Reductions.plan(
                 session, site, new ReduceOperator.Cogroup(2), List.of(side(node, true), side(other, true)));

@@ -24,14 +24,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 
 /**
- * Puts operators that draw random numbers where rows can be told apart, so that a seed gives the same rows however many
- * partitions there are, and no function runs twice for it. The optimizer then assigns their offsets. Confined to one thread.
+ * Places sampling operators where rows have a stable identity, so that a seed selects the same rows for any number of
+ * partitions and no function runs twice. The optimizer then assigns their offsets. Confined to one thread.
  *
  * <ul>
- *   <li>Partitions are put together behind the drawing, not before.
- *   <li>Rows that come in no certain order, as those of joins, are told apart by what they are: a shuffle brings equal ones
- *       together.
- *   <li>Rows that functions made of whole partitions are kept, since they have to be counted first.
+ *   <li>A coalesce is moved after the sampling.
+ *   <li>Rows without a deterministic order, such as the output of a join, are identified by content: a shuffle groups
+ *       equal rows.
+ *   <li>The output of functions on whole partitions is cached, because it must be counted first.
  * </ul>
  */
 final class DrawnRows {
@@ -56,7 +56,7 @@ final class DrawnRows {
         };
     }
 
-    /** The plan with an operator on these rows; of several operators each works on the same ones. */
+    /** Returns the plan with a sampling operator appended. Repeated calls sample the same rows. */
     PlanNode draw(DrawingOperator<?, ?> operator) {
         Determinism promise =
                 input.determinism() == Determinism.DETERMINATE ? Determinism.DETERMINATE : Determinism.INDETERMINATE;
@@ -68,7 +68,7 @@ final class DrawnRows {
         return drawn;
     }
 
-    /** Where the rows come from that are then worked on one by one, wherever they lie. */
+    /** Returns the input of the topmost chain of row-wise operators, which do not depend on partitioning. */
     private static PlanNode lowest(PlanNode rows) {
         PlanNode node = rows;
         while (node instanceof PipeNode pipe
@@ -79,7 +79,7 @@ final class DrawnRows {
         return node;
     }
 
-    /** The rows as they are without the merge that they come from. */
+    /** Returns the plan with the given coalesce removed. */
     private PlanNode without(MergeNode merge, PlanNode rows) {
         List<PipeNode> pipes = new ArrayList<>();
         for (PlanNode node = rows;
@@ -106,7 +106,7 @@ final class DrawnRows {
                 Determinism.DETERMINATE);
     }
 
-    /** The same rows in an order that is always the same: where they have none, by the hashes of what they contain. */
+    /** Returns the rows in a deterministic order, sorting them by content hash if they have none. */
     static PlanNode inOrder(EngineSession session, CallSite site, PlanNode rows) {
         if (SampleOrigins.keepsOrder(rows)) {
             return rows;

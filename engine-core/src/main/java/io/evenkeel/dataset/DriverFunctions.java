@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Applies the user's functions at the driver, to what partitions answered. Stateless. */
+/** Applies user functions to partition results on the driver. Stateless. */
 final class DriverFunctions {
 
     private DriverFunctions() {}
@@ -42,7 +42,7 @@ final class DriverFunctions {
         }
     }
 
-    /** Sorts by the user's order, which may not be one. */
+    /** Sorts by a user comparator, which may violate its contract. */
     static <T> void sort(CallSite site, List<T> rows, Comparator<? super T> order) {
         try {
             rows.sort(order);

@@ -27,10 +27,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The job that writes a dataset to a directory, whatever the format. Immutable.
+ * The job that writes a dataset to a directory, in any format. Immutable.
  *
- * @param mode what happens to a directory that exists
- * @param partitionColumns those that stand in the paths of the files and not in these; none for files side by side
+ * @param mode the behavior if the directory exists
+ * @param partitionColumns the columns stored in the paths instead of in the files; empty for unpartitioned output
  */
 record FileSave<T>(
         Dataset<T> rows, String directory, SaveMode mode, Compression compression, List<String> partitionColumns) {
@@ -55,15 +55,15 @@ record FileSave<T>(
         return new FileSave<>(rows, directory, mode, compression, List.copyOf(changed));
     }
 
-    /** Runs the job. Either the directory is complete in the end, or everything is as it was. */
+    /** Runs the job. It either completes the directory or changes nothing. */
     void run(RowFormat<T> format, CallSite site) {
         run(format, List.of(), site);
     }
 
     /**
-     * The same.
+     * Runs the job for rows that may be lists or arrays.
      *
-     * @param fields the names of the values of rows that are lists or arrays
+     * @param fields the column names of such rows
      */
     void run(RowFormat<T> given, List<String> fields, CallSite site) {
         checkSparkSettings(given);
@@ -131,7 +131,7 @@ record FileSave<T>(
                 || (mode == SaveMode.OVERWRITE && isDynamic && !partitionColumns.isEmpty());
     }
 
-    /** What the rows are read from, and an overwrite must not replace. */
+    /** Returns the input paths, which an overwrite must not replace. */
     private Set<StoredFile> inputs() {
         Set<StoredFile> inputs = new LinkedHashSet<>();
         for (PlanNode node : PlanOrder.of(rows.node)) {

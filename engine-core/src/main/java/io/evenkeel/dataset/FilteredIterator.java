@@ -5,7 +5,7 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/** The elements of an iterator that pass a test. Confined to one thread. */
+/** The elements of an iterator that satisfy a predicate. Confined to one thread. */
 final class FilteredIterator<T> implements Iterator<T> {
 
     private final Iterator<T> all;

@@ -7,10 +7,14 @@ import io.evenkeel.internal.plan.CallSite;
 import java.io.IOException;
 import java.util.Comparator;
 
-/** A comparator of the JDK's, as far as it can be sent to tasks. Immutable. */
+/** A JDK comparator that has been checked to be serializable. Immutable. */
 record GivenOrder<T>(Comparator<? super T> order) implements SerializableComparator<T> {
 
-    /** @throws EngineException with {@link ErrorCode#FUNCTION_NOT_SERIALIZABLE}, and what to write instead */
+    /**
+     * Checks and wraps a comparator.
+     *
+     * @throws EngineException with {@link ErrorCode#FUNCTION_NOT_SERIALIZABLE}, suggesting an alternative
+     */
     static <T> GivenOrder<T> of(CallSite site, Comparator<? super T> order) {
         GivenOrder<T> given = new GivenOrder<>(order);
         try {

@@ -4,8 +4,8 @@ import java.io.Serializable;
 import java.util.Arrays;
 
 /**
- * The ends of a histogram's ranges, in ascending order; NaN is above all, and both zeros are one. A range has its lower end
- * and not its upper one; the last has both. Immutable.
+ * The bucket bounds of a histogram, in ascending order. NaN sorts last, and both zeros are equal. A bucket includes its
+ * lower bound and excludes its upper bound, except that the last includes both. Immutable.
  */
 final class HistogramBounds implements Serializable {
 
@@ -13,7 +13,7 @@ final class HistogramBounds implements Serializable {
 
     private final double[] ends;
 
-    /** The same with one zero only, which is how they are searched. */
+    /** The bounds with negative zero normalized, for binary search. */
     private final double[] searched;
 
     private HistogramBounds(double[] ends) {
@@ -21,7 +21,7 @@ final class HistogramBounds implements Serializable {
         this.searched = Arrays.stream(ends).map(end -> end + 0.0).toArray();
     }
 
-    /** Ranges of equal width between finite numbers; a single one where the two are equal. */
+    /** Returns buckets of equal width between two finite numbers, or a single bucket if they are equal. */
     static HistogramBounds even(double min, double max, int ranges) {
         if (min == max) {
             return new HistogramBounds(new double[] {min, min});
@@ -41,7 +41,7 @@ final class HistogramBounds implements Serializable {
         return new HistogramBounds(ends.clone());
     }
 
-    /** Whether there is a range, and each end is at least the one before. */
+    /** Returns whether there is at least one bucket and the bounds never decrease. */
     boolean areInOrder() {
         double[] sorted = searched.clone();
         Arrays.sort(sorted);
@@ -56,7 +56,7 @@ final class HistogramBounds implements Serializable {
         return ends.length - 1;
     }
 
-    /** The range that a number lies in; -1 if it lies in none. */
+    /** Returns the bucket that contains a number, or -1 if there is none. */
     int rangeOf(double number) {
         int found = Arrays.binarySearch(searched, number + 0.0);
         if (found < 0) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** The plans of joins and cogroups: all sides brought into the same partitions. Stateless. */
+/** Plans joins and cogroups by co-partitioning all sides. Stateless. */
 final class Joins {
 
     private Joins() {}
@@ -18,7 +18,7 @@ final class Joins {
     /**
      * Joins two sides.
      *
-     * @param <R> values of the rows that the type gives
+     * @param <R> the value type of the result, which depends on the join type
      */
     static <K, R> KeyedDataset<K, R> join(
             CallSite site, JoinType type, KeyedDataset<K, ?> left, KeyedDataset<K, ?> right) {
@@ -43,7 +43,7 @@ final class Joins {
                 .join(rewriting, type, left.withoutSkew(), right.withoutSkew(), skew);
     }
 
-    /** The same into so many partitions. */
+    /** Joins two sides into the given number of partitions, if there is one. */
     static <K, R> KeyedDataset<K, R> join(
             CallSite site, JoinType type, KeyedDataset<K, ?> left, KeyedDataset<K, ?> right, OptionalInt wanted) {
         left.requireSameSession(site.operation(), right);
@@ -59,9 +59,9 @@ final class Joins {
     }
 
     /**
-     * Groups several sides.
+     * Cogroups several sides.
      *
-     * @param <G> the class of groups that goes with the number of sides
+     * @param <G> the type of groups for that number of sides
      */
     static <K, G> KeyedDataset<K, G> cogroup(List<? extends KeyedDataset<K, ?>> datasets) {
         CallSite site = CallSites.of("cogroup");

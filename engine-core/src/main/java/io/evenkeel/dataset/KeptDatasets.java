@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** The datasets that are persisted, and what is kept of them. Thread-safe: a concurrent map. */
+/** The persisted datasets and their storage status. Thread-safe: a concurrent map. */
 final class KeptDatasets {
 
-    /** What is known of a dataset without holding its plan; and what was told of it last. */
+    /** The description of a dataset and its last published status, without a reference to its plan. */
     private record Known(String name, StorageLevel level, int partitions, StoredDataset told) {}
 
     private final PlanRunner runner;
@@ -53,7 +53,7 @@ final class KeptDatasets {
         return new StoredDataset(id, dataset.name(), dataset.level(), dataset.partitions(), kept, bytes[0], bytes[1]);
     }
 
-    /** Tells listeners what is kept, where that has changed. */
+    /** Publishes the storage status of each dataset whose status has changed. */
     void tellChanges() {
         boolean changed = false;
         for (Map.Entry<NodeId, Known> entry : List.copyOf(known.entrySet())) {

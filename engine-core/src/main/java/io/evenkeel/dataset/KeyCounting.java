@@ -18,15 +18,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** Counts the rows of keys by a job: a sketch for each partition, summed. Stateless. */
+/** Counts key frequencies with a job that builds one sketch per partition and merges them. Stateless. */
 final class KeyCounting {
 
-    /** How finely: keys with a thousandth of the rows are found. */
+    /** The size of the sketch, which finds every key with at least 0.1% of the rows. */
     private static final int KEYS = 1024;
 
     private KeyCounting() {}
 
-    /** What a partition's task tells: how many rows there are, and the sketch of those it looked at, as Java writes it. */
+    /** The result of one task: its row count and the sketch of the rows that it sampled. */
     record Counted(long rows, KeySketch keys) {}
 
     static <K> KeyDistribution<K> distribution(
@@ -72,7 +72,7 @@ final class KeyCounting {
         };
     }
 
-    /** Bounds of the count, widened by what a sample leaves open: the score interval of Wilson (1927). */
+    /** Returns a key's share, with bounds widened for sampling error by the Wilson score interval (1927). */
     @SuppressWarnings("unchecked") // the keys are what the user's types say
     private static <K> KeyShare<K> share(KeyEntry entry, KeySketch sketch, long rows, CodecRegistry codecs) {
         KeySample sample = entry.sample();

@@ -9,7 +9,7 @@ import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.record.Pair;
 
-/** Pairs drawn at random, each with the probability that its key says. */
+/** Samples pairs, each with the probability given for its key. */
 record KeySampleOperator<K, V>(SerializableFunction<? super K, Double> fraction, long seed, RowPlaces places)
         implements DrawingOperator<Pair<K, V>, Pair<K, V>> {
 

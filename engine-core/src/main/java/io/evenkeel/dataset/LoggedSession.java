@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens what is written of a session: its event log, and the page that shows one. Confined to one thread. */
+/** Opens the event log and the web UI of a session. Confined to one thread. */
 final class LoggedSession {
 
     private final Configuration configuration;
@@ -28,7 +28,7 @@ final class LoggedSession {
     private final EventLogSettings settings;
     private final String version;
 
-    /** Gathered when the first of them is opened: most sessions have neither. */
+    /** Collected lazily, because most sessions have neither an event log nor a web UI. */
     private @Nullable ApplicationFacts facts;
 
     LoggedSession(Configuration configuration, SettingCatalog catalog) {
@@ -60,7 +60,7 @@ final class LoggedSession {
         return known;
     }
 
-    /** The event log; null if none is wanted. */
+    /** Opens the event log, or returns null if it is disabled. */
     @Nullable
     EventLog log() {
         return settings.enabled()
@@ -69,9 +69,9 @@ final class LoggedSession {
     }
 
     /**
-     * The page of the session; null if none is wanted, or none can be had.
+     * Starts the web UI, or returns null if it is disabled or unavailable.
      *
-     * @param log whose id the page has too; null if there is none
+     * @param log the event log, whose id the web UI shares; null if there is none
      */
     @Nullable
     ShownLog shown(@Nullable EventLog log) {

@@ -35,7 +35,7 @@ final class Lookup {
         return values;
     }
 
-    /** The one that the key lies in, where that can be told; else all. */
+    /** Returns the partition that contains the key if the partitioning is known, and otherwise all partitions. */
     private static List<PartitionIndex> partitions(KeyedDataset<?, ?> rows, CallSite site, Object key) {
         Partitioning partitioning = KeyPartitioning.of(rows.base, rows.key()).orElse(null);
         if (partitioning instanceof Partitioning.Hash hash) {

@@ -24,11 +24,11 @@ import java.util.Set;
 import java.util.WeakHashMap;
 
 /**
- * Temporary caches for inputs that the engine reads more than once: to sample keys, to count rows, to try a broadcast. An
- * input whose functions are all proven pure is recomputed instead. Any other is written to local disk once, so that its
- * functions run once per row and every reader sees the same rows. The disk is used so that no memory is taken from the
- * program's own caches. Also fills any cache that several tasks of a job would otherwise compute. Thread-safe: synchronized
- * collections.
+ * Temporary caches for inputs that the engine reads more than once: to sample keys, to count rows, to try a broadcast.
+ * An input whose functions are all proven pure is recomputed instead. Any other is written to local disk once, so that
+ * its functions run once per row and every reader sees the same rows. The disk is used so that no memory is taken from
+ * the program's own caches. Also fills any cache that several tasks of a job would otherwise compute. Thread-safe:
+ * synchronized collections.
  */
 final class Materializations {
 
@@ -52,17 +52,23 @@ final class Materializations {
         this.session = session;
     }
 
-    /** The input of an exchange by range. The job that samples the keys shares the action's shuffles, and fills the cache. */
+    /**
+     * Returns the input of a range exchange. The job that samples the keys shares the action's shuffles, and fills the
+     * cache.
+     */
     PlanNode forRangeExchange(CallSite site, PlanNode rows) {
         return isPure(rows, false) ? rows : replaceableCache(site, rows);
     }
 
-    /** A cache that does not keep the optimizer from rewriting its input. It is announced when a job first uses it. */
+    /**
+     * Returns a cache that does not prevent the optimizer from rewriting its input. It is announced when a job first
+     * uses it.
+     */
     CacheNode replaceableCache(CallSite site, PlanNode rows) {
         return new CacheNode(session.newNode(), site, rows, StorageLevel.DISK_ONLY, CacheNode.Kind.REPLACEABLE);
     }
 
-    /** An input of a cartesian product, whose partitions are each read by several tasks. */
+    /** Returns an input of a Cartesian product, whose partitions are each read by several tasks. */
     PlanNode forCartesian(CallSite site, PlanNode rows) {
         return isPure(rows, false)
                 ? rows
@@ -70,14 +76,17 @@ final class Materializations {
     }
 
     /**
-     * The rows for a job that runs now and reads whole rows, and for later jobs. Fills the cache at once; rows that can
-     * be neither serialized nor copied are recomputed. The jobs share their shuffles.
+     * Returns the rows for a job that runs now and reads whole rows, and for later jobs. Fills the cache immediately;
+     * rows that can be neither serialized nor copied are recomputed. The jobs share their shuffles.
      */
     PlanNode forSeveralJobs(CallSite site, PlanNode rows, Lifetime lifetime) {
         return isPure(rows, false) ? rows : filled(site, rows, lifetime);
     }
 
-    /** The same for jobs that may share no shuffle, because they prune different columns. The caller releases the cache. */
+    /**
+     * Works like {@link #forSeveralJobs} for jobs that may share no shuffle, because they prune different columns. The
+     * caller releases the cache.
+     */
     PlanNode forUnrelatedJobs(CallSite site, PlanNode rows) {
         return isPure(rows, true) ? rows : filled(site, rows, Lifetime.OF_DATASET);
     }
@@ -85,7 +94,10 @@ final class Materializations {
     /** A plan to count, and one with as many rows in each partition for later jobs. */
     record Countable(PlanNode counted, PlanNode rows) {}
 
-    /** As {@link #forSeveralJobs}, if the first job only counts. It does not run the last maps if their rows can't be stored. */
+    /**
+     * As {@link #forSeveralJobs}, if the first job only counts. It does not run the last maps if their rows can't be
+     * stored.
+     */
     Countable forCounting(CallSite site, PlanNode rows) {
         if (isPure(rows, false)) {
             return new Countable(rows, rows);
@@ -139,8 +151,8 @@ final class Materializations {
     }
 
     /**
-     * Fills the impure caches that a plan reads more than once, each in a job of its own. Concurrent tasks would otherwise
-     * each compute the same partition, and could see different rows.
+     * Fills the impure caches that a plan reads more than once, each in a job of its own. Concurrent tasks would
+     * otherwise each compute the same partition, and could see different rows.
      */
     void fillShared(PlanNode plan) {
         for (CacheNode cache : RepeatedReads.caches(plan)) {
@@ -225,7 +237,8 @@ final class Materializations {
     }
 
     /**
-     * Whether reading the rows again calls only pure functions. The program's own caches are trusted to hold their rows.
+     * Whether reading the rows again calls only pure functions. The program's own caches are trusted to hold their
+     * rows.
      *
      * @param acrossShuffles whether shuffles may run again, too
      */

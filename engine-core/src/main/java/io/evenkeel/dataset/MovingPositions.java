@@ -13,9 +13,9 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * The positions of the sources that an output is made of: they move on with it. Immutable.
+ * The positions of the incremental sources of an output, which advance when it commits. Immutable.
  *
- * @param all each once
+ * @param all the positions, without duplicates
  */
 record MovingPositions(List<SourcePosition> all) {
 
@@ -33,12 +33,12 @@ record MovingPositions(List<SourcePosition> all) {
         return new MovingPositions(List.copyOf(byRun.values()));
     }
 
-    /** The names of their runs, which the output has in its commit. */
+    /** Returns the names of their runs, which the output records in its commit. */
     List<String> runs() {
         return all.stream().map(SourcePosition::run).toList();
     }
 
-    /** What the program calls them. */
+    /** Returns their user-defined names. */
     List<String> names() {
         return all.stream().map(SourcePosition::name).toList();
     }
@@ -49,15 +49,16 @@ record MovingPositions(List<SourcePosition> all) {
     }
 
     /**
-     * Called when the output is committed. What fails here is made good at the next start, which asks the output.
+     * Advances the positions after the output has committed. A failure here is repaired at the next start, which checks
+     * the output.
      *
-     * @return the runs whose positions have moved on
+     * @return the runs whose positions advanced
      */
     List<String> moveOn() {
         return moveOn(runs());
     }
 
-    /** The same where the output has some of the runs only. */
+    /** Advances only the positions of the given runs, for an output that contains only those. */
     List<String> moveOn(Collection<String> runs) {
         List<String> moved = new ArrayList<>();
         for (SourcePosition position : all) {

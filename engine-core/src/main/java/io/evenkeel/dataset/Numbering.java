@@ -20,7 +20,7 @@ final class Numbering {
         return (number, row) -> new Pair<>(row, number);
     }
 
-    /** From 0 without gaps; counts first where there is more than one partition. */
+    /** Numbers the rows consecutively from 0. Counts them first if there is more than one partition. */
     static <T> PlanNode byIndex(Dataset<T> input, CallSite site) {
         int partitions = input.node.partitions();
         if (partitions == 1) {
@@ -40,7 +40,7 @@ final class Numbering {
                 site, new NumberOperator<T, Pair<T, Long>>("zipWithIndex", first, 1, expected, behind()));
     }
 
-    /** With gaps where partitions differ in length. */
+    /** Numbers the rows uniquely, leaving gaps if partitions differ in size. */
     static <T> PlanNode unique(Dataset<T> rows, CallSite site) {
         int partitions = rows.node.partitions();
         return rows.pipeInOrder(
@@ -53,7 +53,7 @@ final class Numbering {
                         behind()));
     }
 
-    /** Each row made something else together with one of so many numbers, which are dealt out in turn. */
+    /** Maps each row together with a number below {@code numbers}, assigned round-robin. */
     static <T, R> PlanNode dealt(
             Dataset<T> rows, CallSite site, String name, int numbers, SerializableBiFunction<Long, T, R> function) {
         long[] first = IntStream.range(0, rows.node.partitions()).asLongStream().toArray();

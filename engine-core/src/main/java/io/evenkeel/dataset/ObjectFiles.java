@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Datasets written as their codecs encode them, in the files of checkpoints. Stateless. */
+/** Reads and writes object files, which store encoded rows in the checkpoint format. Stateless. */
 final class ObjectFiles {
 
     private ObjectFiles() {}

@@ -10,10 +10,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A count that stops after some time and guesses the rest from the partitions that were counted. Stateless. */
+/** Counts rows until a timeout, and extrapolates from the partitions that finished. Stateless. */
 final class PartialCount {
 
-    /** How many standard errors lie around a guess that holds in 95 of 100 cases. */
+    /** The half-width of a 95% confidence interval, in standard errors. */
     private static final double ERRORS = 1.96;
 
     private PartialCount() {}

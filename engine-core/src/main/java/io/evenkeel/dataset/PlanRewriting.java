@@ -23,19 +23,21 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Builds plans as the operations of this package do, for one call of the user. Thread-safe. */
+/** Builds plans for skew strategies as the dataset operations do, for one user call. Thread-safe. */
 final class PlanRewriting implements SkewRewriting {
 
     private final EngineSession session;
     private final CallSite site;
     private final @Nullable Combiner<Object, Object> combiner;
 
-    /** The temporary caches by their input, for an operation that is planned again with another number of partitions. */
+    /**
+     * The temporary caches by their input, for an operation that is planned again with another number of partitions.
+     */
     private final Map<PlanNode, PlanNode> materialized = new ConcurrentHashMap<>();
 
     private volatile @Nullable PlanNode lastJobPlan;
 
-    /** An operation that combines nothing. */
+    /** Creates the context of an operation that is not an aggregation. */
     PlanRewriting(EngineSession session, CallSite site) {
         this(session, site, null);
     }

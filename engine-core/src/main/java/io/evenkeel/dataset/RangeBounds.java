@@ -18,9 +18,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Cuts the ranges of sorts: takes a sample of the keys, once, by a job of its own, and chooses bounds so that every range
- * gets about as many rows. Sampling is reservoir sampling (Vitter 1985, algorithm R) per partition; a sampled key weighs
- * as many rows as it stands for. Stateless.
+ * Chooses the range bounds of sorts. A one-time job samples the keys, and the bounds give each range about the same
+ * number of rows. Each partition uses reservoir sampling (Vitter 1985, algorithm R), and a sampled key is weighted by
+ * the number of rows that it represents. Stateless.
  */
 final class RangeBounds {
 
@@ -30,10 +30,10 @@ final class RangeBounds {
 
     private RangeBounds() {}
 
-    /** What a partition's task tells of its keys. Must be public to the codecs, not to users. */
+    /** The row count and sampled keys of one partition. Must be accessible to the codecs, but not to users. */
     record KeySample(long rows, List<Object> keys) {}
 
-    /** A sampled key, and how many rows it stands for. */
+    /** A sampled key and the number of rows that it represents. */
     record WeightedKey(Object key, double weight) {}
 
     /** Chooses bounds for every sort in a plan that has none, inputs first. */
@@ -88,8 +88,8 @@ final class RangeBounds {
     }
 
     /**
-     * Bounds that cut the weight into as many equal ranges. A key that outweighs a range gets one of its own, between the
-     * bound that stands before it and its own: it then stands twice.
+     * Returns bounds that divide the total weight into equal ranges. A key that outweighs one range gets a range of its
+     * own, and therefore appears twice among the bounds.
      */
     private static List<Object> cut(List<WeightedKey> sample, int ranges, Comparator<Object> order) {
         sample.sort(Comparator.comparing(WeightedKey::key, order));

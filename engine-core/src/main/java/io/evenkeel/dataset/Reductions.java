@@ -21,17 +21,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Plans what is made of rows by their keys: by exchanges, or in place where rows lie by the right rule already. A side that
- * does not is then brought to the others. Stateless.
+ * Plans keyed operations, with exchanges or in place if a side is already suitably partitioned. In that case only the
+ * other sides are shuffled. Stateless.
  */
 final class Reductions {
 
-    /** A rule that rows lie by is taken over unless it has less than this part of the partitions there would be. */
+    /** An existing partitioning is reused only if the default partition count is less than this multiple of its own. */
     private static final int FEWER_ACCEPTED = 10;
 
     private Reductions() {}
 
-    /** By the rule that most partitions of a side lie by; where none does, by hash into the usual number of partitions. */
+    /**
+     * Plans with the existing partitioning that has the most partitions, or else with the default hash partitioning.
+     */
     static PlanNode plan(EngineSession session, CallSite site, ReduceOperator operator, List<Side> sides) {
         int usual = session.shufflePartitions(sides.stream().map(Side::rows).toArray(PlanNode[]::new));
         Partitioning partitioning = sides.stream()
@@ -42,7 +44,7 @@ final class Reductions {
         return plan(session, site, operator, sides, partitioning);
     }
 
-    /** The same by a rule that is given. */
+    /** Plans with the given partitioning. */
     static PlanNode plan(
             EngineSession session,
             CallSite site,
@@ -83,8 +85,8 @@ final class Reductions {
     }
 
     /**
-     * The plan of a shuffling operation, for another number of partitions. What one call made of several nodes bears the
-     * same call site, and is remade as a whole.
+     * Replans a shuffle operation for another number of partitions. The nodes that one call created share a call site,
+     * and are rebuilt together.
      */
     @SuppressWarnings("ReferenceEquality") // two calls may stand in one line
     static PlanNode repartitioned(EngineSession session, PlanNode made, int partitions) {
@@ -117,7 +119,7 @@ final class Reductions {
                         + " shuffling operation, or use repartition(" + partitions + ")");
     }
 
-    /** The sides as they were before some were brought to the others. */
+    /** Returns the original sides, before any was shuffled to match the others. */
     @SuppressWarnings("ReferenceEquality")
     private static List<Side> sides(MergeNode merge, ReduceInPlace reduce) {
         Optional<Combiner<Object, Object>> combiner = reduce.operator() instanceof ReduceOperator.Aggregate aggregate

@@ -8,11 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Notices that parts of plans can't be reached any more, so that what was written for them can be deleted while the
- * session goes on. Needs no thread: it is looked at when something new is asked of the session. Thread-safe: each
- * reference is taken from the queue by one thread.
+ * Detects unreachable plan nodes, so that their data can be deleted while the session runs. It needs no thread, because
+ * the session polls it on each request. Thread-safe: only one thread takes each reference from the queue.
  *
- * @param <I> names what is to be deleted
+ * @param <I> the id of the data to delete
  */
 final class Releases<I> {
 
@@ -37,7 +36,7 @@ final class Releases<I> {
         }
     }
 
-    /** Releases what belonged to parts that have gone. */
+    /** Releases the data of the nodes that have become unreachable. */
     @SuppressWarnings("unchecked") // only such are in this queue
     void drain(Consumer<I> release) {
         for (Object gone = queue.poll(); gone != null; gone = queue.poll()) {

@@ -19,15 +19,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whether a program that is started again computes the same rows in the same partitions. What the user's functions do is not
- * seen. Immutable.
+ * A fingerprint that shows whether a restarted application computes the same rows in the same partitions. It does not
+ * cover the behavior of user functions. Immutable.
  *
- * @param hash of the steps, of how each deals rows out to partitions, and of the input; the same in every JVM
- * @param changing the step whose rows may be others each time, if there is one
+ * @param hash a hash of the operators, their partitioning and the input, which is the same in every JVM
+ * @param changing the call site of the nondeterministic operator, if there is one
  */
 record RepeatedPlan(int hash, Optional<String> changing) {
 
-    /** That of a dataset. Jobs may run for it, to cut the ranges of sorts. */
+    /** Returns the fingerprint of a dataset. May run jobs to choose the range bounds of sorts. */
     static RepeatedPlan of(Dataset<?> dataset) {
         RangeBounds.settle(dataset.session, dataset.node);
         return new RepeatedPlan(hash(dataset.session, dataset.node, new HashSet<>()), changing(dataset.node));

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Puts the rows of partitions together on the driver, within the heap. Each method empties the list of partitions as it goes,
- * so that their encoded rows can be collected as garbage. Stateless.
+ * Puts the rows of partitions together on the driver, within the heap. Each method empties the list of partitions as it
+ * goes, so that their encoded rows can be collected as garbage. Stateless.
  */
 final class Results {
 

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Rows as a table of text: a column for each component of a record, one column for anything else. Stateless. */
+/** Formats rows as a text table, with one column per record component, or a single column otherwise. Stateless. */
 final class RowTable {
 
     private static final int WIDEST = 60;
@@ -21,7 +21,7 @@ final class RowTable {
         return text(lines);
     }
 
-    /** The class of records that all rows are of; null if there is none. */
+    /** Returns the record class of all rows, or null if they do not share one. */
     private static @Nullable Class<?> commonRecord(List<?> rows) {
         Class<?> type = null;
         for (Object row : rows) {

@@ -9,19 +9,19 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 
-/** What operations on whole partitions make of their rows. Stateless. */
+/** Functions over the rows of a whole partition. Stateless. */
 final class Rows {
 
     private Rows() {}
 
-    /** All rows as one list. */
+    /** Returns all rows as one list. */
     static <T> Iterator<List<T>> listed(Iterator<T> rows) {
         List<T> list = new ArrayList<>();
         rows.forEachRemaining(row -> list.add(lasting(row)));
         return List.of(list).iterator();
     }
 
-    /** All rows combined to one; none where there are none. */
+    /** Reduces the rows to one, or to none if there are no rows. */
     static <T> Iterator<T> reduced(Iterator<T> rows, SerializableBiFunction<T, T, T> function) throws Exception {
         if (!rows.hasNext()) {
             return Collections.emptyIterator();
@@ -34,7 +34,7 @@ final class Rows {
         return Collections.singletonList(reduced).iterator();
     }
 
-    /** What all rows are combined to. */
+    /** Returns the aggregate of all rows. */
     static <T, A> Iterator<A> aggregated(
             Iterator<T> rows, SerializableSupplier<A> zero, SerializableBiFunction<A, ? super T, A> add)
             throws Exception {

@@ -11,7 +11,7 @@ import io.evenkeel.record.Pair;
 import java.util.Iterator;
 import java.util.SplittableRandom;
 
-/** Drawing rows. Stateless. */
+/** Sampling functions. Stateless. */
 final class Samples {
 
     private Samples() {}
@@ -24,7 +24,7 @@ final class Samples {
         }
     }
 
-    /** Of each group as many values as a fraction says, exactly: selection sampling (Knuth, algorithm S). */
+    /** Selects an exact fraction of each group by selection sampling (Knuth, algorithm S). */
     record ExactOfGroup<K, V>(SerializableFunction<? super K, Double> fraction, long seed)
             implements SerializableFunction<Pair<K, Iterable<V>>, Iterable<Pair<K, V>>> {
 

@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
 
-/** Counts the bytes of a value as Java serialises it, and keeps none. Confined to one thread. */
+/** Measures the size of a value under Java serialization, discarding the bytes. Confined to one thread. */
 final class SerializedSize extends OutputStream {
 
     private long bytes;
 
     private SerializedSize() {}
 
-    /** How many bytes there are; throws what serialising the value throws. */
+    /** Returns the serialized size in bytes. Propagates any exception from serialization. */
     static long of(Object value) throws IOException {
         SerializedSize size = new SerializedSize();
         try (ObjectOutputStream out = new ObjectOutputStream(size)) {

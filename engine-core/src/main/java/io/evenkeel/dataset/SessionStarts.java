@@ -8,8 +8,8 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each row of a group, which comes in the order of time, the time at which its session began: the first row that comes
- * within the gap behind no other. Holds no rows. Immutable.
+ * Assigns each row of a time-ordered group the start time of its session. A session starts at a row that is more than
+ * {@code gap} after the previous one. Buffers no rows. Immutable.
  */
 record SessionStarts<K, V>(SerializableFunction<? super V, Instant> time, Duration gap)
         implements SerializableFunction<Pair<K, Iterable<V>>, Iterable<Pair<Pair<K, Instant>, V>>> {

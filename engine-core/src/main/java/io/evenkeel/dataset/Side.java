@@ -9,9 +9,9 @@ import io.evenkeel.internal.plan.PlanNode;
 import java.util.Optional;
 
 /**
- * One input of a reduction: rows, and how key and value are taken from them. Immutable.
+ * One input of a reduce operator: its rows, and the functions that extract their keys and values. Immutable.
  *
- * @param combiner combines values of one key before they are sent; where nothing is sent it is not needed
+ * @param combiner the map-side combiner, which is unused if the side is not shuffled
  */
 record Side(
         PlanNode rows,
@@ -19,12 +19,12 @@ record Side(
         SerializableFunction<Object, Object> value,
         Optional<Combiner<Object, Object>> combiner) {
 
-    /** The side that an exchange brings. */
+    /** Returns the side that an exchange shuffles. */
     static Side of(ExchangeNode exchange) {
         return new Side(exchange.input(), exchange.key(), exchange.value(), exchange.combiner());
     }
 
-    /** A side of rows that are pairs already. */
+    /** Returns a side whose rows are already pairs. */
     static Side ofPairs(PlanNode pairs, KeyedSide projections) {
         return new Side(pairs, projections.key(), projections.value(), Optional.empty());
     }

@@ -13,11 +13,11 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
 /**
- * So many rows of a partition, with the times at which they turn up. Each row does at moments of its own, at random but all at
- * the same rate, so that the first ones of all partitions together are a sample: with replacement where a row may turn up
- * again and again, and without where only its first time counts.
+ * Selects candidates for a fixed-size sample from one partition. Each row gets random arrival times from a Poisson
+ * process, all at the same rate, so the earliest arrivals over all partitions form a sample. With replacement a row may
+ * arrive repeatedly; without, only its first arrival counts.
  *
- * @param rows how many are wanted of the whole dataset, and so at most of each partition
+ * @param rows the sample size, which is also the maximum for each partition
  */
 record TakeSampleOperator<T>(boolean withReplacement, int rows, long seed, RowPlaces places)
         implements DrawingOperator<T, Pair<Double, T>> {
@@ -51,7 +51,7 @@ record TakeSampleOperator<T>(boolean withReplacement, int rows, long seed, RowPl
         return new IteratorRecords<>(first.iterator(), input::close);
     }
 
-    /** How long a row is away, on average 1. */
+    /** Returns an exponentially distributed interval between arrivals, with mean 1. */
     private static double interval(double number) {
         return -Math.log1p(-number);
     }

@@ -10,7 +10,7 @@ import io.evenkeel.internal.plan.ReduceOperator;
 import java.util.List;
 import java.util.Optional;
 
-/** Merges what partitions gave in two steps: by tasks, about the square root of the partitions, then at the driver. Stateless. */
+/** Merges partition results in two steps: in about √n tasks for n partitions, and then on the driver. Stateless. */
 final class TreeReduce {
 
     private TreeReduce() {}

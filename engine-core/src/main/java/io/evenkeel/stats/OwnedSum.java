@@ -7,12 +7,12 @@ import java.util.function.LongBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sum that one thread adds to for each row, and others now and then. The first to add owns it, and adds without the locked
- * instruction that an {@link AtomicLong} takes, which waits for all that the thread wrote before.
+ * A sum that one thread updates for each row, and other threads occasionally. The first thread to add becomes the
+ * owner, and adds without the locked instruction of an {@link AtomicLong}, which would wait for all its earlier writes.
  *
- * <p>Thread-safe. The owner's part is published by release and acquire: who reads the sum sees all that was added before, and what its
- * thread did before that. As with a {@link java.util.concurrent.atomic.LongAdder}, a sum that is read while several threads add is none
- * that there was at one time.
+ * <p>Thread-safe. The owner's part is published with release and acquire semantics, so a reader sees all earlier
+ * additions and the owner's actions before them. As with a {@link java.util.concurrent.atomic.LongAdder}, a sum read
+ * during concurrent updates is not an atomic snapshot.
  */
 final class OwnedSum {
 
@@ -21,10 +21,10 @@ final class OwnedSum {
 
     private final LongBinaryOperator plus;
 
-    /** Only a thread itself puts itself here, and it stays: who finds itself here is the owner, however the field was read. */
+    /** A thread only ever stores itself here, permanently, so a plain read suffices to check its own ownership. */
     private @Nullable Thread owner;
 
-    /** What the owner added; written by nobody else. */
+    /** The owner's part of the sum. Only the owner writes it. */
     private long own;
 
     private final AtomicLong others = new AtomicLong();
@@ -52,7 +52,7 @@ final class OwnedSum {
         }
     }
 
-    /** All that was added before. */
+    /** Returns the sum of all earlier additions. */
     long get() {
         return plus.applyAsLong((long) OWN.getAcquire(this), others.get());
     }

@@ -4,12 +4,12 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
-/** What copies of an accumulator gathered and nobody has merged yet. Thread-safe: a queue that nobody waits for. */
+/** The accumulator updates that have not been merged yet. Thread-safe: a non-blocking queue. */
 final class Taken {
 
     private final Queue<Object> waiting = new ConcurrentLinkedQueue<>();
 
-    /** Always true: it is to be merged. */
+    /** Enqueues an update. Always returns true, since the update still has to be merged. */
     boolean add(Object gathered) {
         return waiting.add(gathered);
     }

@@ -1,11 +1,13 @@
 package io.evenkeel.parquet;
 
-/** A value that can't become what the record wants, or a column be; whoever knows file and row makes an error of it. */
+/** Signals a value or column that cannot be converted. A caller that knows the file and row translates it. */
 final class BadValueException extends RuntimeException {
 
     private final String column;
 
-    /** @param column the names on the way to it, with dots between them */
+    /**
+     * @param column the dotted path of the column
+     */
     BadValueException(String column, String reason) {
         super(reason, null, false, false);
         this.column = column;

@@ -24,17 +24,17 @@ import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows as maps or lists of the values of some columns, null where a file lacks one. Immutable.
+ * Reads selected columns into maps or lists, with null for a column that a file lacks. Immutable.
  *
- * @param columns in the order of the values
- * @param asMaps whether the rows are maps from name to value, or lists
+ * @param columns the columns, in the order of the values
+ * @param asMaps whether the rows are maps from name to value instead of lists
  */
 record ChosenColumns<R>(List<Column> columns, boolean asMaps) implements RowShape<R> {
 
     /**
-     * A column that is read.
+     * A selected column.
      *
-     * @param type of its values; {@code Object} for what is no single value
+     * @param type the class of its values; {@code Object} for nested types
      */
     record Column(String name, Class<?> type) implements Serializable {}
 
@@ -44,11 +44,10 @@ record ChosenColumns<R>(List<Column> columns, boolean asMaps) implements RowShap
     }
 
     /**
-     * Columns of files that may differ in them. Those of files that are left out count, too: a row is the same whatever else is
-     * read.
+     * Merges the schemas of the files. Pruned files count too, so that a row does not depend on which files are read.
      *
-     * @param names which; those of all files, in the order in which they occur, if there are none
-     * @throws EngineException if no file has a column, or two have values in it that don't go together
+     * @param names the columns to read; if empty, those of all files in order of first occurrence
+     * @throws EngineException if a column is in no file, or has incompatible types in two files
      */
     static <R> ChosenColumns<R> of(Footers files, List<String> names, boolean asMaps) {
         Map<String, Column> found = new HashMap<>();
@@ -94,7 +93,7 @@ record ChosenColumns<R>(List<Column> columns, boolean asMaps) implements RowShap
                         + RecordColumns.shown(file.names()));
     }
 
-    /** Paths have texts. */
+    /** Returns the class of a column's values. Partition columns are strings. */
     private static Class<?> typeOf(String name, Footer file) {
         if (file.path().stream().anyMatch(column -> column.name().equals(name))) {
             return String.class;

@@ -7,18 +7,18 @@ import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 import org.apache.parquet.io.SeekableInputStream;
 
 /**
- * The pages that one column has in a row group, checked and unpacked one after the other. A page is good until the next one is
- * read: the buffers are used again, also for the next row group. Confined to one thread.
+ * Reads, verifies and decompresses the pages of a column chunk in sequence. A page is valid until the next is read,
+ * because the buffers are reused, also across row groups. Confined to one thread.
  */
 final class ChunkPages {
 
-    /** Kinds of pages. */
+    /** Page types. */
     static final int DATA = 0;
 
     static final int DICTIONARY = 2;
     static final int DATA_V2 = 3;
 
-    /** Fields of a page's header; what only one kind of page has stands in the field {@code OF_KIND + kind}. */
+    /** Fields of the page header. The type-specific header is in the field {@code OF_KIND + kind}. */
     private static final int KIND = 1;
 
     private static final int PLAIN_BYTES = 2;
@@ -28,7 +28,7 @@ final class ChunkPages {
 
     private static final int USUAL_HEADER_BYTES = 1 << 8;
 
-    /** Early writers did not count the header of the dictionary when they said how long a column is. */
+    /** Early writers omitted the dictionary page header from the size of a column chunk. */
     private static final int MOST_UNCOUNTED_BYTES = 100;
 
     private final SeekableInputStream file;
@@ -37,7 +37,7 @@ final class ChunkPages {
 
     private CompressionCodecName codec = CompressionCodecName.UNCOMPRESSED;
 
-    /** Where in the file the bytes begin that were not read yet, and where the column ends. */
+    /** The file offsets of the first unread byte and of the end of the column chunk. */
     private long position;
 
     private long end;
@@ -45,13 +45,15 @@ final class ChunkPages {
     private byte[] plain = {};
 
     /**
-     * A page as it is stored.
+     * A page as stored.
      *
-     * @param header what only its kind has
+     * @param header the type-specific header
      */
     record Page(int kind, ThriftStruct header, PageBytes packed, int plainBytes) {}
 
-    /** @param aheadBytes so much more is read than is needed */
+    /**
+     * @param aheadBytes the number of bytes to read ahead
+     */
     ChunkPages(SeekableInputStream file, int aheadBytes) {
         this.file = file;
         this.aheadBytes = aheadBytes;
@@ -64,7 +66,7 @@ final class ChunkPages {
         read.take(read.remaining());
     }
 
-    /** The next page of a kind that is known. */
+    /** Returns the next page of a known type. */
     Page next() throws IOException {
         while (true) {
             ThriftStruct header = header();
@@ -123,7 +125,7 @@ final class ChunkPages {
         }
     }
 
-    /** What is left of a page, unpacked to so many bytes. */
+    /** Decompresses the rest of a page to {@code plainBytes} bytes. */
     PageBytes unpack(PageBytes packed, int plainBytes) throws IOException {
         if (codec == CompressionCodecName.UNCOMPRESSED) {
             return packed;

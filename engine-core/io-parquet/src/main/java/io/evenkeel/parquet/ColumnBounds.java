@@ -16,14 +16,14 @@ import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the statistics of a file say of the values of a column. They may be cut short, and then lie outside of the values; the
- * library leaves out those that are known to be wrong, by their writer and their order. Stateless.
+ * Derives the value range of a column from its statistics. Truncated bounds may be wider than the actual values. The
+ * library omits statistics that are known to be wrong for their writer and sort order. Stateless.
  */
 final class ColumnBounds {
 
     private ColumnBounds() {}
 
-    /** Those of a row group. */
+    /** Returns the value range of a column chunk. */
     static Values of(ColumnChunkMetaData chunk) {
         PrimitiveType column = chunk.getPrimitiveType();
         boolean isOptional = !column.isRepetition(Type.Repetition.REQUIRED);
@@ -40,7 +40,7 @@ final class ColumnBounds {
                 nulls < 0 || nulls < chunk.getValueCount());
     }
 
-    /** Those of a page. */
+    /** Returns the value range of a page. */
     static Values of(PrimitiveType column, ColumnIndex index, int page) {
         if (index.getNullPages().get(page)) {
             return Values.NONE;
@@ -66,7 +66,7 @@ final class ColumnBounds {
         };
     }
 
-    /** As rows have it; null for what can't be read, such as a text that was cut within a character, or has no order. */
+    /** Decodes a bound. Returns null if it is unreadable, such as a string truncated mid-character, or has no order. */
     private static @Nullable Object value(PrimitiveType column, Object physical) {
         boolean hasNoOrder = column.getPrimitiveTypeName() == PrimitiveTypeName.INT96
                 || column.getLogicalTypeAnnotation() instanceof IntervalLogicalTypeAnnotation;

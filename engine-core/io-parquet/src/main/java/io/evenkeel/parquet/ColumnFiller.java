@@ -17,8 +17,8 @@ import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the values of a column of a file into that of a component. Numbers that need no conversion are copied; other values are
- * made once for each entry of the file's dictionary, or for equal bytes. Confined to one thread.
+ * Reads a Parquet column into the column vector of a component. Numbers that need no conversion are copied; other
+ * values are created once per dictionary entry or per distinct byte sequence. Confined to one thread.
  */
 final class ColumnFiller {
 
@@ -30,24 +30,26 @@ final class ColumnFiller {
     private final ScalarConverter converter;
     private @Nullable Object last;
 
-    /** Of the rows at hand: which have a value, and these as numbers or as bytes. */
+    /** Buffers for the current batch: the non-null flags, and the values as dictionary ids or as bytes. */
     private final int[] marks = new int[Slices.MOST_ROWS];
 
     private final int[] numbers = new int[Slices.MOST_ROWS];
     private final Slices slices = new Slices(Slices.MOST_ROWS);
     private final SliceValues plain;
 
-    /** The file's dictionary, and its entries: an array where they are copied, else {@link NumberedValues}. */
+    /** The dictionary and its decoded entries: an array if they are copied, and otherwise {@link NumberedValues}. */
     private Slices dictionary = new Slices(0);
 
     private Object entries = new int[0];
 
-    /** The place of the next value, and why that was refused. */
+    /** The index of the next value, and the error if that value was rejected. */
     private int at;
 
     private @Nullable RuntimeException refusal;
 
-    /** @param columns how many the record has */
+    /**
+     * @param columns the number of columns of the record
+     */
     ColumnFiller(ScalarReading reading, Property component, ChunkPages chunks, int columns) {
         this.reading = reading;
         this.physical = reading.projection().getPrimitiveTypeName();
@@ -62,12 +64,12 @@ final class ColumnFiller {
         this.plain = new SliceValues(slices, row -> value(slices, row), made, columns);
     }
 
-    /** Goes on with another row group. */
+    /** Starts the next column chunk. */
     void begin(ColumnChunkMetaData chunk) {
         pages.begin(chunk);
     }
 
-    /** Reads so many values into a column, from a place on. */
+    /** Reads {@code count} values into a column vector, starting at index {@code from}. */
     void fill(Object into, int from, int count) throws IOException {
         at = from;
         while (at < from + count) {
@@ -83,7 +85,7 @@ final class ColumnFiller {
         }
     }
 
-    /** How many rows were read when something failed. */
+    /** Returns the index of the row at which reading failed. */
     int reached() {
         return at;
     }
@@ -140,7 +142,7 @@ final class ColumnFiller {
         return into.takesBytes() ? plain.addTexts(into, rows) : plain.addTo(into, rows);
     }
 
-    /** Reads so many values if they are numbers of the dictionary. */
+    /** Reads {@code count} dictionary ids, or returns false if the page is not dictionary-encoded. */
     private boolean readsNumbers(int count) {
         NumberRuns runs = pages.numbers();
         if (runs == null) {
@@ -153,7 +155,7 @@ final class ColumnFiller {
         return true;
     }
 
-    /** The number behind the last entry stands for null. */
+    /** Switches to another dictionary. The id after the last entry represents null. */
     private void use(Slices changed) {
         dictionary = changed;
         int count = changed.starts().length;
@@ -176,7 +178,7 @@ final class ColumnFiller {
         }
     }
 
-    /** Moves what is known of the values to the places of their rows. */
+    /** Moves the entries of the non-null values to the indexes of their rows. */
     private void spread(int[] ofValues, int present, int rows, int absent) {
         int next = present;
         for (int row = rows - 1; row >= next; row--) {

@@ -5,29 +5,29 @@ import org.apache.parquet.io.api.Converter;
 import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
-/** How a column of a file, or a group of columns, becomes a value. Immutable. */
+/** Describes how a column or group of columns is converted to a value. Immutable. */
 interface ColumnReading {
 
-    /** The type of values that are read as the file has them. */
+    /** The type of values that are read in their column's natural type. */
     ValueType ANY = new ValueType.Any();
 
-    /** The part of the file's columns that is read for it. */
+    /** Returns the part of the file schema that is read. */
     Type projection();
 
-    /** Gives each value that is there to a slot; nothing where there is none. The converter is confined to one thread. */
+    /** Returns a converter that passes each non-null value to a slot. The converter is confined to one thread. */
     Converter converter(Slot slot);
 
-    /** What the value is where there is none. */
+    /** Returns the value to use if the column is null. */
     default @Nullable Object absent() {
         return null;
     }
 
     /**
-     * Finds how a column is read.
+     * Determines how a column is read.
      *
-     * @param wanted what it is to become
-     * @param place the names on the way to it
-     * @throws BadValueException if it can't become that
+     * @param wanted the target type
+     * @param place the dotted path of the column
+     * @throws BadValueException if the column cannot be converted to that type
      */
     static ColumnReading of(ValueType wanted, Type stored, String place) {
         if (stored.isRepetition(Type.Repetition.REPEATED)) {
@@ -60,7 +60,7 @@ interface ColumnReading {
                         + wanted.javaClass().getTypeName() + "; declare the component as a List");
     }
 
-    /** Reads a column as what it is best: groups without a meaning as maps with their columns. */
+    /** Reads a column in its natural type. Groups without a logical type become maps of their fields. */
     private static ColumnReading ofAny(Type stored, String place) {
         if (stored.isPrimitive()) {
             return ScalarReading.ofAny(stored.asPrimitiveType(), place);
@@ -81,12 +81,12 @@ interface ColumnReading {
         return !stored.isPrimitive() && stored.getLogicalTypeAnnotation() == null;
     }
 
-    /** The place of something in a place. */
+    /** Returns the path of a field within a column path. */
     static String below(String place, String name) {
         return place.isEmpty() ? name : place + "." + name;
     }
 
-    /** A column's type for messages, in the words of Parquet. */
+    /** Returns a column's type in Parquet's notation, for messages. */
     static String shown(Type stored) {
         String text = stored.toString()
                 .replace(" columnorder(TYPE_DEFINED_ORDER)", "")

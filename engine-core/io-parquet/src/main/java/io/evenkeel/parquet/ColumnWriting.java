@@ -6,20 +6,20 @@ import org.apache.parquet.io.api.RecordConsumer;
 import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
-/** How a value becomes a column of a file, or a group of columns. Confined to one thread. */
+/** Writes a value as a column or group of columns. Confined to one thread. */
 interface ColumnWriting {
 
-    /** The column that is written. */
+    /** Returns the type of the column. */
     Type column();
 
-    /** Writes a value that is there. */
+    /** Writes a non-null value. */
     void write(Object value, RecordConsumer target);
 
     /**
-     * Finds how values of a type are written: primitive ones are always there, others may be null.
+     * Determines how values of a type are written. Primitives are required columns, and other types are optional.
      *
-     * @param place the names on the way to the column
-     * @param type one that Parquet {@linkplain io.evenkeel.internal.record.DataFormat#holds holds}
+     * @param place the dotted path of the column
+     * @param type a type that Parquet {@linkplain io.evenkeel.internal.record.DataFormat#holds supports}
      */
     static ColumnWriting of(ValueType type, String name, String place, WriteTypes types) {
         if (type instanceof ValueType.Row row) {
@@ -32,7 +32,7 @@ interface ColumnWriting {
         return ScalarWriting.of((ValueType.Scalar) type, name, place, types);
     }
 
-    /** Writes a value as the field of a group, or nothing if there is none. */
+    /** Writes a value as a field of a group, or omits the field if the value is null. */
     static void field(ColumnWriting column, int index, @Nullable Object value, RecordConsumer target) {
         if (value != null) {
             String name = column.column().getName();

@@ -8,12 +8,12 @@ import org.apache.parquet.schema.Type;
 import org.apache.parquet.schema.Types;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the types of columns. Stateless. */
+/** Creates column types. Stateless. */
 final class Columns {
 
     private Columns() {}
 
-    /** A group with a meaning, such as a list. */
+    /** Returns a group with a logical type, such as a list. */
     static GroupType group(
             Type.Repetition repetition, String name, @Nullable LogicalTypeAnnotation meaning, List<Type> fields) {
         return Types.buildGroup(repetition)
@@ -22,7 +22,7 @@ final class Columns {
                 .named(name);
     }
 
-    /** The same column as one whose value is there once. */
+    /** Returns the column with the repetition {@code REQUIRED}. */
     static Type required(Type column) {
         if (!column.isPrimitive()) {
             return group(

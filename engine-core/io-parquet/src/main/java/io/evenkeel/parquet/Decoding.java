@@ -7,10 +7,10 @@ import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import org.apache.parquet.io.api.Binary;
 
-/** How the physical values of a column become values of Java. They throw what they like at one that can't. Immutable. */
+/** Converts the physical values of a column to Java values, throwing any exception for an invalid one. Immutable. */
 sealed interface Decoding {
 
-    /** One physical value, as the library boxes it. */
+    /** Decodes one physical value, boxed as by the library. */
     static Object value(Decoding decoding, Object physical) {
         if (decoding instanceof OfInt ints) {
             return ints.value().apply((Integer) physical);
@@ -38,24 +38,24 @@ sealed interface Decoding {
         return decoding;
     }
 
-    /** Of 32-bit numbers. */
+    /** Decodes INT32 values. */
     record OfInt(IntFunction<Object> value) implements Decoding {}
 
-    /** Of 64-bit numbers. */
+    /** Decodes INT64 values. */
     record OfLong(LongFunction<Object> value) implements Decoding {}
 
-    /** Of floating-point numbers of 32 bits. */
+    /** Decodes FLOAT values. */
     record OfFloat(DoubleFunction<Object> value) implements Decoding {}
 
-    /** Of floating-point numbers of 64 bits. */
+    /** Decodes DOUBLE values. */
     record OfDouble(DoubleFunction<Object> value) implements Decoding {}
 
-    /** Of truth values. */
+    /** Decodes BOOLEAN values. */
     record OfBoolean() implements Decoding {}
 
-    /** Of a column that never has a value. */
+    /** Decodes a column that is always null. */
     record OfNothing() implements Decoding {}
 
-    /** Of bytes. */
+    /** Decodes binary values. */
     record OfBinary(Function<Binary, Object> value) implements Decoding {}
 }

@@ -28,14 +28,14 @@ import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.jspecify.annotations.Nullable;
 
-/** Which columns can be read as which classes: only those that lose nothing. Stateless. */
+/** The lossless conversions from column types to Java classes. Stateless. */
 final class Decodings {
 
     private static final int HALF_BYTES = 2;
 
     private Decodings() {}
 
-    /** The class that a column is read as where nobody says which; empty for what can't be read. */
+    /** Returns the default class of a column's values, or empty if the column is unsupported. */
     static Optional<Class<?>> natural(PrimitiveType column) {
         if (column.getLogicalTypeAnnotation() instanceof DecimalLogicalTypeAnnotation) {
             return Optional.of(BigDecimal.class);
@@ -67,7 +67,7 @@ final class Decodings {
         return of(byte[].class, column).map(found -> byte[].class);
     }
 
-    /** How a column is read as a class; empty if it can't be. */
+    /** Returns the decoding of a column as a class, or empty if there is none. */
     static Optional<Decoding> of(Class<?> wanted, PrimitiveType column) {
         PrimitiveTypeName physical = column.getPrimitiveTypeName();
         LogicalTypeAnnotation meaning = column.getLogicalTypeAnnotation();
@@ -107,7 +107,7 @@ final class Decodings {
                 : Optional.empty();
     }
 
-    /** For the types that are written as strings. */
+    /** Returns the decoding of a type that is stored as a string. */
     private static Optional<Decoding> parsed(Class<?> wanted, @Nullable LogicalTypeAnnotation meaning) {
         Function<String, Object> parser = FieldType.of(wanted).orElseThrow().reader();
         return meaning instanceof StringLogicalTypeAnnotation
@@ -119,7 +119,7 @@ final class Decodings {
         return Optional.of(new Decoding.OfBinary(value));
     }
 
-    /** Columns of bytes without a meaning count as text, too: writers of old said no more. */
+    /** Returns whether a column holds strings. Unannotated binary columns count, since old writers used them. */
     private static boolean isText(PrimitiveType column) {
         LogicalTypeAnnotation meaning = column.getLogicalTypeAnnotation();
         return column.getPrimitiveTypeName() == PrimitiveTypeName.BINARY
@@ -155,9 +155,9 @@ final class Decodings {
     }
 
     /**
-     * A number of IEEE 754 in 16 bits, the lowest byte first: a sign, 5 bits of exponent, 10 of fraction.
+     * Decodes a little-endian IEEE 754 half-precision number: a sign, 5 exponent bits and 10 fraction bits.
      *
-     * @throws IllegalArgumentException if there are more or fewer bytes
+     * @throws IllegalArgumentException if there are not exactly two bytes
      */
     private static float half(Binary bytes) {
         if (bytes.length() != HALF_BYTES) {
@@ -174,7 +174,7 @@ final class Decodings {
         return bits < 0 ? -size : size;
     }
 
-    /** How many bits the whole numbers of a column need, with a sign; 0 if it has no whole numbers. */
+    /** Returns the bits that a column's integers need, including the sign, or 0 if it is not an integer column. */
     private static int wholeBits(PrimitiveType column) {
         PrimitiveTypeName physical = column.getPrimitiveTypeName();
         boolean isWhole = physical == PrimitiveTypeName.INT32 || physical == PrimitiveTypeName.INT64;
@@ -217,7 +217,7 @@ final class Decodings {
         return bits <= room ? Optional.of(ofWhole(column, value)) : Optional.empty();
     }
 
-    /** Decimals without digits behind the point fit where all of so many digits do. */
+    /** Decodes a decimal with scale 0 as an integer type that can hold every value of its precision. */
     private static Optional<Decoding> ofWholeDecimal(
             Class<?> wanted, DecimalLogicalTypeAnnotation decimal, PrimitiveType column) {
         Function<BigInteger, Object> value;
@@ -242,7 +242,7 @@ final class Decodings {
                 : Optional.empty();
     }
 
-    /** Of whole numbers that need no more than 64 bits. */
+    /** Decodes integers of at most 64 bits. */
     private static Decoding ofWhole(PrimitiveType column, LongFunction<Object> value) {
         if (column.getPrimitiveTypeName() == PrimitiveTypeName.INT64) {
             return new Decoding.OfLong(value);

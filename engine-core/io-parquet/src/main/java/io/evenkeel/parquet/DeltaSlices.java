@@ -6,9 +6,9 @@ import org.apache.parquet.io.ParquetDecodingException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values of bytes whose lengths stand before all of them (DELTA_LENGTH_BYTE_ARRAY), and before these perhaps how many bytes each
- * shares with the one before it (DELTA_BYTE_ARRAY). The last value of a page stays known: early writers let the next page refer to
- * it (PARQUET-246). Confined to one thread.
+ * Decodes DELTA_LENGTH_BYTE_ARRAY, which stores all lengths before the values, and DELTA_BYTE_ARRAY, which first stores
+ * the length of the prefix that each value shares with the previous one. The last value of a page is retained, because
+ * early writers let the next page refer to it (PARQUET-246). Confined to one thread.
  */
 final class DeltaSlices {
 
@@ -21,7 +21,7 @@ final class DeltaSlices {
     private int lastStart;
     private int lastLength;
 
-    /** Reads what stands before the bytes of a page with so many rows. */
+    /** Reads the lengths at the start of a page with the given number of rows. */
     void begin(PageBytes page, boolean sharesBytes, int rows) {
         shared = sharesBytes ? ofShared.ofDifferences(page, Integer.BYTES, rows) : null;
         lengths = ofLengths.ofDifferences(page, Integer.BYTES, rows);

@@ -14,18 +14,18 @@ import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.Type;
 
 /**
- * A condition on the rows of one file, with values that can be compared with those of its columns. Confined to one thread.
+ * A predicate bound to one file, with constants that are comparable with its columns. Confined to one thread.
  *
- * @param columns those of the condition that stand in the file
- * @param fixed what is known of the others: they stand in its path, or nowhere
+ * @param columns the predicate's columns that are stored in the file
+ * @param fixed the values of the partition columns; any other column is null
  */
 record FileCondition(Condition condition, List<String> columns, Map<String, Values> fixed) {
 
     /**
-     * The condition for a file.
+     * Binds a predicate to a file.
      *
-     * @throws BadValueException if it is on a column that has no single values
-     * @throws io.evenkeel.error.EngineException if a column can't be compared with its value
+     * @throws BadValueException if it refers to a column that is not scalar
+     * @throws io.evenkeel.error.EngineException if a column cannot be compared with its constant
      */
     static FileCondition of(Condition condition, MessageType file, List<PathColumn> path) {
         Map<String, Values> fixed = ofPath(path);
@@ -52,7 +52,10 @@ record FileCondition(Condition condition, List<String> columns, Map<String, Valu
         return fixed;
     }
 
-    /** Converts the constants to the classes of the stored values; those of a typed node already have the class of the row's. */
+    /**
+     * Converts the constants to the classes of the stored values; those of a typed node already have the class of the
+     * row's.
+     */
     private static Condition bound(Condition condition, Map<String, Class<?>> types) {
         return ConditionRewrites.mapLeaves(condition, leaf -> {
             if (leaf instanceof ConditionNode.Typed typed && ValueOrder.isComparedAsString(typed.type())) {
@@ -69,7 +72,7 @@ record FileCondition(Condition condition, List<String> columns, Map<String, Valu
         });
     }
 
-    /** What is known of a column that does not stand in the file. */
+    /** Returns the known value of a column that is not stored in the file. */
     Values known(String column) {
         return fixed.getOrDefault(column, Values.NONE);
     }

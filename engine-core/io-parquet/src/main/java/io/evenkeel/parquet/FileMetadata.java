@@ -20,7 +20,10 @@ record FileMetadata(Map<String, String> entries) {
 
     private static final String SPARK_VERSION = "org.apache.spark.version";
 
-    /** Spark 3 rejects dates before 1582 and timestamps before 1900 unless a file names a version that has today's calendar. */
+    /**
+     * Spark 3 rejects dates before 1582 and timestamps before 1900 unless a file names a version that has today's
+     * calendar.
+     */
     static final Map<String, String> PROLEPTIC_CALENDAR = Map.of(SPARK_VERSION, "3.1.0");
 
     /** Adjusts the values of all columns below a reading. */

@@ -18,13 +18,13 @@ import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
-/** Those rows of another shape for which a condition holds; its columns are read besides. Immutable. */
+/** Filters the rows of another shape by a predicate, whose columns are read in addition. Immutable. */
 record FilteredShape<R>(RowShape<R> shape, Condition condition) implements RowShape<R> {
 
-    /** Stands for a row that is left out. */
+    /** The marker for a row that was filtered out. */
     static final Object LEFT_OUT = new Object();
 
-    /** Refuses a condition on columns that no file has. */
+    /** Rejects a predicate on a column that no file has. */
     void requireColumns(Footers files) {
         for (String column : Outcomes.columns(condition)) {
             boolean isMissing = !files.read().isEmpty()
@@ -56,7 +56,7 @@ record FilteredShape<R>(RowShape<R> shape, Condition condition) implements RowSh
         return shape.decimalTypes();
     }
 
-    /** The condition for the rows of one file. */
+    /** Returns the predicate bound to one file. */
     FileCondition conditionFor(MessageType file, List<PathColumn> path) {
         List<String> names = Stream.concat(
                         file.getFields().stream().map(Type::getName),

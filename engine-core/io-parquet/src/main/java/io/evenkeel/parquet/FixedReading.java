@@ -18,9 +18,9 @@ record FixedReading(@Nullable Object value, @Nullable String missing) implements
     }
 
     /**
-     * The value that a file's path has.
+     * Returns the reading of a partition column.
      *
-     * @throws BadValueException if it can't become what is wanted
+     * @throws BadValueException if its value cannot be converted to the wanted type
      */
     static FixedReading of(ValueType wanted, PathColumn column) {
 

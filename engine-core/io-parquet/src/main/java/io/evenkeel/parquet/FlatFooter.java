@@ -20,8 +20,8 @@ import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.PrimitiveType;
 
 /**
- * Reads the footers that most tables have: of columns without parts, not encrypted. The library's reader loads a thousand classes
- * before its first answer. All that is unusual or damaged is left to it, and so are the bounds of values. Stateless.
+ * Parses the common kind of footer, with a flat schema and no encryption, because the library's reader loads a thousand
+ * classes on first use. Unusual or corrupt footers and min/max statistics are left to the library. Stateless.
  *
  * <pre>
  * file:  ..., footer, its length in 4 bytes, "PAR1"
@@ -40,22 +40,22 @@ final class FlatFooter {
     private static final int CREATED_BY = 6;
     private static final int ENCRYPTION = 8;
 
-    /** Of KeyValue. */
+    /** Fields of KeyValue. */
     private static final int KEY = 1;
 
     private static final int VALUE = 2;
 
-    /** Of RowGroup. */
+    /** Fields of RowGroup. */
     private static final int CHUNKS = 1;
 
     private static final int ROWS = 3;
 
-    /** Of ColumnChunk. */
+    /** Fields of ColumnChunk. */
     private static final int OTHER_FILE = 1;
 
     private static final int DETAILS = 3;
 
-    /** Of ColumnMetaData. */
+    /** Fields of ColumnMetaData. */
     private static final int PATH = 3;
 
     private static final int CODEC = 4;
@@ -66,12 +66,12 @@ final class FlatFooter {
     private static final int DICTIONARY_PAGE = 11;
     private static final int STATISTICS = 12;
 
-    /** Of Statistics. */
+    /** Fields of Statistics. */
     private static final int NULLS = 3;
 
     private FlatFooter() {}
 
-    /** The footer without statistics; empty if it is left to the library. */
+    /** Returns the footer without statistics, or empty if the library must read it. */
     static Optional<Footer> read(FilePiece file, SeekableInputStream in) {
         try {
             PageBytes tail = bytes(in, file.size() - TAIL_BYTES, TAIL_BYTES);

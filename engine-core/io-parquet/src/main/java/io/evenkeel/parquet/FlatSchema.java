@@ -20,7 +20,7 @@ import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.apache.parquet.schema.Type;
 
-/** The columns that a {@link FlatFooter} names. It throws at all that is unusual. Stateless. */
+/** Parses the schema of a {@link FlatFooter}, and throws on anything unusual. Stateless. */
 final class FlatSchema {
 
     /** Fields of SchemaElement in parquet.thrift. */
@@ -36,7 +36,7 @@ final class FlatSchema {
     private static final int ID = 9;
     private static final int MEANING = 10;
 
-    /** Of LogicalType. */
+    /** Fields of LogicalType. */
     private static final int STRING = 1;
 
     private static final int DECIMAL = 5;
@@ -46,7 +46,7 @@ final class FlatSchema {
     private static final int INTEGER = 10;
     private static final int UNIQUE_ID = 14;
 
-    /** These are in the order of their numbers. */
+    /** These lists are indexed by the Thrift enum values. */
     private static final List<PrimitiveTypeName> TYPES = List.of(
             PrimitiveTypeName.BOOLEAN,
             PrimitiveTypeName.INT32,
@@ -63,7 +63,7 @@ final class FlatSchema {
 
     private FlatSchema() {}
 
-    /** Of the list in a field, whose first element stands for the row. */
+    /** Parses the schema list in a field, whose first element is the root. */
     static MessageType of(ThriftStruct footer, int field) {
         ThriftStruct row = footer.structAt(field, 0);
         requireUsual(row.count(CHILDREN) == footer.size(field) - 1);
@@ -83,7 +83,7 @@ final class FlatSchema {
         }
     }
 
-    /** Not by the library's builder, which starts the logging system. */
+    /** Parses a column without the library's builder, which would initialize the logging system. */
     private static PrimitiveType column(ThriftStruct element) {
         PrimitiveTypeName physical = TYPES.get(element.count(TYPE));
         int length = element.has(LENGTH) ? element.count(LENGTH) : 0;

@@ -16,9 +16,9 @@ import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.Type;
 
 /**
- * What a file says of itself at its end. Immutable.
+ * The footer of a Parquet file. Immutable.
  *
- * @param withoutNulls the columns of row groups that are known to have a value in each row
+ * @param withoutNulls the column chunks that are known to contain no nulls
  */
 record Footer(
         FilePiece file,
@@ -28,7 +28,7 @@ record Footer(
         String createdBy,
         FileMetadata metadata) {
 
-    /** What is known of the file without a look at its rows, for people. */
+    /** Returns a human-readable summary of the footer. */
     String words() {
         String packed = rowGroups.isEmpty()
                 ? ""
@@ -42,12 +42,12 @@ record Footer(
                 + (createdBy.isEmpty() ? "" : ", written by " + createdBy.replaceAll("\\s*\\(.*", ""));
     }
 
-    /** The columns that the path of the file has. */
+    /** Returns the partition columns in the file's path. */
     List<PathColumn> path() {
         return file.file().columns();
     }
 
-    /** The names of all columns, in the file and then only in its path. */
+    /** Returns the names of the stored columns, followed by those that are only in the path. */
     List<String> names() {
         return Stream.concat(
                         columns.getFields().stream().map(Type::getName),
@@ -56,7 +56,7 @@ record Footer(
                 .toList();
     }
 
-    /** Reads one whose row groups may lack their statistics. */
+    /** Reads a footer, possibly without the statistics of its row groups. */
     static Footer read(FilePiece file) {
         file.requireUnchanged();
         try (SeekableInputStream in = new PieceInput(file).newStream()) {
@@ -66,7 +66,7 @@ record Footer(
         }
     }
 
-    /** The same of a file that is open. */
+    /** Reads the footer of an open file, possibly without statistics. */
     static Footer read(FilePiece file, SeekableInputStream in) {
         Optional<Footer> flat = FlatFooter.read(file, in);
         return flat.isPresent() ? flat.get() : withBounds(file);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
-/** What the files of an input say of themselves. Those that are left out are opened only if somebody asks. Confined to one thread. */
+/** The footers of an input. Those of pruned files are read only on demand. Confined to one thread. */
 final class Footers {
 
     private final WantedFiles files;
@@ -23,7 +23,9 @@ final class Footers {
         this.read = read;
     }
 
-    /** @param needsBounds whether somebody asks between which values those of a row group lie */
+    /**
+     * @param needsBounds whether the min/max statistics of the row groups are needed
+     */
     static Footers of(WantedFiles files, boolean needsBounds) {
         return new Footers(
                 files,
@@ -32,12 +34,12 @@ final class Footers {
                         .toList());
     }
 
-    /** Those of files that are read. */
+    /** Returns the footers of the files that are read. */
     List<Footer> read() {
         return read;
     }
 
-    /** Those of files that are left out, as far as they can be read. */
+    /** Returns the readable footers of the pruned files. */
     List<Footer> skipped() {
         if (skipped.isEmpty()) {
             skipped = Optional.of(
@@ -55,7 +57,7 @@ final class Footers {
         }
     }
 
-    /** The columns of all files, in the order in which they occur. */
+    /** Returns the column names of all files, in order of first occurrence. */
     List<String> names() {
         Map<FilePiece, Footer> known = new HashMap<>();
         Stream.concat(read.stream(), skipped().stream()).forEach(footer -> known.put(footer.file(), footer));

@@ -19,12 +19,14 @@ import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of neighbouring row groups of one file as columns of records, each of whose components is a column of single values,
- * or one of the file's path. Columns that nobody looks at are not read. Confined to one thread; whoever opened it closes it.
+ * Reads adjacent row groups of one file into column vectors, for records whose components are all scalar or partition
+ * columns. Unused columns are not read. Confined to one thread; the caller that opens it closes it.
  */
 final class GroupColumns implements Closeable {
 
-    /** So much of a column is read ahead: little stays near the processor, but each request to another machine takes long. */
+    /**
+     * The read-ahead per column: small for local files to stay in the CPU cache, and large for slow remote requests.
+     */
     private static final int AHEAD_BYTES = 1 << 15;
 
     private static final int REMOTE_AHEAD_BYTES = 1 << 24;
@@ -38,19 +40,19 @@ final class GroupColumns implements Closeable {
 
     private int group;
 
-    /** How many rows there are before the row group at hand, and how many of it were read. */
+    /** The number of rows before the current row group, and the number read from it. */
     private long before;
 
     private long done;
     private long left;
 
-    /** By component; null for those that are not read. */
+    /** The column readers by component; null for components that are not read. */
     private final @Nullable ColumnFiller[] fillers;
 
-    /** The components that the row group at hand may have no value for, though they need one: that refuses the row. */
+    /** The primitive components that may be null in the current row group, which would reject the row. */
     private final BitSet mayBeRefused = new BitSet();
 
-    /** What was met behind the rows that were read; it is thrown next. */
+    /** The error found after the rows that were read. It is thrown next. */
     private @Nullable RuntimeException failure;
 
     private GroupColumns(RowGroups part, PieceInput input, SeekableInputStream file, RowShape.OfRecords<?> shape) {
@@ -68,7 +70,7 @@ final class GroupColumns implements Closeable {
         }
     }
 
-    /** Opens a part; there is none of it where components are of other kinds. */
+    /** Opens the row groups, or returns empty if a component is neither a scalar nor a partition column. */
     static Optional<GroupColumns> open(RowGroups part, RowShape.OfRecords<?> shape) {
         part.file().requireUnchanged();
         PieceInput input = new PieceInput(part.file());
@@ -91,7 +93,7 @@ final class GroupColumns implements Closeable {
         }
     }
 
-    /** Reads as many rows as there is room for; false if these were the last ones. */
+    /** Reads rows until the batch is full. Returns false at the end of the input. */
     boolean fill(OpenRecords into) {
         while (into.room() > 0) {
             if (failure != null) {
@@ -116,12 +118,12 @@ final class GroupColumns implements Closeable {
         return true;
     }
 
-    /** Whether a component is looked at, or may lack a value where it needs one, for which the row is refused. */
+    /** Returns whether a component is used, or must be read to detect a null that rejects the row. */
     private boolean isRead(int component, OpenRecords into) {
         return into.isWanted(component) || mayBeRefused.get(component);
     }
 
-    /** Reads one component of so many rows; gives of how many it could. */
+    /** Reads one component of {@code count} rows, and returns the number read successfully. */
     private int fill(int component, Object column, int from, int count) {
         ColumnFiller filler = fillers[component];
         if (filler == null) {
@@ -138,7 +140,7 @@ final class GroupColumns implements Closeable {
         }
     }
 
-    /** The same value for all rows: it stands in the file's path. */
+    /** Fills a column vector with a constant, such as a partition value. */
     private int repeat(@Nullable Object value, int component, Object column, int from, int count) {
         if (value == null && types[component].type().javaClass().isPrimitive()) {
             failure = OpenFile.failed(
@@ -151,7 +153,7 @@ final class GroupColumns implements Closeable {
         return count;
     }
 
-    /** Opens the row group at hand, with the columns that are wanted. */
+    /** Opens the required columns of the current row group. */
     private void begin(OpenRecords into) {
         before += group == part.first() ? 0 : footer.rowGroups().get(group - 1).getRowCount();
         done = 0;
@@ -197,12 +199,12 @@ final class GroupColumns implements Closeable {
         filler.begin(chunk);
     }
 
-    /** How many bytes were read since this was last asked. */
+    /** Returns the number of bytes read since the last call. */
     long takeBytesRead() {
         return input.takeBytesRead();
     }
 
-    /** Where it stands, for messages. */
+    /** Returns the current position, for messages. */
     String where() {
         return "row group " + group + " of " + part.file().path();
     }

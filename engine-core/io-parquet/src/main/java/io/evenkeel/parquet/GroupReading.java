@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * Reads a group of columns, such as a row, as one value. Immutable.
  *
  * @param projection the columns that are read, in the order of {@code columns}
- * @param maker makes the value of theirs
- * @param parts these and those that stand outside of the file, in the order of the group's value
+ * @param maker creates the value from the column values
+ * @param parts the stored and the constant columns, in the order of the group's value
  */
 record GroupReading(GroupType projection, List<ColumnReading> columns, Maker maker, List<ColumnReading> parts)
         implements ColumnReading {
 
-    /** Makes one value of several. */
+    /** Creates one value from the values of several columns. */
     @FunctionalInterface
     interface Maker {
 
@@ -30,7 +30,7 @@ record GroupReading(GroupType projection, List<ColumnReading> columns, Maker mak
     /**
      * Reads a group of columns.
      *
-     * @param columns those whose values the maker gets, in this order; some may stand outside of the file
+     * @param columns the columns whose values the maker receives, in order; some may not be stored in the file
      */
     static GroupReading of(GroupType group, List<ColumnReading> columns, Maker maker) {
         List<ColumnReading> read = columns.stream()
@@ -62,7 +62,7 @@ record GroupReading(GroupType projection, List<ColumnReading> columns, Maker mak
         return of(group, columns, row -> map(names, row));
     }
 
-    /** A map from names to values, in their order. */
+    /** Returns an ordered map from names to values. */
     static Map<String, @Nullable Object> map(List<String> names, @Nullable Object[] values) {
         Map<String, @Nullable Object> map = new LinkedHashMap<>(2 * values.length);
         for (int i = 0; i < values.length; i++) {

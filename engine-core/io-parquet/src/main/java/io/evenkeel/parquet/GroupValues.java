@@ -8,19 +8,21 @@ import org.apache.parquet.io.api.Converter;
 import org.apache.parquet.io.api.GroupConverter;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers the values of the columns of a group, one group after the other. Confined to one thread. */
+/** Collects the column values of one group at a time. Confined to one thread. */
 final class GroupValues extends GroupConverter {
 
     private final Consumer<@Nullable Object[]> taker;
     private final @Nullable Object[] absent;
     private final Converter[] converters;
 
-    /** The elements of columns that are repeated, at the place of the column. */
+    /** The elements of the repeated columns, by column index. */
     private final @Nullable List<@Nullable Object>[] repeated;
 
     private @Nullable Object[] values;
 
-    /** @param taker gets the values of each group, in an array of its own, when it ends */
+    /**
+     * @param taker receives the values of each completed group in a new array
+     */
     @SuppressWarnings({"unchecked", "rawtypes"}) // there are no arrays of generic types
     GroupValues(List<ColumnReading> columns, Consumer<@Nullable Object[]> taker) {
         this.taker = taker;

@@ -17,15 +17,16 @@ import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.MessageType;
 
 /**
- * What is read of an input: the row groups that may have wanted rows, dealt out over partitions. Immutable; stays at the driver.
+ * The scan plan of an input: the row groups that may contain matching rows, assigned to partitions. Immutable; stays on
+ * the driver.
  *
- * @param shape what becomes of the rows
- * @param files all that the input names
- * @param findings what the files are, and what is left out unread, in words
+ * @param shape the row representation
+ * @param files all files of the input
+ * @param findings a description of the files and of the pruning
  */
 record InputRows<R>(RowShape<R> shape, WantedFiles files, List<ParquetSource.Split> splits, String findings) {
 
-    /** A row group with the bytes of the columns that are read of it. */
+    /** A row group and the size of the columns that are read from it. */
     private record Sized(RowGroups group, long bytes) {}
 
     /** Copies the list. */
@@ -34,11 +35,10 @@ record InputRows<R>(RowShape<R> shape, WantedFiles files, List<ParquetSource.Spl
     }
 
     /**
-     * Lists an input, and reads the footers of its files, except of those whose paths say that they
-     * have no wanted rows.
+     * Lists an input and reads the footers of the files that remain after partition pruning.
      *
-     * @param shape says what becomes of the rows of the files
-     * @param where which rows are wanted
+     * @param shape chooses the row representation from the footers
+     * @param where the pushed-down predicate
      */
     static <R> InputRows<R> of(
             String input,
@@ -119,7 +119,7 @@ record InputRows<R>(RowShape<R> shape, WantedFiles files, List<ParquetSource.Spl
         }
     }
 
-    /** Neighbours of one file are read in one go. */
+    /** Returns a split in which adjacent row groups of a file are merged. */
     private static ParquetSource.Split split(List<Sized> groups) {
         List<RowGroups> parts = new ArrayList<>();
         groups.forEach(sized -> add(sized.group(), parts));

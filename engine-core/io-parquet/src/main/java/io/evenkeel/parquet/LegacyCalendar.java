@@ -13,7 +13,10 @@ import java.util.Calendar;
 import java.util.GregorianCalendar;
 import java.util.TimeZone;
 
-/** Converts from the hybrid Julian and Gregorian calendar of Spark 2 to the proleptic one of {@code java.time}. Stateless. */
+/**
+ * Converts from the hybrid Julian and Gregorian calendar of Spark 2 to the proleptic one of {@code java.time}.
+ * Stateless.
+ */
 final class LegacyCalendar {
     private static final LocalDate FIRST_GREGORIAN_DAY = LocalDate.of(1582, 10, 15);
 

@@ -12,8 +12,8 @@ import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a list, by the rules of Parquet's {@code LogicalTypes.md}: a group with a repeated group of one column, which is the
- * element; or as older writers had it a group with the repeated element itself. Immutable.
+ * Reads a list, by the rules of Parquet's {@code LogicalTypes.md}: a group with a repeated group of one column, which
+ * is the element; or as older writers had it a group with the repeated element itself. Immutable.
  *
  * @param isWrapped whether a group stands around each element
  */
@@ -47,7 +47,7 @@ record ListReading(GroupType projection, ColumnReading element, boolean isWrappe
                 || repeated.getName().equals(list.getName() + "_tuple");
     }
 
-    /** Whether a group is a list. */
+    /** Returns whether a group is a list. */
     static boolean isList(Type stored) {
         return stored.getLogicalTypeAnnotation() instanceof LogicalTypeAnnotation.ListLogicalTypeAnnotation
                 && !stored.isPrimitive()
@@ -60,7 +60,7 @@ record ListReading(GroupType projection, ColumnReading element, boolean isWrappe
         return new ListConverter(slot);
     }
 
-    /** Puts the elements of one list after the other together. */
+    /** Assembles one list at a time from its elements. */
     private final class ListConverter extends GroupConverter {
 
         private final Slot slot;

@@ -10,11 +10,11 @@ import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4FrameInputStream;
 
 /**
- * Unpacks pages of the codec LZ4, which never said how its blocks lie in a page: parquet-mr has them as Hadoop does, other
- * writers of old as frames, or as one block without anything around it. Stateless.
+ * Decompresses pages of the legacy LZ4 codec, whose framing was never specified. parquet-mr uses Hadoop's framing, and
+ * other old writers use LZ4 frames or a single raw block. Stateless.
  *
  * <pre>
- * Hadoop: (plain bytes, (packed bytes, block)...)...     numbers of 32 bits, the highest byte first
+ * Hadoop: (uncompressed size, (compressed size, block)...)...     sizes are 32-bit big-endian
  * </pre>
  */
 final class Lz4Pages {
@@ -23,7 +23,7 @@ final class Lz4Pages {
 
     private Lz4Pages() {}
 
-    /** Unpacks a page, as far as there is room, and says how many bytes there are. */
+    /** Decompresses as much of a page as fits in the buffer, and returns its length. */
     static int unpack(byte[] packed, byte[] plain) throws IOException {
         if (isUnpackedAsHadoop(packed, plain)) {
             return plain.length;
@@ -38,7 +38,7 @@ final class Lz4Pages {
         return Lz4.decompressor().decompress(packed, plain);
     }
 
-    /** False if the bytes are anything else, whose numbers never go up exactly. */
+    /** Tries Hadoop's framing. Returns false for other formats, whose sizes never add up exactly. */
     private static boolean isUnpackedAsHadoop(byte[] packed, byte[] plain) {
         ByteBuffer in = ByteBuffer.wrap(packed);
         int to = 0;

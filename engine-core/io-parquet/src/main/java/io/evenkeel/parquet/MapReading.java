@@ -15,8 +15,8 @@ import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a map: a group with a repeated group of a key and maybe a value, which is null where there is none; of a key that is
- * there twice the last counts. Immutable.
+ * Reads a map: a group with a repeated group of a key and an optional value, which is null if absent. For a duplicate
+ * key the last value wins. Immutable.
  */
 record MapReading(GroupType projection, List<ColumnReading> entry) implements ColumnReading {
 
@@ -34,7 +34,7 @@ record MapReading(GroupType projection, List<ColumnReading> entry) implements Co
         return new MapReading(stored.asGroupType().withNewFields(entries.withNewFields(read)), List.copyOf(entry));
     }
 
-    /** Whether a group is a map; those without values are sets. */
+    /** Returns whether a group is a map. A map without values is a set. */
     static boolean isMap(Type stored) {
         boolean isMarked = stored.getLogicalTypeAnnotation() instanceof MapLogicalTypeAnnotation
                 || stored.getLogicalTypeAnnotation() instanceof MapKeyValueTypeAnnotation;
@@ -52,7 +52,7 @@ record MapReading(GroupType projection, List<ColumnReading> entry) implements Co
         return new MapConverter(slot);
     }
 
-    /** Puts the entries of one map after the other together. */
+    /** Assembles one map at a time from its entries. */
     private final class MapConverter extends GroupConverter {
 
         private final Slot slot;

@@ -7,12 +7,12 @@ import org.apache.parquet.schema.LogicalTypeAnnotation.IntLogicalTypeAnnotation;
 import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 
-/** Puts numbers that mean what they say into arrays of a primitive type, many at a time. Stateless. */
+/** Bulk-copies numbers that need no logical conversion into primitive arrays. Stateless. */
 final class NumberArrays {
 
     private NumberArrays() {}
 
-    /** Whether it does so for a column that can be read as this type. */
+    /** Returns whether a column that is readable as the given type can be bulk-copied. */
     static boolean takes(PrimitiveType column, Class<?> type) {
         LogicalTypeAnnotation meaning = column.getLogicalTypeAnnotation();
         boolean isPlain = meaning == null
@@ -53,7 +53,7 @@ final class NumberArrays {
         }
     }
 
-    /** Copies the entries of an array of the same type that some numbers name. */
+    /** Copies the dictionary entries with the given ids into an array of the same type. */
     static void pick(Object entries, int[] numbers, Object into, int at, int count) {
         if (into instanceof int[] ints) {
             pickInts((int[]) entries, numbers, ints, at, count);

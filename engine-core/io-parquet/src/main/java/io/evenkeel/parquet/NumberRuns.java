@@ -5,22 +5,22 @@ import java.util.Arrays;
 import org.apache.parquet.io.ParquetDecodingException;
 
 /**
- * Reads small numbers, such as levels and those of a dictionary, many at a time. Confined to one thread.
+ * Decodes the RLE/bit-packing hybrid encoding of levels and dictionary ids, in batches. Confined to one thread.
  *
  * <pre>
- * run:  2 * count,          a number in whole bytes that comes so often
- *       2 * count / 8 + 1,  so many numbers of the same width, from the lowest bit of each byte on
+ * run:  2 * count,          the repeated value, padded to whole bytes
+ *       2 * count / 8 + 1,  count values of equal width, packed from the lowest bit of each byte
  * </pre>
  */
 final class NumberRuns {
 
-    /** Four numbers of this width are within a word, at whichever bit of a byte they begin. */
+    /** Four values of this width fit in one word at any bit offset. */
     private static final int NARROW = 14;
 
     private final PageBytes in;
     private final int width;
 
-    /** Of the run at hand. */
+    /** The state of the current run. */
     private long left;
 
     private boolean isPacked;
@@ -35,14 +35,14 @@ final class NumberRuns {
         this.width = width;
     }
 
-    /** Single bits with nothing before them. */
+    /** Returns a decoder of single bits without a run header. */
     static NumberRuns ofBits(PageBytes in) {
         NumberRuns bits = new NumberRuns(in, 1);
         bits.beginPacked(in.remaining());
         return bits;
     }
 
-    /** Goes behind so many numbers if one run says that they all are this one. */
+    /** Skips {@code count} values if a single RLE run shows that they all equal {@code number}. */
     boolean skips(int number, int count) {
         if (left == 0) {
             begin();
@@ -81,7 +81,7 @@ final class NumberRuns {
         }
     }
 
-    /** Some writers leave out the bytes of the last run that no row needs. */
+    /** Starts a bit-packed run. Some writers omit the unused bytes of the last run. */
     private void beginPacked(long eights) {
         long bytes = Math.min(eights * width, in.remaining());
         isPacked = true;

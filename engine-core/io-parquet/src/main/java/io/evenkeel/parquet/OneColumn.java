@@ -10,7 +10,7 @@ import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the values of one column, which may lie in groups, as what they are best. Confined to one thread. */
+/** Reads one column, which may be nested in groups, in its natural type. Confined to one thread. */
 final class OneColumn extends RecordMaterializer<Object> {
 
     private final GroupType projection;
@@ -29,7 +29,7 @@ final class OneColumn extends RecordMaterializer<Object> {
     /**
      * Reads a column.
      *
-     * @param path the names on the way to it
+     * @param path the path of the column
      */
     static OneColumn of(MessageType columns, List<String> path, PrimitiveType column) {
         String place = String.join(".", path);
@@ -50,7 +50,7 @@ final class OneColumn extends RecordMaterializer<Object> {
         value = null;
     }
 
-    /** The value of the row that was read; null where there is none. */
+    /** Returns the value in the last row read, which may be null. */
     @Nullable
     Object value() {
         return value;

@@ -25,7 +25,7 @@ import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
-/** A Parquet file that is being read, with its errors in words. Confined to one thread; whoever opened it closes it. */
+/** An open Parquet file that translates read errors. Confined to one thread; the caller that opens it closes it. */
 final class OpenFile implements Closeable {
 
     private final FilePiece piece;
@@ -58,7 +58,7 @@ final class OpenFile implements Closeable {
         }
     }
 
-    /** A file that can't be opened may be of another kind, or have lost its end. */
+    /** Explains a failure to open a file, which may have another format or be truncated. */
     private static EngineException cause(FilePiece piece, Exception failure) {
         EngineException said = failed(piece, "it has no readable footer, which stands at the end", failure);
         return said.code() == ErrorCode.MALFORMED_INPUT
@@ -72,7 +72,7 @@ final class OpenFile implements Closeable {
         return reader.getFileMetaData().getSchema();
     }
 
-    /** The program that wrote the file; the library goes around known faults of some. */
+    /** Returns the program that wrote the file. The library works around known bugs of some writers. */
     @Nullable
     String createdBy() {
         return reader.getFileMetaData().getCreatedBy();
@@ -86,12 +86,12 @@ final class OpenFile implements Closeable {
         return reader.getRowGroups();
     }
 
-    /** How many bytes were read since this was last asked. */
+    /** Returns the number of bytes read since the last call. */
     long takeBytesRead() {
         return input.takeBytesRead();
     }
 
-    /** From now on only these columns are read. */
+    /** Restricts later reads to these columns. */
     void readOnly(GroupType projection) {
         reader.setRequestedSchema(new MessageType(projection.getName(), projection.getFields()));
     }
@@ -104,7 +104,7 @@ final class OpenFile implements Closeable {
         }
     }
 
-    /** Only these rows of a group, and only the pages that they are in. */
+    /** Reads only the pages of a row group that contain the given rows. */
     PageReadStore rowGroup(int index, RowRanges rows) {
         try {
             return reader.readFilteredRowGroup(index, rows);
@@ -113,7 +113,7 @@ final class OpenFile implements Closeable {
         }
     }
 
-    /** What the pages of a column have; null if the file does not say it. */
+    /** Returns the page statistics of a column chunk, or null if the file has none. */
     @Nullable
     ColumnIndex columnIndex(ColumnChunkMetaData chunk) {
         try {
@@ -123,7 +123,7 @@ final class OpenFile implements Closeable {
         }
     }
 
-    /** Where the pages of a column are; null if the file does not say it. */
+    /** Returns the page locations of a column chunk, or null if the file has none. */
     @Nullable
     OffsetIndex offsetIndex(ColumnChunkMetaData chunk) {
         try {
@@ -133,7 +133,7 @@ final class OpenFile implements Closeable {
         }
     }
 
-    /** What to throw when something in the file can't be read. */
+    /** Returns the exception for a failure to read part of the file. */
     static EngineException failed(FilePiece piece, String where, Exception cause) {
         for (Throwable each : Thrown.causes(cause)) {
             if (each instanceof EngineException known) {

@@ -4,7 +4,7 @@ import io.evenkeel.internal.column.Slices;
 import io.evenkeel.internal.column.Words;
 
 /**
- * A stretch of a buffer that is read from its start on. The buffer has {@link Slices#SLACK} bytes behind it, which mean nothing.
+ * A range of a buffer that is read sequentially. The buffer has {@link Slices#SLACK} bytes of padding after it.
  * Confined to one thread.
  */
 final class PageBytes {
@@ -13,7 +13,7 @@ final class PageBytes {
     private final int end;
     private int position;
 
-    /** More bytes were asked for than there are. */
+    /** Signals a read past the end. */
     static final class EndedException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -32,7 +32,7 @@ final class PageBytes {
         return new PageBytes(new byte[Slices.SLACK], 0, 0);
     }
 
-    /** A buffer for so many bytes: this one, or a new one with some room to spare. */
+    /** Returns the given buffer if it can hold {@code length} bytes, and otherwise a new one with spare capacity. */
     static byte[] room(byte[] buffer, long length) {
         return length + Slices.SLACK <= buffer.length
                 ? buffer
@@ -51,7 +51,7 @@ final class PageBytes {
         return end - position;
     }
 
-    /** Goes behind so many bytes; gives where they begin. */
+    /** Advances by {@code length} bytes, and returns their offset. */
     int take(long length) {
         if (length < 0 || length > end - position) {
             throw new EndedException();
@@ -61,7 +61,7 @@ final class PageBytes {
         return start;
     }
 
-    /** The next bytes as a stretch of their own. */
+    /** Returns the next bytes as a separate range. */
     PageBytes part(long length) {
         return new PageBytes(array, take(length), (int) length);
     }
@@ -70,12 +70,12 @@ final class PageBytes {
         return array[take(1)] & 0xFF;
     }
 
-    /** A number of up to four bytes, the lowest first. */
+    /** Reads a little-endian integer of up to four bytes. */
     int readInt(int bytes) {
         return (int) (Words.get(array, take(bytes)) & ~(-1L << (Byte.SIZE * bytes)));
     }
 
-    /** A number of seven bits a byte, the lowest first. */
+    /** Reads an unsigned varint. */
     long readUnsigned() {
         long number = 0;
         for (int shift = 0; ; shift += 7) {
@@ -87,13 +87,13 @@ final class PageBytes {
         }
     }
 
-    /** The same with the sign in the lowest bit. */
+    /** Reads a zigzag-encoded varint. */
     long readSigned() {
         long number = readUnsigned();
         return number >>> 1 ^ -(number & 1);
     }
 
-    /** Takes plain values of so many bytes each; with 0, of as many as stands before each. */
+    /** Reads plain values of {@code width} bytes each, or length-prefixed values if {@code width} is 0. */
     void slice(int width, Slices into, int count) {
         into.lieIn(array);
         int[] starts = into.starts();

@@ -21,7 +21,7 @@ import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 import org.brotli.dec.BrotliInputStream;
 import org.xerial.snappy.Snappy;
 
-/** Packs and unpacks pages without the codecs of Hadoop, which look for classes where an application's are. Stateless. */
+/** Compresses and decompresses pages without Hadoop's codecs, which search the application's classes. Stateless. */
 final class PageCodecs implements CompressionCodecFactory {
 
     private static final int ZSTD_LEVEL = 3;
@@ -98,7 +98,7 @@ final class PageCodecs implements CompressionCodecFactory {
         return plain;
     }
 
-    /** Unpacks a page to the start of a buffer, of which it may overwrite more than the page has. */
+    /** Decompresses a page to the start of a buffer. May overwrite bytes beyond the page's length. */
     static void unpack(
             CompressionCodecName name, byte[] packed, int start, int packedBytes, byte[] plain, int plainBytes)
             throws IOException {

@@ -11,9 +11,9 @@ import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of a column that repeats nothing, page after page. Who reads them takes some rows of a page at a time, asks which
- * have a value, and then for these: whatever their encoding, they are numbers of a dictionary, or plain bytes. Truth values are
- * numbers of a dictionary of two. Confined to one thread.
+ * Reads the values of a non-repeated column page by page. The caller takes some rows of a page, asks which are
+ * non-null, and then reads those values. Every encoding is exposed as either dictionary ids or plain bytes; booleans
+ * are ids in a dictionary of two entries. Confined to one thread.
  */
 final class PageValues {
 
@@ -46,14 +46,14 @@ final class PageValues {
     private final PlainPages plain = new PlainPages();
     private final DeltaSlices deltas = new DeltaSlices();
 
-    /** How many bytes a value has; 0 where each says it. */
+    /** The width of a value in bytes, or 0 if values are length-prefixed. */
     private final int width;
 
     private @Nullable Slices dictionary;
     private byte[] dictionaryBytes = {};
     private long leftInChunk;
 
-    /** Of the page at hand. */
+    /** The state of the current page. */
     private int left;
 
     private @Nullable NumberRuns levels;
@@ -76,7 +76,7 @@ final class PageValues {
         };
     }
 
-    /** Goes on with another row group. */
+    /** Starts the next column chunk. */
     void begin(ColumnChunkMetaData chunk) {
         pages.begin(chunk);
         leftInChunk = chunk.getValueCount();
@@ -87,7 +87,9 @@ final class PageValues {
         }
     }
 
-    /** How many of so many rows are in the page at hand, which is a new one where the last has ended. */
+    /**
+     * Takes up to {@code rows} rows from the current page, opening the next page if needed, and returns their number.
+     */
     int take(int rows) throws IOException {
         while (left == 0) {
             if (leftInChunk <= 0) {
@@ -190,7 +192,10 @@ final class PageValues {
         }
     }
 
-    /** How many of the rows that were taken have a value. Unless all have, the array says which: by 1, the others by 0. */
+    /**
+     * Returns how many of the taken rows are non-null. Unless all are, sets {@code marks} to 1 for those and 0 for
+     * nulls.
+     */
     int present(int[] marks, int rows) {
         NumberRuns runs = levels;
         if (runs == null || runs.skips(1, rows)) {
@@ -209,13 +214,13 @@ final class PageValues {
         return count;
     }
 
-    /** The values of the page at hand as numbers of the dictionary; null if they are plain. */
+    /** Returns the dictionary ids of the current page, or null if its values are plain. */
     @Nullable
     NumberRuns numbers() {
         return numbers;
     }
 
-    /** The plain values that numbers stand for, from the start of their buffer on; another one for each row group. */
+    /** Returns the plain dictionary entries, which start at offset 0 of their buffer. Each row group has its own. */
     Slices dictionary() {
         if (dictionary == null) {
             throw damaged("has no dictionary for its numbers");
@@ -223,7 +228,7 @@ final class PageValues {
         return dictionary;
     }
 
-    /** Takes plain values. */
+    /** Reads plain values. */
     void slice(Slices into, int count) {
         if (hasDeltaSlices) {
             deltas.slice(values, into, count);
@@ -232,12 +237,12 @@ final class PageValues {
         }
     }
 
-    /** Takes plain values that are numbers. */
+    /** Reads plain numeric values. */
     ByteBuffer plain(int count) {
         return ByteBuffer.wrap(values.array(), values.take((long) count * width), count * width);
     }
 
-    /** What to throw where the column is not as it must be. */
+    /** Returns the exception for a corrupt column. */
     RuntimeException damaged(String what) {
         return new ParquetDecodingException("column [" + column.getName() + "] " + column + " " + what);
     }

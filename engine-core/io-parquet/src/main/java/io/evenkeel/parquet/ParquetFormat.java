@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Records as Parquet files. Immutable.
+ * The format that writes records as Parquet files. Immutable.
  *
  * @param type the class of the rows
- * @param rowGroupBytes about how much a row group holds
+ * @param rowGroupBytes the approximate size of a row group
  * @param leftOut columns that are not written
- * @param decimals the types that decimals keep from their source
+ * @param decimals the types that decimals inherit from their source
  */
 record ParquetFormat<R>(
         Class<R> type,
@@ -35,7 +35,7 @@ record ParquetFormat<R>(
         this(type, compression, rowGroupBytes, List.of(), false, DecimalTypes.NONE);
     }
 
-    /** Refuses what is no record, and components that Parquet has no columns for. */
+    /** Rejects a class that is not a row class, or has a property that Parquet cannot store. */
     ParquetFormat {
         DataFormat.PARQUET.requireWritable(type, leftOut);
         columnsOf(type, leftOut, new WriteTypes(sparkCompatible, decimals));

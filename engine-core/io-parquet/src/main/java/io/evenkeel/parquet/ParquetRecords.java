@@ -21,7 +21,7 @@ final class ParquetRecords<R> implements Records<R> {
 
     private static final int CHECK_EVERY = 1 << 12;
 
-    /** From so many rows on it pays to find out which columns are looked at before any is read. */
+    /** The row count from which it pays to determine the used columns before reading any. */
     private static final int MANY_ROWS = 1 << 16;
 
     private final boolean isLarge;
@@ -30,15 +30,15 @@ final class ParquetRecords<R> implements Records<R> {
     private Iterator<RowGroups> parts;
     private @Nullable RowGroupRows rows;
 
-    /** The part at hand where it is read in columns. */
+    /** The reader of the current part, if it is vectorized. */
     private @Nullable GroupColumns columns;
 
-    /** Rows that are read in columns; null where all go one by one. */
+    /** The column batches, or null if all rows are read one at a time. */
     private final @Nullable BatchedRows batches;
 
     private int sinceCheck;
 
-    /** How many rows the parts have that were read, and the one at hand. */
+    /** The row counts of the finished parts and of the current one. */
     private long before;
 
     private long rowsOfPart;
@@ -83,7 +83,7 @@ final class ParquetRecords<R> implements Records<R> {
         return true;
     }
 
-    /** Reads as many rows as there is room for; false if these were the last ones. */
+    /** Reads rows until the batch is full. Returns false at the end of the input. */
     private boolean fill(OpenRecords into) throws IOException {
         while (into.room() > 0) {
             GroupColumns current = columns;
@@ -129,7 +129,9 @@ final class ParquetRecords<R> implements Records<R> {
         return next(true);
     }
 
-    /** @param goesOn whether it goes on with the next part behind one; else there is no row at its end */
+    /**
+     * @param goesOn whether to continue with the next part at the end of one, instead of returning null
+     */
     @SuppressWarnings("unchecked") // the rows have the shape that was asked for
     private @Nullable R next(boolean goesOn) throws IOException {
         while (rows != null || (goesOn && parts.hasNext())) {
@@ -178,7 +180,7 @@ final class ParquetRecords<R> implements Records<R> {
                 e);
     }
 
-    /** Known from the footers, whatever rows a condition leaves. */
+    /** Returns the row position, which is based on the footers and so includes filtered rows. */
     @Override
     public long place() {
         return batches != null

@@ -75,7 +75,7 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
         writer.close();
     }
 
-    /** Parquet's writer can end in no other way than by writing what it has, so that this goes nowhere. */
+    /** Closes the writer. Parquet's writer always flushes on close, so unfinished output is discarded. */
     @Override
     public void close() throws IOException {
         if (isClosed) {
@@ -117,7 +117,7 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
         }
     }
 
-    /** Tells Parquet's writer what rows are made of. */
+    /** Passes the fields of each row to Parquet's writer. */
     private static final class Records<R> extends WriteSupport<R> {
 
         private final RecordWriting columns;

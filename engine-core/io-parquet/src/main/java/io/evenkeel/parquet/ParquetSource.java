@@ -19,9 +19,8 @@ import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of Parquet files. A partition is one or more row groups, by the bytes of the columns that are read.
- * What is read is fixed when the source is made, and the columns of all files are looked at then. Immutable; the
- * row groups stay at the driver.
+ * A source of Parquet files. A partition is one or more row groups, sized by the columns that are read. The files are
+ * listed and their schemas checked when the source is created. Immutable; the splits stay on the driver.
  */
 final class ParquetSource<R> implements FileSource<R> {
 
@@ -32,7 +31,7 @@ final class ParquetSource<R> implements FileSource<R> {
     private final transient @Nullable List<Split> splits;
     private final transient @Nullable WantedFiles files;
 
-    /** What one partition reads. */
+    /** The input of one partition. */
     record Split(List<RowGroups> parts) implements Serializable {
 
         /** Copies the list. */
@@ -50,7 +49,7 @@ final class ParquetSource<R> implements FileSource<R> {
         this.files = rows.files();
     }
 
-    /** The rows of an input as records. */
+    /** Returns a source that reads an input as records. */
     static <R> ParquetSource<R> of(
             String input, Class<R> type, int minPartitions, long minSplitBytes, long maxSplitBytes) {
         RowShape.OfRecords<R> shape = new RowShape.OfRecords<>(type);
@@ -64,13 +63,13 @@ final class ParquetSource<R> implements FileSource<R> {
     }
 
     /**
-     * The rows of an input.
+     * Returns a source for an input.
      *
-     * @param shape says what becomes of the rows of the files
-     * @param where which rows are wanted
-     * @param minPartitions how many partitions are wanted at least
-     * @param minSplitBytes a partition reads at least so much, where there is so much
-     * @param maxSplitBytes a partition reads at most so much, or one row group
+     * @param shape chooses the row representation from the footers
+     * @param where the pushed-down predicate
+     * @param minPartitions the minimum number of partitions
+     * @param minSplitBytes the minimum size of a partition, if the input is large enough
+     * @param maxSplitBytes the maximum size of a partition, unless a single row group is larger
      */
     static <R> ParquetSource<R> of(
             String input,
@@ -87,7 +86,7 @@ final class ParquetSource<R> implements FileSource<R> {
                 input, InputRows.of(input, shape, where, minPartitions, minSplitBytes, maxSplitBytes));
     }
 
-    /** How the rows of a file are read. */
+    /** Returns how the rows of a file are read. */
     static GroupReading reading(FilePiece file, MessageType columns, FileMetadata metadata, RowShape<?> shape) {
         try {
             GroupReading reading = shape.reading(columns, file.file().columns());
@@ -133,7 +132,7 @@ final class ParquetSource<R> implements FileSource<R> {
         return splits;
     }
 
-    /** Also those that have no wanted rows: an output that replaces them would lose them. */
+    /** Returns all input paths, including pruned files, whose rows an overwrite would lose. */
     @Override
     public List<StoredFile> protectedPaths() {
         return files == null ? List.of() : files.protectedPaths();

@@ -8,7 +8,7 @@ import org.apache.parquet.io.DelegatingSeekableInputStream;
 import org.apache.parquet.io.InputFile;
 import org.apache.parquet.io.SeekableInputStream;
 
-/** A file as Parquet reads it: of the length that it had when it was listed, with the bytes counted. Confined to one thread. */
+/** Adapts a file for the Parquet library, with its length at listing time. Counts bytes. Confined to one thread. */
 final class PieceInput implements InputFile {
 
     private final FilePiece piece;
@@ -18,7 +18,7 @@ final class PieceInput implements InputFile {
         this.piece = piece;
     }
 
-    /** How many bytes were read since this was last asked. */
+    /** Returns the number of bytes read since the last call. */
     long takeBytesRead() {
         long since = bytesRead;
         bytesRead = 0;
@@ -35,7 +35,7 @@ final class PieceInput implements InputFile {
         return new SeekableStream(new CountedStream(piece.file().stored().open()));
     }
 
-    /** The file from a position on. */
+    /** Reads the file from a position. */
     private final class CountedStream extends InputStream {
 
         private final RangedFile file;
@@ -67,7 +67,7 @@ final class PieceInput implements InputFile {
         }
     }
 
-    /** The same with a place that can be set. */
+    /** Makes the stream seekable. */
     private static final class SeekableStream extends DelegatingSeekableInputStream {
 
         private final CountedStream bytes;

@@ -4,19 +4,19 @@ import io.evenkeel.internal.column.Words;
 import org.apache.parquet.io.ParquetDecodingException;
 
 /**
- * Makes plain values of numbers in other encodings, a page at a time, in a buffer that is used again. Confined to one thread.
+ * Decodes other numeric encodings to plain values, one page at a time, in a reused buffer. Confined to one thread.
  *
  * <pre>
- * differences:  values in a block, parts of a block, count, first value, block ...
- * block:        least difference, the width of each part, part ...: how much larger each difference is
- * streams:      the first bytes of all values, their second bytes, ...
+ * delta:         values per block, miniblocks per block, count, first value, block ...
+ * block:         minimum delta, the bit width of each miniblock, miniblock ...: each delta minus the minimum
+ * stream split:  the first bytes of all values, their second bytes, ...
  * </pre>
  */
 final class PlainPages {
 
     private byte[] plain = {};
 
-    /** Reads DELTA_BINARY_PACKED, of values that have so many bytes and are so many at most. */
+    /** Decodes DELTA_BINARY_PACKED with at most {@code most} values of {@code width} bytes each. */
     PageBytes ofDifferences(PageBytes in, int width, int most) {
         int ofBlock = (int) in.readUnsigned();
         int parts = (int) in.readUnsigned();
@@ -43,7 +43,7 @@ final class PlainPages {
         return new PageBytes(plain, 0, (int) count * width);
     }
 
-    /** Sums wrap around, and each overwrites what the one before has beyond its width. */
+    /** Sums the deltas with wraparound. Each write overwrites the excess bytes of the previous one. */
     private void addUp(PageBytes part, int bits, long least, int width, int from, int to) {
         byte[] bytes = part.array();
         long mask = bits == Long.SIZE ? -1 : ~(-1L << bits);
@@ -59,7 +59,7 @@ final class PlainPages {
         }
     }
 
-    /** Reads BYTE_STREAM_SPLIT, likewise. */
+    /** Decodes BYTE_STREAM_SPLIT with at most {@code most} values of {@code width} bytes each. */
     PageBytes ofStreams(PageBytes in, int width, int most) {
         int count = in.remaining() / width;
         if (count > most || count * width != in.remaining()) {

@@ -15,7 +15,7 @@ import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
-/** Makes records of the values of their components. Immutable. */
+/** Creates records from the values of their components. Immutable. */
 final class RecordReading implements GroupReading.Maker {
 
     private final RowClass type;
@@ -45,9 +45,9 @@ final class RecordReading implements GroupReading.Maker {
     }
 
     /**
-     * The same for rows of a file.
+     * Reads the rows of a file as records.
      *
-     * @param path the columns that stand in its path; their values count more than those in the file
+     * @param path the partition columns, which take precedence over stored columns
      */
     static GroupReading of(RowClass type, GroupType group, List<PathColumn> path, String place) {
         Map<String, PathColumn> outside = new LinkedHashMap<>();
@@ -95,7 +95,7 @@ final class RecordReading implements GroupReading.Maker {
         }
     }
 
-    /** What to throw where a component of a primitive type has no value. */
+    /** Returns the exception for a null in a primitive component. */
     static BadValueException nullIn(String place, Property property) {
         Class<?> type = property.type().javaClass();
         return new BadValueException(

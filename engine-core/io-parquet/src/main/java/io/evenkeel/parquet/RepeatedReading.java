@@ -5,10 +5,10 @@ import org.apache.parquet.io.api.Converter;
 import org.apache.parquet.schema.Type;
 
 /**
- * Reads a column that is repeated without standing in a list or map: a list that is always there, of elements that are. {@link
- * GroupValues} puts the elements of each group together. Immutable.
+ * Reads a repeated column outside a list or map as a non-null list of non-null elements. {@link GroupValues} collects
+ * the elements of each group. Immutable.
  *
- * @param projection the part of the file's columns that is read for it
+ * @param projection the part of the file schema that is read
  */
 record RepeatedReading(Type projection, ColumnReading element) implements ColumnReading {
 

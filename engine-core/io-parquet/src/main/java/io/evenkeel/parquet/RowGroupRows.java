@@ -16,7 +16,7 @@ import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of neighbouring row groups of one file. Confined to one thread; whoever opened it closes it. */
+/** Reads adjacent row groups of one file row by row. Confined to one thread; the caller that opens it closes it. */
 final class RowGroupRows implements Closeable {
 
     private final RowGroups part;
@@ -29,17 +29,17 @@ final class RowGroupRows implements Closeable {
     private @Nullable RecordReader<Object> reader;
     private int group;
 
-    /** How many rows there are before the row group at hand, and how many of it were read. */
+    /** The number of rows before the current row group, and the number read from it. */
     private long before;
 
     private final long firstRow;
     private long done;
     private long left;
 
-    /** The places of the rows that are read of it; null for all. */
+    /** The indexes of the rows to read from the current row group; null for all. */
     private PrimitiveIterator.@Nullable OfLong places;
 
-    /** How many rows there are up to the one that was read last, from the first row of the part on. */
+    /** The number of rows from the start of the part up to the last row read. */
     private long place;
 
     private RowGroupRows(RowGroups part, OpenFile file, GroupReading reading, @Nullable FileCondition condition) {
@@ -74,7 +74,7 @@ final class RowGroupRows implements Closeable {
         }
     }
 
-    /** The next row, or {@link FilteredShape#LEFT_OUT} for one that is not wanted; null behind the last one. */
+    /** Returns the next row, {@link FilteredShape#LEFT_OUT} for a filtered row, or null at the end. */
     @Nullable
     Object next() {
         while (left == 0) {
@@ -100,7 +100,7 @@ final class RowGroupRows implements Closeable {
         return made;
     }
 
-    /** Opens the row group at hand; pages without wanted rows are not read. */
+    /** Opens the current row group, skipping pages without matching rows. */
     private void begin(BlockMetaData block) {
         before += group == part.first() ? 0 : file.rowGroups().get(group - 1).getRowCount();
         done = 0;
@@ -114,7 +114,7 @@ final class RowGroupRows implements Closeable {
         }
     }
 
-    /** Reads the first pages already. */
+    /** Creates the record reader, which immediately reads the first pages. */
     private RecordReader<Object> open(PageReadStore pages) {
         try {
             return columns.getRecordReader(pages, new Made());
@@ -123,17 +123,17 @@ final class RowGroupRows implements Closeable {
         }
     }
 
-    /** How many rows of the part there are up to the one that was given last; also those that nobody wants. */
+    /** Returns the number of rows of the part up to the last one returned, including filtered rows. */
     long place() {
         return place;
     }
 
-    /** How many bytes were read since this was last asked. */
+    /** Returns the number of bytes read since the last call. */
     long takeBytesRead() {
         return file.takeBytesRead();
     }
 
-    /** Where it stands, for messages. */
+    /** Returns the current position, for messages. */
     String where() {
         return "row group " + group + " of " + part.file().path();
     }
@@ -143,7 +143,7 @@ final class RowGroupRows implements Closeable {
         file.close();
     }
 
-    /** Gives out what the converter made. */
+    /** Exposes the converter's result. */
     private final class Made extends RecordMaterializer<Object> {
 
         @Override

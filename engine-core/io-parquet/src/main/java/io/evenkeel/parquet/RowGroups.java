@@ -4,11 +4,11 @@ import io.evenkeel.internal.file.FilePiece;
 import java.io.Serializable;
 
 /**
- * Neighbouring row groups of one file. Immutable.
+ * Adjacent row groups of one file. Immutable.
  *
- * @param file as it was when the input was listed
- * @param first index of the first one
- * @param end index behind the last one
- * @param rows how many they have
+ * @param file the file as it was when the input was listed
+ * @param first the index of the first row group
+ * @param end the index after the last row group
+ * @param rows their total row count
  */
 record RowGroups(FilePiece file, int first, int end, long rows) implements Serializable {}

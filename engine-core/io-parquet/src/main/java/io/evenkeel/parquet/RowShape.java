@@ -11,24 +11,24 @@ import java.io.Serializable;
 import java.util.List;
 import org.apache.parquet.schema.MessageType;
 
-/** What becomes of the rows of files. Immutable; travels with the stage. */
+/** The Java representation of the rows that are read. Immutable; serialized with the stage. */
 sealed interface RowShape<R> extends Serializable permits RowShape.OfRecords, ChosenColumns, FilteredShape {
 
     /**
-     * How the rows of a file are read.
+     * Returns how the rows of a file are read.
      *
-     * @param columns that stand in the file
-     * @param path those that stand in its path; their values count more
-     * @throws BadValueException if they can't be
+     * @param columns the stored columns
+     * @param path the partition columns, which take precedence
+     * @throws BadValueException if the columns cannot be converted
      */
     GroupReading reading(MessageType columns, List<PathColumn> path);
 
-    /** A condition that names the columns of a file as the file does, and compares them as the rows have them. */
+    /** Returns the predicate with the file's column names, comparing values in the types that the rows have. */
     default Condition adapted(Condition condition, List<String> columns) {
         return condition;
     }
 
-    /** The types of the columns that decimals are read from. */
+    /** Returns the types of the columns that decimals are read from. */
     default DecimalTypes decimalTypes() {
         return DecimalTypes.NONE;
     }
@@ -40,7 +40,7 @@ sealed interface RowShape<R> extends Serializable permits RowShape.OfRecords, Ch
             this(type, DecimalTypes.NONE);
         }
 
-        /** Refuses what is no record. */
+        /** Rejects a class that is not a readable row class. */
         public OfRecords {
             DataFormat.PARQUET.requireReadable(type);
         }

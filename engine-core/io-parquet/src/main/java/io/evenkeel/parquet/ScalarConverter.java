@@ -6,8 +6,8 @@ import org.apache.parquet.io.api.PrimitiveConverter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the values of a column to a slot. Of bytes that stand in a dictionary each entry is made into a value once, so that
- * rows share it; arrays are not shared. Confined to one thread.
+ * Passes the values of a column to a slot. Each binary dictionary entry is decoded once and shared between rows, except
+ * for arrays. Confined to one thread.
  */
 final class ScalarConverter extends PrimitiveConverter {
 

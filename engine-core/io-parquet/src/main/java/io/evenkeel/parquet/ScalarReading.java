@@ -5,7 +5,7 @@ import org.apache.parquet.io.api.Converter;
 import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.Type;
 
-/** Reads a column of single values. Immutable. */
+/** Reads a scalar column. Immutable. */
 record ScalarReading(PrimitiveType projection, Decoding decoding, String place) implements ColumnReading {
 
     static ScalarReading of(Class<?> wanted, Type stored, String place) {
@@ -28,7 +28,7 @@ record ScalarReading(PrimitiveType projection, Decoding decoding, String place) 
         return new ScalarReading(column, decoding.get(), place);
     }
 
-    /** Reads a column as the class that is best for it. */
+    /** Reads a column in its natural type. */
     static ScalarReading ofAny(PrimitiveType column, String place) {
         Class<?> type = Decodings.natural(column)
                 .orElseThrow(() -> new BadValueException(

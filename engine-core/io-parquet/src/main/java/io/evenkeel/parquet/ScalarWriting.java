@@ -28,11 +28,11 @@ import org.apache.parquet.schema.Type;
 import org.apache.parquet.schema.Types;
 import org.jspecify.annotations.Nullable;
 
-/** Writes single values; what would lose something is refused. Immutable. */
+/** Writes scalar values, and rejects any that would lose information. Immutable. */
 record ScalarWriting(PrimitiveType column, BiConsumer<Object, RecordConsumer> writer, String place)
         implements ColumnWriting {
 
-    /** As Spark has it for values of any scale. */
+    /** Spark's default decimal type, for values of any scale. */
     private static final int DECIMAL_DIGITS = 38;
 
     private static final int DECIMAL_SCALE = 18;
@@ -65,14 +65,16 @@ record ScalarWriting(PrimitiveType column, BiConsumer<Object, RecordConsumer> wr
         }
     }
 
-    /** A column without its name, and how values get into it. */
+    /** An unnamed column type and the writer of its values. */
     private record Shape(
             PrimitiveTypeName physical,
             int length,
             @Nullable LogicalTypeAnnotation meaning,
             BiConsumer<Object, RecordConsumer> writer) {}
 
-    /** Spark has no UUID type and rejects TIME columns. Parquet has no types that keep offsets, zones or partial dates. */
+    /**
+     * Spark has no UUID type and rejects TIME columns. Parquet has no types that keep offsets, zones or partial dates.
+     */
     private static Shape shape(ScalarType type, String place, WriteTypes types) {
         return switch (type) {
             case BOOLEAN ->

@@ -35,7 +35,10 @@ final class SchemaChecks {
         }
     }
 
-    /** Rejects a property that no file has a column for, which is more likely a typing error than an added column. Returns the shape with the decimal types of the files. */
+    /**
+     * Rejects a property that no file has a column for, which is more likely a typing error than an added column.
+     * Returns the shape with the decimal types of the files.
+     */
     static <R> RowShape<R> checked(RowShape.OfRecords<R> shape, Footers files) {
         StoredDecimals decimals = new StoredDecimals();
         requireColumns(shape.type(), files, decimals);

@@ -7,18 +7,18 @@ import org.apache.parquet.io.api.PrimitiveConverter;
 import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a column of single values once and as two things: what the row has, and what a condition looks at. Immutable. */
+/** Reads a scalar column once and converts it twice: for the row and for a predicate. Immutable. */
 record SharedReading(ColumnReading one, ScalarReading other) implements ColumnReading {
 
-    /** What both make of a value. */
+    /** Both conversions of a value. */
     private record Both(@Nullable Object first, @Nullable Object second) {}
 
-    /** What the row has, of a value that may be read once or twice. */
+    /** Returns the row's conversion of a value, which may or may not be shared. */
     static @Nullable Object first(@Nullable Object value) {
         return value instanceof Both both ? both.first() : value;
     }
 
-    /** What the condition looks at. */
+    /** Returns the predicate's conversion of a value. */
     static @Nullable Object second(@Nullable Object value) {
         return value instanceof Both both ? both.second() : value;
     }
@@ -38,7 +38,7 @@ record SharedReading(ColumnReading one, ScalarReading other) implements ColumnRe
         return new BothConverters(slot);
     }
 
-    /** Gives each value to two converters. Confined to one thread. */
+    /** Passes each value to two converters. Confined to one thread. */
     private final class BothConverters extends PrimitiveConverter {
 
         private final Slot slot;

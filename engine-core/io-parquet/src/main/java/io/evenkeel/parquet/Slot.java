@@ -2,7 +2,7 @@ package io.evenkeel.parquet;
 
 import org.jspecify.annotations.Nullable;
 
-/** Where a value that was read is put. */
+/** Receives a value that was read. */
 @FunctionalInterface
 interface Slot {
 

@@ -16,7 +16,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
 
-/** Collects the types of the columns that the decimals of a row class are read from, over all files. Confined to one thread. */
+/**
+ * Collects the types of the columns that the decimals of a row class are read from, over all files. Confined to one
+ * thread.
+ */
 final class StoredDecimals {
 
     private final Map<List<String>, DecimalType> types = new HashMap<>();

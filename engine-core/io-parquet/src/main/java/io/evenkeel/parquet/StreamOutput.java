@@ -5,7 +5,7 @@ import java.io.OutputStream;
 import org.apache.parquet.io.OutputFile;
 import org.apache.parquet.io.PositionOutputStream;
 
-/** A stream as Parquet writes it. It can be told to let nothing through any more. Confined to one thread. */
+/** Adapts an output stream for the Parquet library, and can be muted. Confined to one thread. */
 final class StreamOutput extends PositionOutputStream implements OutputFile {
 
     private final OutputStream target;
@@ -16,7 +16,7 @@ final class StreamOutput extends PositionOutputStream implements OutputFile {
         this.target = target;
     }
 
-    /** From now on what is written goes nowhere. */
+    /** Discards all later writes. */
     void mute() {
         isMute = true;
     }

@@ -7,13 +7,13 @@ import org.apache.parquet.io.ParquetDecodingException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a structure in Thrift's compact protocol, in which footers and the headers of pages are written, by the numbers
- * that they have in parquet.thrift. Immutable, but texts are good only as long as the bytes that it was read from.
+ * A struct in Thrift's compact protocol, which encodes footers and page headers. Fields are addressed by their ids in
+ * parquet.thrift. Immutable, but strings are valid only as long as the source bytes.
  *
  * <pre>
- * structure:  field ..., 0
- * field:      (step from the last number) * 16 + kind, the number itself if that step is 0, value
- * list:       count * 16 + kind, the count itself if that one is 15, value ...
+ * struct:  field ..., 0
+ * field:   (delta from the previous id) * 16 + type, the id itself if the delta is 0, value
+ * list:    size * 16 + type, the size itself if that nibble is 15, value ...
  * </pre>
  */
 final class ThriftStruct {
@@ -30,7 +30,7 @@ final class ThriftStruct {
     private static final int SET = 10;
     private static final int STRUCT = 12;
 
-    /** Fields with higher numbers are passed over. */
+    /** Fields with higher ids are skipped. */
     private static final int FIELDS = 16;
 
     private static final int MOST_DEPTH = 32;
@@ -85,7 +85,7 @@ final class ThriftStruct {
         return fields[field] != null;
     }
 
-    /** The number of the one field that a union has; 0 if it was passed over. */
+    /** Returns the id of the field that is set in a union, or 0 if it was skipped. */
     int choice() {
         int field = FIELDS - 1;
         while (field > 0 && !has(field)) {
@@ -98,7 +98,7 @@ final class ThriftStruct {
         return as(Long.class, fields[field]);
     }
 
-    /** A number of 32 bits that is not negative. */
+    /** Returns a non-negative 32-bit integer. */
     int count(int field) {
         long number = number(field);
         if (number < 0 || number > Integer.MAX_VALUE) {
@@ -119,7 +119,7 @@ final class ThriftStruct {
         return as(ThriftStruct.class, fields[field]);
     }
 
-    /** How many values a list has. */
+    /** Returns the size of a list. */
     int size(int field) {
         return as(List.class, fields[field]).size();
     }

@@ -22,7 +22,7 @@ import org.apache.parquet.schema.LogicalTypeAnnotation.TimestampLogicalTypeAnnot
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.jspecify.annotations.Nullable;
 
-/** Which columns can be read as dates and times. Stateless. */
+/** The conversions from columns to dates and times. Stateless. */
 final class TimeDecodings {
 
     private static final long JULIAN_DAY_OF_EPOCH = 2_440_588;
@@ -30,7 +30,7 @@ final class TimeDecodings {
 
     private TimeDecodings() {}
 
-    /** How a column is read as a class of {@code java.time}; empty if it can't be. */
+    /** Returns the decoding of a column as a {@code java.time} class, or empty if there is none. */
     static Optional<Decoding> of(Class<?> wanted, PrimitiveTypeName physical, @Nullable LogicalTypeAnnotation meaning) {
         if (wanted == LocalDate.class) {
             return meaning instanceof DateLogicalTypeAnnotation
@@ -80,8 +80,8 @@ final class TimeDecodings {
     }
 
     /**
-     * Whether they are times of a zone was never said: Spark and Hive write them in UTC, Impala as they are, so that a program
-     * may take them for either.
+     * Decodes INT96 as either an instant or a local time, because its time zone was never specified: Spark and Hive
+     * write UTC, and Impala writes local time.
      */
     private static Optional<Decoding> ofInt96(Class<?> wanted) {
         if (wanted == Instant.class) {
@@ -93,8 +93,8 @@ final class TimeDecodings {
     }
 
     /**
-     * Twelve bytes: nanoseconds of the day and the Julian day, both with the lowest byte first. Some writers have the day of
-     * another time zone, and nanoseconds below 0 or beyond its end.
+     * Decodes twelve bytes: the nanoseconds of the day and the Julian day, both little-endian. Some writers use the day
+     * of another time zone, with nanoseconds that are negative or exceed a day.
      */
     private static Instant instant(Binary bytes) {
         ByteBuffer buffer = bytes.toByteBuffer().order(ByteOrder.LITTLE_ENDIAN);

@@ -5,14 +5,16 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** Text as bytes and back, without replacing what has none. Stateless. */
+/** Strict UTF-8 encoding and decoding, which never substitutes replacement characters. Stateless. */
 final class Utf8 {
 
     private static final char REPLACEMENT = '\uFFFD';
 
     private Utf8() {}
 
-    /** @throws IllegalArgumentException if the bytes are no text */
+    /**
+     * @throws IllegalArgumentException if the bytes are not valid UTF-8
+     */
     static String decode(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         if (text.indexOf(REPLACEMENT) >= 0) {
@@ -25,7 +27,9 @@ final class Utf8 {
         return text;
     }
 
-    /** @throws IllegalArgumentException if a surrogate stands alone */
+    /**
+     * @throws IllegalArgumentException if the string has an unpaired surrogate
+     */
     static byte[] encode(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         for (int i = 0; i < text.length(); i++) {

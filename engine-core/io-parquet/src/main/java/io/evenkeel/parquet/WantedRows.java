@@ -16,12 +16,12 @@ import org.apache.parquet.internal.column.columnindex.ColumnIndex;
 import org.apache.parquet.internal.column.columnindex.OffsetIndex;
 import org.apache.parquet.schema.GroupType;
 
-/** Which rows of a row group may be wanted, by the statistics of the group and of its pages. Stateless. */
+/** Prunes row groups and pages by their statistics. Stateless. */
 final class WantedRows {
 
     private WantedRows() {}
 
-    /** Whether any may be. */
+    /** Returns whether a row group may contain matching rows. */
     static boolean hasAny(FileCondition condition, BlockMetaData group) {
         Map<String, ColumnChunkMetaData> chunks = chunks(condition.columns(), group);
         return Outcomes.canBeTrue(condition.condition(), name -> {
@@ -42,10 +42,10 @@ final class WantedRows {
     }
 
     /**
-     * The rows of the pages that may have wanted ones.
+     * Returns the row ranges of the pages that may contain matching rows.
      *
      * @param read the columns that are read
-     * @return empty if the whole group must be read, since the file does not say where rows stand in pages
+     * @return empty if the whole row group must be read because the file has no offset index
      */
     static Optional<RowRanges> of(OpenFile file, int group, FileCondition condition, GroupType read) {
         BlockMetaData block = file.rowGroups().get(group);
@@ -78,7 +78,7 @@ final class WantedRows {
         return Optional.of(rows.build());
     }
 
-    /** What is known of the values of each page, by its first row; the first one's is 0. */
+    /** Returns the value range of each page, keyed by its first row index, starting at 0. */
     private static NavigableMap<Long, Values> pagesOf(OpenFile file, ColumnChunkMetaData chunk) {
         NavigableMap<Long, Values> pages = new TreeMap<>();
         ColumnIndex index = file.columnIndex(chunk);

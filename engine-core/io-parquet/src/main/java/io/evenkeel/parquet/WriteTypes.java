@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The choices of column types for one output file, and the scales of the decimals written to it. Confined to one thread. */
+/**
+ * The choices of column types for one output file, and the scales of the decimals written to it. Confined to one
+ * thread.
+ */
 final class WriteTypes {
     private final boolean sparkCompatible;
     private final @Nullable Decimal declared;
