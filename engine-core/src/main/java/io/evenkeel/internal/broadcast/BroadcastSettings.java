@@ -20,11 +20,11 @@ public record BroadcastSettings(ByteSize blockSize, boolean compress, ByteSize m
                     "m",
                     new ByteSize(1024),
                     ByteSize.ofMib(512),
-                    "How long the pieces are, before compression, in which a broadcast value travels.")
+                    "Size, before compression, of the blocks in which a broadcast value is transferred.")
             .withAliases(Alias.of("spark.broadcast.blockSize").in("k"));
 
     public static final Setting<Boolean> COMPRESS = Setting.flag(
-                    "evenkeel.broadcast.compress", true, "Whether broadcast values are compressed (lz4).")
+                    "evenkeel.broadcast.compress", true, "Whether to compress broadcast values with LZ4.")
             .withAliases("spark.broadcast.compress");
 
     public static final Setting<ByteSize> MAX_SIZE = Setting.size(
@@ -33,7 +33,7 @@ public record BroadcastSettings(ByteSize blockSize, boolean compress, ByteSize m
             "m",
             new ByteSize(1024),
             ByteSize.ofMib(2047),
-            "The largest value that can be broadcast, as encoded; each executor holds it whole.");
+            "Maximum encoded size of a broadcast value. Each executor holds the entire value.");
 
     public static BroadcastSettings from(Configuration configuration) {
         return new BroadcastSettings(

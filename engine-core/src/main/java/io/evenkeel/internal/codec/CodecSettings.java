@@ -27,8 +27,8 @@ public record CodecSettings(
     public static final Setting<Serializer> SERIALIZER = Setting.of(
                     "evenkeel.serializer",
                     "kryo",
-                    "one of kryo, java, or a class of Spark's with either name",
-                    "What takes values that no built-in codec covers: kryo, or java for Java serialisation.",
+                    "one of kryo, java, or the name of Spark's class for either",
+                    "Serialiser for values that no built-in codec covers: kryo, or java for Java" + " serialisation.",
                     CodecSettings::serializer)
             .withAliases(Alias.of("spark.serializer")
                     .ignoring(
@@ -38,14 +38,14 @@ public record CodecSettings(
     public static final Setting<Boolean> KRYO_REGISTRATION_REQUIRED = Setting.flag(
                     "evenkeel.kryo.registrationRequired",
                     false,
-                    "Whether Kryo refuses classes that were not registered, instead of writing their names.")
+                    "Whether Kryo rejects unregistered classes instead of writing their names.")
             .withAliases("spark.kryo.registrationRequired");
 
     public static final Setting<String> KRYO_CLASSES_TO_REGISTER = Setting.text(
                     "evenkeel.kryo.classesToRegister",
                     "",
-                    "list of class names, with commas between them",
-                    "Classes that Kryo writes as a number instead of a name.")
+                    "class names separated by commas",
+                    "Classes to register with Kryo, which then writes an id instead of the class name.")
             .withAliases("spark.kryo.classesToRegister");
 
     /** Copies the list. */

@@ -12,14 +12,15 @@ import io.evenkeel.config.Configuration;
 public record ApplicationSettings(String name, JobMaster master, int defaultParallelism) {
 
     public static final Setting<String> NAME = Setting.text(
-                    "evenkeel.app.name", "evenkeel", "text", "Name of the program in reports and messages.")
+                    "evenkeel.app.name", "evenkeel", "text", "Name of the application in reports and messages.")
             .withAliases("spark.app.name");
 
     public static final Setting<JobMaster> MASTER = Setting.of(
                     "evenkeel.master",
                     "local[*]",
                     JobMaster.FORM,
-                    "Where the jobs of a program run. With local[N,F] or local[*,F] a task is tried F times.",
+                    "Where the program's jobs run. With local[N,F] or local[*,F] a task is attempted up to"
+                            + " F times.",
                     JobMaster::parse)
             .withAliases(Alias.of("spark.master")
                     .ignoring(
@@ -32,8 +33,8 @@ public record ApplicationSettings(String name, JobMaster master, int defaultPara
                     0,
                     0,
                     1 << 20,
-                    "How many partitions a shuffle makes when the call does not say it. 0: the largest count among its "
-                            + "inputs, at least twice the number of slots.")
+                    "Number of partitions of a shuffle for which the program sets none. 0 means the largest"
+                            + " partition count of its inputs, and at least twice the number of task slots.")
             .withAliases(
                     Alias.of("spark.default.parallelism"),
                     Alias.of("spark.sql.shuffle.partitions").givingWay());

@@ -64,7 +64,7 @@ public final class Setting<T> {
 
     /** A whole number between two bounds, both included. */
     public static Setting<Integer> integer(String key, int defaultValue, int min, int max, String description) {
-        String form = max == Integer.MAX_VALUE ? "whole number from " + min : "whole number from " + min + " to " + max;
+        String form = max == Integer.MAX_VALUE ? "integer from " + min : "integer from " + min + " to " + max;
         return new Setting<>(key, Integer.toString(defaultValue), form, description, text -> {
             int value = Integer.parseInt(text.strip());
             if (value < min || value > max) {
@@ -121,7 +121,7 @@ public final class Setting<T> {
     public static Setting<ByteSize> size(
             String key, ByteSize defaultValue, String unit, ByteSize min, ByteSize max, String description) {
         String upTo = max.bytes() == Long.MAX_VALUE ? "" : " to " + max;
-        String form = "size from " + min + upTo + "; without a unit in " + unit;
+        String form = "size from " + min + upTo + "; default unit " + unit;
         return new Setting<>(key, defaultValue.toString(), form, description, unit, List.of(), false, text -> {
             ByteSize value = ByteSize.parse(text, unit);
             if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
@@ -136,7 +136,7 @@ public final class Setting<T> {
         return new Setting<>(
                 key,
                 Durations.format(defaultValue),
-                "time such as 100ms, 5s, 2min, 1h; without a unit in seconds",
+                "duration such as 100ms, 5s, 2min, 1h; default unit s",
                 description,
                 "s",
                 List.of(),

@@ -21,7 +21,7 @@ public final class SparkOnly {
 
     /** An advice, and below it the names that it is for, without {@code spark.}. The longest that fits a name counts. */
     private static final String TABLE = """
-        jobs run on this machine: there is no cluster to ask
+        jobs run on this machine, without a cluster manager
           acls* admin* akka* authenticate* barrier* blacklist* block* core.* dead* decommission* deploy* driver.bind*
           driver.blockManager* driver.host driver.port driver.supervise dynamicAllocation* excludeOnFailure* file* home
           kerberos* kubernetes* locality* master.* mesos* modify* network* port.* resources* rpc* scheduler* security*
@@ -30,13 +30,13 @@ public final class SparkOnly {
         tasks run in the driver's JVM unless the master is local-cluster: use evenkeel.driver.memory, evenkeel.driver.extraJavaOptions and evenkeel.jars
           driver.default* driver.extra* driver.memory* driver.userClassPathFirst executor* python* pyspark* r.*
           sparkr* files.userClassPathFirst
-        use local[N] with N as many tasks as are to run at a time
+        use local[N], where N is the number of concurrent tasks
           driver.cores driver.resource* executor.resource* task.cpus task.resource*
-        Maven's settings.xml says where packages are fetched from and kept
+        Maven's settings.xml determines where packages are downloaded from and cached
           jars.*
-        archives are not unpacked: unpack them before, and give the program their path
+        archives are not extracted: extract them first, and pass their path to the program
           archives*
-        pages are for browsers of this machine: see evenkeel.ui.enabled, and 'evenkeel history' for event logs
+        the web UI is local to this machine: see evenkeel.ui.enabled, and 'evenkeel history' for event logs
           api* app* driver.log* eventLog* extraListeners* history* log* metrics* plugins* taskMetrics* ui*
         the rows are the same, but files are laid out by the options of their writer, such as compression(…)
           sql.parquet.compression.codec sql.parquet.writeLegacyFormat sql.parquet.datetimeRebaseModeInWrite
@@ -45,32 +45,32 @@ public final class SparkOnly {
         the row class declares the types, and the columns of all files are merged
           sql.parquet.mergeSchema sql.parquet.inferTimestampNTZ.enabled sql.sources.partitionColumnTypeInference.enabled
           sql.timestampType
-        a directory that exists is replaced only by a writer that was told overwrite(true)
+        an existing directory is replaced only by a writer with overwrite(true)
           hadoop.validateOutputSpecs
-        files are read and written without Hadoop: docs/files.md tells how
+        files are read and written without Hadoop: see docs/files.md
           files.* hive*
-        the module evenkeel-io-hadoop takes what is for file systems: docs/stores.md tells how
+        the module evenkeel-io-hadoop uses only the file system settings: see docs/stores.md
           hadoop.mapred* hadoop.yarn* hadoop.hive* hadoop.javax* hadoop.parquet*
           hadoop.textinputformat* hadoop.fs.default*
-        there is no SQL: what a dataset does is said by calls
+        there is no SQL: use the operations of Dataset
           sql* connect*
-        plans are adapted by rules of their own: see evenkeel.adaptive.*
+        adaptive execution has its own settings: see evenkeel.adaptive.*
           sql.adaptive*
-        datasets are finite: there are no streams
+        datasets are bounded: there is no streaming
           streaming* sql.streaming*
-        buffers grow with the values
+        buffers grow as needed
           kryoserializer*
-        Kryo is set up by the engine: name classes in evenkeel.kryo.classesToRegister
+        the engine configures Kryo: register classes with evenkeel.kryo.classesToRegister
           kryo* serializer*
-        a task runs long by evenkeel.speculation.multiplier and evenkeel.speculation.quantile alone
+        only evenkeel.speculation.multiplier and evenkeel.speculation.quantile define a straggler
           speculation*
-        shuffles have settings of their own: see evenkeel.shuffle.* and evenkeel.spill.*
+        shuffles have their own settings: see evenkeel.shuffle.* and evenkeel.spill.*
           shuffle* reducer* maxRemoteBlockSizeFetchToMem io.compression* unsafe*
-        files are encrypted by AES with a key of 256 bits where evenkeel.io.encryption.enabled is set
+        files are encrypted with AES-256 if evenkeel.io.encryption.enabled is set
           io.encryption* io.crypto*
         memory is divided by evenkeel.memory.fraction and evenkeel.memory.storageFraction
           memory* storage* buffer* diskStore*
-        the engine does this by itself
+        the engine manages this automatically
           broadcast* cleaner* checkpoint* rdd* hadoopRDD* task* shutdown* cache* default.*
         """;
 

@@ -12,8 +12,8 @@ public final class CsvSettings {
             "b",
             ByteSize.ofKib(1),
             ByteSize.ofMib(1024),
-            "The longest row of CSV that is read, and an eighth of the heap at most; a longer one fails the job. It is most "
-                    + "often a quote that nothing closes.");
+            "Maximum length of a CSV row, also limited to an eighth of the heap. A longer row fails"
+                    + " the job; the usual cause is an unclosed quote.");
 
     private CsvSettings() {}
 }

@@ -16,9 +16,9 @@ public final class ConsoleSettings {
     public static final Setting<Level> CONSOLE = Setting.choice(
             "evenkeel.console",
             Level.NONE,
-            "What is told on standard error: nothing, a summary at the end of the session, also a "
-                    + "line now and then while jobs run, or a line that is written over and over, which needs a"
-                    + " terminal. The launcher sets it by where standard error goes.");
+            "Progress output on standard error: none, a summary when the session ends, periodic"
+                    + " lines in addition, or a progress bar, which needs a terminal. The launcher sets it"
+                    + " depending on whether standard error is a terminal.");
 
     private ConsoleSettings() {}
 }

@@ -15,8 +15,8 @@ public final class OutputSettings {
     public static final Setting<PartitionOverwriteMode> PARTITION_OVERWRITE_MODE = Setting.choice(
                     "evenkeel.output.partitionOverwriteMode",
                     PartitionOverwriteMode.STATIC,
-                    "What an overwrite with partitionBy replaces: static replaces the whole directory, dynamic only the"
-                            + " partitions that the job has rows for.")
+                    "Scope of an overwrite with partitionBy: static replaces the whole directory, dynamic"
+                            + " only the partitions for which the job has rows.")
             .withAliases(Alias.of("spark.sql.sources.partitionOverwriteMode"));
 
     private OutputSettings() {}

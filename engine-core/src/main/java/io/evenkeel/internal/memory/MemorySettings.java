@@ -35,8 +35,8 @@ public record MemorySettings(
                     0.6,
                     0.01,
                     0.95,
-                    "Share of the heap, less a reserve of 300 MB (two thirds of a heap under 450 MB), that storage and "
-                            + "execution have together.")
+                    "Fraction of the heap for storage and execution memory together, after a reserve of 300"
+                            + " MB (two thirds of a heap under 450 MB).")
             .withAliases("spark.memory.fraction");
 
     public static final Setting<Double> STORAGE_FRACTION = Setting.fraction(
@@ -44,14 +44,15 @@ public record MemorySettings(
                     0.5,
                     0,
                     1,
-                    "Share of storage and execution memory that execution can't take away from stored blocks.")
+                    "Fraction of the storage and execution memory in which cached blocks are safe from"
+                            + " eviction by tasks.")
             .withAliases("spark.memory.storageFraction");
 
     public static final Setting<Boolean> USE_LEGACY_MODE = Setting.flag(
                     "evenkeel.memory.useLegacyMode",
                     false,
-                    "Divide the heap by fixed shares, evenkeel.storage.memoryFraction and "
-                            + "evenkeel.shuffle.memoryFraction. Setting one of these two also does it.")
+                    "Whether to divide the heap into the fixed shares evenkeel.storage.memoryFraction and"
+                            + " evenkeel.shuffle.memoryFraction. Setting either of them also selects this mode.")
             .withAliases("spark.memory.useLegacyMode");
 
     public static final Setting<Double> STORAGE_MEMORY_FRACTION = Setting.fraction(
@@ -59,7 +60,7 @@ public record MemorySettings(
                     0.6,
                     0,
                     1,
-                    "Fixed shares: share of the heap for storage, of which nine tenths are used.")
+                    "Legacy mode: fraction of the heap for storage, of which 90 % is used.")
             .withAliases("spark.storage.memoryFraction");
 
     public static final Setting<Double> SHUFFLE_MEMORY_FRACTION = Setting.fraction(
@@ -67,14 +68,15 @@ public record MemorySettings(
                     0.2,
                     0.01,
                     1,
-                    "Fixed shares: share of the heap for shuffles and aggregation, of which eight tenths are used.")
+                    "Legacy mode: fraction of the heap for shuffles and aggregation, of which 80 % is used.")
             .withAliases("spark.shuffle.memoryFraction");
 
     public static final Setting<Boolean> OFF_HEAP_ENABLED = Setting.flag(
                     "evenkeel.memory.offHeap.enabled",
                     false,
-                    "Use memory outside the heap, for datasets that are persisted OFF_HEAP, and for the encoded records of"
-                            + " sorts, groups, joins and aggregations; evenkeel.memory.offHeap.size says how much.")
+                    "Whether to use off-heap memory for datasets cached with OFF_HEAP, and for the encoded"
+                            + " records of sorts, groups, joins and aggregations. Set the amount with"
+                            + " evenkeel.memory.offHeap.size.")
             .withAliases(
                     Alias.of("spark.memory.offHeap.enabled"),
                     Alias.of("spark.unsafe.offHeap").givingWay());
@@ -85,16 +87,16 @@ public record MemorySettings(
                     "b",
                     new ByteSize(0),
                     new ByteSize(Long.MAX_VALUE),
-                    "How much memory outside the heap may be used, for each executor, where"
-                            + " evenkeel.memory.offHeap.enabled is true. Divided as the heap is, by"
-                            + " evenkeel.memory.storageFraction. It comes on top of the heap.")
+                    "Off-heap memory of each executor if evenkeel.memory.offHeap.enabled is true. It is"
+                            + " additional to the heap, and is divided like the heap by"
+                            + " evenkeel.memory.storageFraction.")
             .withAliases("spark.memory.offHeap.size");
 
     public static final Setting<Boolean> FAIL_ON_LEAK = Setting.flag(
             "evenkeel.memory.failOnLeak",
             false,
-            "Whether a task fails that ends with memory still held; otherwise a warning names who holds it. For tests of"
-                    + " the engine.");
+            "For tests of the engine: whether a task fails if it ends without releasing its memory."
+                    + " Otherwise a warning names the memory consumer.");
 
     /** Refuses fixed shares that together are more than the heap. */
     public MemorySettings {

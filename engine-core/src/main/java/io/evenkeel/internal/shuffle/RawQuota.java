@@ -31,8 +31,8 @@ public final class RawQuota {
     public static final Setting<Compress> COMPRESS = Setting.choice(
                     "evenkeel.shuffle.compress",
                     Compress.AUTO,
-                    "Whether chunks of shuffle files are compressed: auto leaves them as they are until the files of the "
-                            + "executor's shuffles hold shuffle.compress.above, and compresses what comes then.")
+                    "Whether to compress shuffle files. With auto, an executor starts to compress once its"
+                            + " shuffle files reach evenkeel.shuffle.compress.above.")
             .withAliases("spark.shuffle.compress");
 
     public static final Setting<Double> ABOVE = Setting.fraction(
@@ -40,8 +40,9 @@ public final class RawQuota {
             0.1,
             0,
             1,
-            "How much shuffle files hold, as a fraction of the machine's memory, before shuffle.compress=auto compresses: "
-                    + "Linux begins to write files to disk at a tenth.");
+            "Size of an executor's shuffle files, as a fraction of the machine's memory, at which"
+                    + " evenkeel.shuffle.compress=auto starts to compress. Linux starts to flush the page"
+                    + " cache to disk at a tenth.");
 
     private final int writers;
 

@@ -52,8 +52,8 @@ public record ShuffleSettings(
     public static final Setting<Manager> MANAGER = Setting.choice(
                     "evenkeel.shuffle.manager",
                     Manager.AUTO,
-                    "Which shuffle writers may be chosen: auto takes the best by rule, sort (or tungsten-sort, which is the same) "
-                            + "the bypass or sort writer, hash one file per reducer.")
+                    "Selects the shuffle writers: auto chooses the best one for each shuffle, sort (alias"
+                            + " tungsten-sort) uses the bypass or sort writer, and hash writes one file per reducer.")
             .withAliases(Alias.of("spark.shuffle.manager")
                     .meaning("org\\.apache\\.spark\\.shuffle\\.(sort|hash)\\.\\w+ShuffleManager", "$1")
                     .ignoring(".+\\..+", "shuffles are written by the engine itself"));
@@ -63,8 +63,8 @@ public record ShuffleSettings(
                     200,
                     0,
                     1 << 24,
-                    "Up to this many reducers the bypass writer is taken, which needs no sort. "
-                            + "Where it is not set and shuffle.manager is auto, it is 2000.")
+                    "Maximum number of reducers for which the bypass writer, which does not sort, is used."
+                            + " If it is not set and evenkeel.shuffle.manager is auto, it is 2000.")
             .withAliases("spark.shuffle.sort.bypassMergeThreshold");
 
     /** Up to so many reducers the bypass writer is the fastest, also where it spills, as ShuffleTable in perf shows. */
@@ -76,7 +76,7 @@ public record ShuffleSettings(
                     "k",
                     ByteSize.ofKib(1),
                     ByteSize.ofMib(64),
-                    "Write buffer of one open shuffle or spill file.")
+                    "Size of the write buffer of each open shuffle or spill file.")
             .withAliases(
                     Alias.of("spark.shuffle.file.buffer"),
                     Alias.of("spark.shuffle.file.buffer.kb").givingWay());
@@ -84,7 +84,7 @@ public record ShuffleSettings(
     public static final Setting<Compression> COMPRESSION = Setting.choice(
                     "evenkeel.shuffle.compression",
                     Compression.LZ4,
-                    "How chunks of shuffle files are compressed when they are; a chunk that does not shrink is kept raw.")
+                    "Compression codec of shuffle files. A chunk that does not shrink is stored" + " uncompressed.")
             .withAliases(Alias.of("spark.io.compression.codec")
                     .meaning("org\\.apache\\.spark\\.io\\.(LZ4|ZStd)CompressionCodec", "$1")
                     .ignoring("(.+\\.)?(lzf|snappy)(CompressionCodec)?", "chunks are compressed by lz4 or zstd"));
@@ -95,8 +95,8 @@ public record ShuffleSettings(
             "k",
             new ByteSize(64),
             ByteSize.ofMib(64),
-            "How many bytes of records a chunk takes before it is compressed, checked and written; a larger record gets "
-                    + "a chunk of its own.");
+            "Uncompressed size of a shuffle chunk, the unit that is compressed, checksummed and"
+                    + " written. A larger record gets its own chunk.");
 
     public static final Setting<ByteSize> MAX_SIZE_IN_FLIGHT = Setting.size(
                     "evenkeel.reducer.maxSizeInFlight",
@@ -104,28 +104,29 @@ public record ShuffleSettings(
                     "m",
                     ByteSize.ofKib(1),
                     new ByteSize(Long.MAX_VALUE),
-                    "How much one reduce task fetches at a time from executors in other processes. Within one process "
-                            + "blocks are read from their files, one chunk at a time.")
+                    "Maximum bytes that one reduce task fetches at a time from executors in other"
+                            + " processes. Within a process, blocks are read from their files one chunk at a time.")
             .withAliases(
                     Alias.of("spark.reducer.maxSizeInFlight"),
                     Alias.of("spark.reducer.maxMbInFlight").givingWay())
             .withoutEffectInLocalMode();
 
     public static final Setting<Integer> MAX_RETRIES = Setting.integer(
-                    "evenkeel.shuffle.io.maxRetries", 3, 0, 1000, "How often a fetch is tried again before it fails.")
+                    "evenkeel.shuffle.io.maxRetries", 3, 0, 1000, "Number of times a failed shuffle fetch is retried.")
             .withAliases("spark.shuffle.io.maxRetries");
 
     public static final Setting<Duration> RETRY_WAIT = Setting.duration(
                     "evenkeel.shuffle.io.retryWait",
                     Duration.ofSeconds(5),
-                    "How long to wait before a failed fetch is tried again, the first time excepted. Data that turns out damaged "
-                            + "or gone is not waited for.")
+                    "Wait before each retry of a shuffle fetch except the first. There is no wait if the"
+                            + " data is corrupt or missing.")
             .withAliases("spark.shuffle.io.retryWait");
 
     public static final Setting<Boolean> CONSOLIDATE_FILES = Setting.flag(
                     "evenkeel.shuffle.consolidateFiles",
                     false,
-                    "Whether the hash writer reuses a group of files per core slot; the other writers need no such groups.")
+                    "Whether the hash writer reuses one group of files per task slot. The other writers do"
+                            + " not need this.")
             .withAliases("spark.shuffle.consolidateFiles");
 
     public static ShuffleSettings from(Configuration configuration) {

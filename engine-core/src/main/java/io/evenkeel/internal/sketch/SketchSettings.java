@@ -17,23 +17,24 @@ public record SketchSettings(int keys, long minRecords, double minShare) {
             256,
             0,
             1 << 16,
-            "How finely each map task looks for keys with many records: those with more than one in so many are found. "
-                    + "It takes about 150 bytes for each; 0 looks for none.");
+            "Number of keys in each map task's sketch of frequent keys. A sketch of N keys finds"
+                    + " those with more than 1/N of the records, and takes about 150 bytes per key. 0 disables"
+                    + " hot key detection.");
 
     public static final Setting<Integer> MIN_RECORDS = Setting.integer(
             "evenkeel.skew.hotKey.minRecords",
             10_000,
             0,
             Integer.MAX_VALUE,
-            "In shuffles with fewer records hot keys are not reported.");
+            "Minimum number of records of a shuffle for which hot keys are reported.");
 
     public static final Setting<Double> MIN_SHARE = Setting.fraction(
             "evenkeel.skew.hotKey.minShare",
             0.01,
             0,
             1,
-            "Keys with a smaller share of a shuffle's records are not reported as hot; nor are those that don't at least "
-                    + "double the work of their reducer.");
+            "Minimum share of a shuffle's records for a key to be reported as hot. The key must"
+                    + " also at least double the work of its reducer.");
 
     public static SketchSettings from(Configuration configuration) {
         return new SketchSettings(

@@ -21,7 +21,7 @@ public record SortSettings(int mergeFactor, ByteSize pageSize, ByteSize blockSiz
             64,
             2,
             10_000,
-            "How many spill files are merged at a time; when there are more, they are merged in several passes.");
+            "Maximum number of spill files that are merged at once. More files are merged in" + " several passes.");
 
     public static final Setting<ByteSize> PAGE_SIZE = Setting.size(
                     "evenkeel.sort.pageSize",
@@ -29,8 +29,8 @@ public record SortSettings(int mergeFactor, ByteSize pageSize, ByteSize blockSiz
                     "m",
                     new ByteSize(64),
                     ByteSize.ofMib(512),
-                    "The largest page of records in memory. The first pages of a structure are smaller; a larger record "
-                            + "has a page of its own.")
+                    "Maximum size of a memory page of records. The first pages of a buffer are smaller, and"
+                            + " a larger record gets its own page.")
             .withAliases(Alias.of("spark.buffer.pageSize").in("b"));
 
     public static final Setting<ByteSize> BLOCK_SIZE = Setting.size(
@@ -39,11 +39,11 @@ public record SortSettings(int mergeFactor, ByteSize pageSize, ByteSize blockSiz
             "k",
             new ByteSize(64),
             ByteSize.ofMib(64),
-            "How many bytes of a spill file are compressed, checked and read at a time; merging needs this much memory "
-                    + "for each file.");
+            "Size of a block of a spill file, the unit that is compressed, checksummed and read. A"
+                    + " merge needs this much memory per file.");
 
     public static final Setting<Boolean> COMPRESS = Setting.flag(
-                    "evenkeel.spill.compress", true, "Whether spill files are compressed (lz4).")
+                    "evenkeel.spill.compress", true, "Whether to compress spill files with LZ4.")
             .withAliases("spark.shuffle.spill.compress");
 
     public static final Setting<Integer> BATCH_SIZE = Setting.integer(
@@ -51,9 +51,9 @@ public record SortSettings(int mergeFactor, ByteSize pageSize, ByteSize blockSiz
                     10_000,
                     1,
                     1 << 20,
-                    "Records are spilled in batches of so many: behind each, and earlier when it is full, the block or chunk "
-                            + "that they are in is compressed, given its checksum and written, and what encoding a large "
-                            + "record took is let go.")
+                    "Number of records per spill batch. After each batch, or earlier if it is full, the"
+                            + " current block or chunk is compressed, checksummed and written, and the memory used to"
+                            + " encode large records is released.")
             .withAliases("spark.shuffle.spill.batchSize");
 
     public static SortSettings from(Configuration configuration) {

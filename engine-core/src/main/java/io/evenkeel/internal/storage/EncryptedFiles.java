@@ -24,8 +24,8 @@ public final class EncryptedFiles implements BlockFiles {
     public static final Setting<Boolean> ENABLED = Setting.flag(
                     "evenkeel.io.encryption.enabled",
                     false,
-                    "Whether shuffle, spill and cached data on disk is encrypted, by AES with a key of 256 bits that"
-                            + " ends with the session. Reading and writing it takes more processor time.")
+                    "Whether to encrypt shuffle, spill and cache files with AES-256. The key is discarded"
+                            + " when the session ends. Encryption costs CPU time.")
             .withAliases("spark.io.encryption.enabled");
 
     private static final int KEY_BYTES = 32;

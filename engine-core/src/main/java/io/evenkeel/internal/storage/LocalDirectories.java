@@ -29,8 +29,8 @@ public final class LocalDirectories implements AutoCloseable {
                     "evenkeel.local.dirs",
                     "",
                     "comma-separated list of directories",
-                    "Directories for shuffle, spill and cached data, best one for each disk. They must exist. Without a "
-                            + "value it is the directory for temporary files (java.io.tmpdir).")
+                    "Directories for shuffle, spill and cache files, ideally one per disk. They must exist."
+                            + " The default is the temporary directory (java.io.tmpdir).")
             .withAliases("spark.local.dir");
 
     private static final int SUBDIRECTORIES = 64;

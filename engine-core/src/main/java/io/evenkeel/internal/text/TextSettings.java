@@ -25,9 +25,9 @@ public record TextSettings(
     public static final Setting<Malformed> MALFORMED = Setting.choice(
             "evenkeel.text.malformed",
             Malformed.REPLACE,
-            "What happens to bytes that are no text in the charset: replace makes them U+FFFD and counts the line, keep "
-                    + "carries them through to the text output unchanged, refuse fails the job, as reading CSV and JSON does "
-                    + "unless this is set.");
+            "Handling of bytes that are invalid in the charset: replace substitutes U+FFFD and"
+                    + " counts the line, keep passes them through to text output unchanged, and refuse fails"
+                    + " the job. If this is not set, the CSV and JSON readers fail.");
 
     public static final Setting<ByteSize> MAX_LINE_LENGTH = Setting.size(
             "evenkeel.text.maxLineLength",
@@ -35,7 +35,7 @@ public record TextSettings(
             "b",
             ByteSize.ofKib(1),
             ByteSize.ofMib(1024),
-            "The longest line that is read, and an eighth of the heap at most; a longer one fails the job.");
+            "Maximum length of a line, also limited to an eighth of the heap. A longer line fails" + " the job.");
 
     public static final Setting<ByteSize> MIN_SPLIT_SIZE = Setting.size(
                     "evenkeel.text.minSplitSize",
@@ -43,7 +43,7 @@ public record TextSettings(
                     "b",
                     new ByteSize(1),
                     new ByteSize(1L << 50),
-                    "Text input is not cut into pieces smaller than this, however many partitions are wanted.")
+                    "Minimum size of a split of text input, however many partitions are requested.")
             .withAliases(Alias.of("spark.hadoop.mapreduce.input.fileinputformat.split.minsize")
                     .meaning("0", "1"));
 
@@ -53,7 +53,8 @@ public record TextSettings(
                     "b",
                     new ByteSize(1),
                     new ByteSize(1L << 50),
-                    "How much text input one partition reads at most; packed files are cut where their format allows it.")
+                    "Maximum size of the text input of one partition. Compressed files are split only if"
+                            + " their format allows it.")
             .withAliases(
                     Alias.of("spark.sql.files.maxPartitionBytes"),
                     Alias.of("spark.files.maxPartitionBytes").givingWay());

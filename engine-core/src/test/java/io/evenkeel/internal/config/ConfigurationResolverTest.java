@@ -106,7 +106,7 @@ final class ConfigurationResolverTest {
     void aWrongValueIsRefusedWithOriginAndForm() {
         refused(layer("--conf", "spark.shuffle.io.maxRetries", "many"))
                 .withMessageContaining("spark.shuffle.io.maxRetries=many (--conf)")
-                .withMessageContaining("whole number from 0 to 1000");
+                .withMessageContaining("integer from 0 to 1000");
     }
 
     private org.assertj.core.api.ThrowableAssertAlternative<EngineException> refused(ConfigurationLayer layer) {

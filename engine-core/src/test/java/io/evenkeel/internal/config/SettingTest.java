@@ -27,7 +27,7 @@ final class SettingTest {
     @ParameterizedTest
     @ValueSource(strings = {"0", "-1", "61", "2147483648", "-9223372036854775808", "1.5", "", " ", "three", "0x3"})
     void wholeNumbersOutsideTheirBoundsAreRefused(String text) {
-        refused(COUNT, text, "whole number from 1 to 60");
+        refused(COUNT, text, "integer from 1 to 60");
     }
 
     @Test
@@ -45,7 +45,7 @@ final class SettingTest {
     @ParameterizedTest
     @ValueSource(strings = {"0", "-1", "1023b", "9223372036854775807k", "99999999999999999999", "4x", "", "1.5g"})
     void sizesOutsideTheirBoundsAreRefused(String text) {
-        refused(SIZE, text, "size from 1k; without a unit in m");
+        refused(SIZE, text, "size from 1k; default unit m");
     }
 
     @Test
@@ -60,7 +60,7 @@ final class SettingTest {
     @ParameterizedTest
     @ValueSource(strings = {"-1s", "5 weeks", "", "9223372036854775807d", "99999999999999999999s"})
     void timesThatCantBeAreRefused(String text) {
-        refused(WAIT, text, "time such as 100ms");
+        refused(WAIT, text, "duration such as 100ms");
     }
 
     @Test

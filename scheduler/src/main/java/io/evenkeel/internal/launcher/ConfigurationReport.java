@@ -87,7 +87,7 @@ final class ConfigurationReport {
                     + setting.aliases().stream()
                             .map(alias -> alias.unit().isEmpty()
                                     ? alias.name()
-                                    : alias.name() + " (without a unit in " + alias.unit() + ")")
+                                    : alias.name() + " (default unit " + alias.unit() + ")")
                             .collect(Collectors.joining(", ")));
         }
     }

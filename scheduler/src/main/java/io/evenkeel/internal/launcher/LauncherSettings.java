@@ -23,65 +23,66 @@ public record LauncherSettings(ByteSize driverMemory, String driverJavaOptions, 
                     "m",
                     MIN_MEMORY,
                     MAX_MEMORY,
-                    "Heap of the JVM that the program runs in. Read before Java starts: it can't be set in code.")
+                    "Heap size of the driver's JVM. It is read before Java starts and cannot be set in" + " code.")
             .withAliases("spark.driver.memory");
 
     public static final Setting<String> DRIVER_JAVA_OPTIONS = Setting.text(
                     "evenkeel.driver.extraJavaOptions",
                     "",
-                    "options separated by white space; quotes are not understood",
-                    "Further options of the JVM that the program runs in. Read before Java starts: they can't be set"
-                            + " in code.")
+                    "options separated by white space; quotes are not supported",
+                    "Additional options for the driver's JVM. They are read before Java starts and cannot"
+                            + " be set in code.")
             .withAliases("spark.driver.extraJavaOptions");
 
     public static final Setting<String> JARS = Setting.text(
                     "evenkeel.jars",
                     "",
                     "paths separated by commas; the last part of a path may be a glob",
-                    "Jars that join the class path of an application jar.")
+                    "Jars to add to the application's class path.")
             .withAliases("spark.jars");
 
     public static final Setting<String> PACKAGES = Setting.text(
                     "evenkeel.jars.packages",
                     "",
                     "group:artifact:version, separated by commas",
-                    "Libraries that join the class path of an application jar, with all that they need. They come from"
-                            + " the Maven repositories of this machine's settings.xml and from Maven Central.")
+                    "Maven artifacts to add to the application's class path, with their dependencies. They"
+                            + " are resolved from the repositories in this machine's settings.xml and from Maven"
+                            + " Central.")
             .withAliases("spark.jars.packages");
 
     public static final Setting<String> EXCLUDED_PACKAGES = Setting.text(
                     "evenkeel.jars.excludes",
                     "",
                     "group:artifact, separated by commas; * for any",
-                    "What is left out of the libraries that packages need.")
+                    "Dependencies to exclude when packages are resolved.")
             .withAliases("spark.jars.excludes");
 
     public static final Setting<String> REPOSITORIES = Setting.text(
                     "evenkeel.jars.repositories",
                     "",
-                    "addresses separated by commas",
-                    "Maven repositories that packages are looked for in after all others.")
+                    "URLs separated by commas",
+                    "Additional Maven repositories, which are searched for packages last.")
             .withAliases("spark.jars.repositories");
 
     public static final Setting<String> FILES = Setting.text(
                     "evenkeel.files",
                     "",
                     "PATH or PATH#NAME, separated by commas",
-                    "Files that an application jar reads as resources, by their names.")
+                    "Files that the application can read by name as class path resources.")
             .withAliases("spark.files");
 
     public static final Setting<String> CLASS_PATH = Setting.text(
                     "evenkeel.driver.extraClassPath",
                     "",
                     "jars and directories separated by colons; dir/* for all jars of one",
-                    "Classes that count before those of an application jar.")
+                    "Class path entries that take precedence over the application jar.")
             .withAliases("spark.driver.extraClassPath");
 
     public static final Setting<String> LIBRARY_PATH = Setting.text(
                     "evenkeel.driver.extraLibraryPath",
                     "",
                     "directories separated by colons",
-                    "Where an application jar finds its native libraries.")
+                    "Directories that are searched for the application's native libraries.")
             .withAliases("spark.driver.extraLibraryPath");
 
     public static final Setting<String> DEPLOY_MODE = Setting.of(
@@ -102,7 +103,7 @@ public record LauncherSettings(ByteSize driverMemory, String driverJavaOptions, 
                             + " engine's jars are taken from there instead of from the submitting machine.")
             .withoutEffectInLocalMode();
     public static final Setting<Integer> EXECUTOR_INSTANCES = Setting.integer(
-                    "evenkeel.executor.instances", 1, 1, 100_000, "How many executors a program asks for.")
+                    "evenkeel.executor.instances", 1, 1, 100_000, "Number of executors that the application requests.")
             .withAliases("spark.executor.instances")
             .withoutEffectInLocalMode();
 
@@ -112,7 +113,8 @@ public record LauncherSettings(ByteSize driverMemory, String driverJavaOptions, 
                     "m",
                     MIN_MEMORY,
                     MAX_MEMORY,
-                    "Heap of one executor. In local[N] tasks run in the driver: set evenkeel.driver.memory.")
+                    "Heap size of each executor. In local[N] tasks run in the driver, so set"
+                            + " evenkeel.driver.memory instead.")
             .withAliases("spark.executor.memory")
             .withoutEffectInLocalMode();
 
@@ -121,15 +123,16 @@ public record LauncherSettings(ByteSize driverMemory, String driverJavaOptions, 
                     1,
                     1,
                     1024,
-                    "How many tasks one executor runs at a time. In local[N] this is N.")
+                    "Number of tasks that each executor runs concurrently. In local[N] this is N.")
             .withAliases("spark.executor.cores")
             .withoutEffectInLocalMode();
 
     public static final Setting<String> EXECUTOR_JAVA_OPTIONS = Setting.of(
                     "evenkeel.executor.extraJavaOptions",
                     "",
-                    "options separated by white space; quotes are not understood",
-                    "Further options of the JVMs of executors. Their heap is evenkeel.executor.memory.",
+                    "options separated by white space; quotes are not supported",
+                    "Additional options for the executors' JVMs. Set their heap size with"
+                            + " evenkeel.executor.memory.",
                     LauncherSettings::withoutHeap)
             .withAliases("spark.executor.extraJavaOptions")
             .withoutEffectInLocalMode();
@@ -139,7 +142,7 @@ public record LauncherSettings(ByteSize driverMemory, String driverJavaOptions, 
                     1,
                     1,
                     1 << 20,
-                    "How many cores all executors have together. In local[N] this is N.")
+                    "Total number of cores of all executors. In local[N] this is N.")
             .withAliases("spark.cores.max")
             .withoutEffectInLocalMode();
 

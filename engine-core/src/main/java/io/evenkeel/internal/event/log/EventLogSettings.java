@@ -33,15 +33,15 @@ public record EventLogSettings(
     public static final Setting<Boolean> ENABLED = Setting.flag(
                     "evenkeel.eventLog.enabled",
                     false,
-                    "Whether what happens is written to an event log, which 'evenkeel diagnose' and the History Server of "
-                            + "Apache Spark read.")
+                    "Whether to write an event log, which 'evenkeel diagnose' and Spark's History Server"
+                            + " can read.")
             .withAliases("spark.eventLog.enabled");
 
     public static final Setting<Path> DIRECTORY = Setting.of(
                     "evenkeel.eventLog.dir",
                     "evenkeel-events",
                     "path, or URI that begins with file:",
-                    "Directory of event logs; made if it is missing.",
+                    "Directory for event logs. It is created if it does not exist.",
                     EventLogSettings::path)
             .withAliases(Alias.of("spark.eventLog.dir")
                     .ignoring(
@@ -49,14 +49,14 @@ public record EventLogSettings(
                             "event logs are files of this machine: set evenkeel.eventLog.dir"));
 
     public static final Setting<Boolean> COMPRESS = Setting.flag(
-                    "evenkeel.eventLog.compress", true, "Whether event logs are compressed.")
+                    "evenkeel.eventLog.compress", true, "Whether to compress event logs.")
             .withAliases("spark.eventLog.compress");
 
     public static final Setting<LogCompression> CODEC = Setting.choice(
                     "evenkeel.eventLog.compression.codec",
                     LogCompression.ZSTD,
-                    "How event logs are compressed if they are. Where it is not set and the JVM would warn of native code, it "
-                            + "is lz4.")
+                    "Compression codec of event logs. If it is not set and the JVM would warn about native"
+                            + " code, lz4 is used.")
             .withAliases(Alias.of("spark.eventLog.compression.codec")
                     .meaning("org\\.apache\\.spark\\.io\\.(LZ4|ZStd)CompressionCodec", "$1")
                     .ignoring("(.+\\.)?(lzf|snappy)(CompressionCodec)?", "event logs are compressed by lz4 or zstd"));
@@ -64,7 +64,7 @@ public record EventLogSettings(
     public static final Setting<Boolean> ROLLING = Setting.flag(
                     "evenkeel.eventLog.rolling.enabled",
                     false,
-                    "Whether an event log is a directory of files of limited size, and not one file.")
+                    "Whether to write an event log as a directory of files of limited size instead of one" + " file.")
             .withAliases("spark.eventLog.rolling.enabled");
 
     public static final Setting<ByteSize> MAX_FILE_SIZE = Setting.size(
@@ -73,28 +73,30 @@ public record EventLogSettings(
                     "b",
                     ByteSize.ofKib(1),
                     new ByteSize(Long.MAX_VALUE),
-                    "How large a file of a rolling event log becomes before the next one is begun.")
+                    "Size at which a rolling event log starts a new file.")
             .withAliases("spark.eventLog.rolling.maxFileSize");
 
     public static final Setting<Pattern> REDACTION = Setting.of(
                     "evenkeel.redaction.regex",
                     "(?i)secret|password|token|access[.]?key",
                     "regular expression of Java",
-                    "Settings and system properties with this in their key or value are not written to event logs.",
+                    "Settings and system properties whose key or value matches this expression are redacted"
+                            + " in event logs and the web UI.",
                     Pattern::compile)
             .withAliases("spark.redaction.regex");
 
     public static final Setting<Boolean> REDACT_KEYS = Setting.flag(
             "evenkeel.eventLog.redactKeys",
             false,
-            "Whether event logs hold a hash of each hot key in place of the key.");
+            "Whether event logs contain a hash of each hot key instead of the key.");
 
     public static final Setting<Integer> QUEUE_CAPACITY = Setting.integer(
                     "evenkeel.eventLog.queueCapacity",
                     10_000,
                     1,
                     10_000_000,
-                    "How many events may wait to be written; if more come, some are missing in the log, and it says so.")
+                    "Maximum number of events that wait to be written. Further events are dropped, and the"
+                            + " log records the loss.")
             .withAliases(
                     Alias.of("spark.scheduler.listenerbus.eventqueue.eventLog.capacity"),
                     Alias.of("spark.scheduler.listenerbus.eventqueue.capacity").givingWay(),

@@ -20,8 +20,8 @@ public record ExclusionSettings(boolean isEnabled, int maxFailures, long timeout
     public static final Setting<Boolean> ENABLED = Setting.flag(
                     "evenkeel.excludeOnFailure.enabled",
                     false,
-                    "Whether an executor on which tasks fail again and again gets no more of them for a time, as long"
-                            + " as there are others.")
+                    "Whether to exclude an executor temporarily from scheduling after repeated task"
+                            + " failures, as long as other executors remain.")
             .withAliases("spark.excludeOnFailure.enabled", "spark.blacklist.enabled");
 
     public static final Setting<Integer> MAX_FAILURES = Setting.integer(
@@ -29,13 +29,13 @@ public record ExclusionSettings(boolean isEnabled, int maxFailures, long timeout
                     2,
                     1,
                     Integer.MAX_VALUE,
-                    "So many failed tasks on one executor exclude it.")
+                    "Number of failed tasks after which an executor is excluded.")
             .withAliases("spark.excludeOnFailure.application.maxFailedTasksPerExecutor");
 
     public static final Setting<Duration> TIMEOUT = Setting.duration(
                     "evenkeel.excludeOnFailure.timeout",
                     Duration.ofHours(1),
-                    "For how long an executor is excluded, and failures count.")
+                    "How long an executor stays excluded, and how long a failure counts against it.")
             .withAliases(Alias.of("spark.excludeOnFailure.timeout").in("ms"));
 
     static ExclusionSettings from(Configuration configuration) {

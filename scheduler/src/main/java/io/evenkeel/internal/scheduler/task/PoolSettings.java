@@ -38,8 +38,8 @@ public record PoolSettings(boolean isFair, Map<String, Pool> pools) {
                     "evenkeel.scheduler.mode",
                     "FIFO",
                     "FIFO or FAIR",
-                    "How jobs that run at the same time share slots. FIFO: the first job gets all that it can use."
-                            + " FAIR: pools get slots in turns.",
+                    "How concurrent jobs share task slots. With FIFO the earliest job gets all the slots"
+                            + " that it can use; with FAIR the pools take turns.",
                     PoolSettings::isFair)
             .withAliases("spark.scheduler.mode");
 
@@ -47,15 +47,15 @@ public record PoolSettings(boolean isFair, Map<String, Pool> pools) {
                     "evenkeel.scheduler.allocation.file",
                     "",
                     "a path",
-                    "Describes pools, as Spark's fairscheduler.xml does: weight and minShare of each. A pool that it"
-                            + " does not name has the weight 1.")
+                    "File that defines the weight and minShare of each pool, in the format of Spark's"
+                            + " fairscheduler.xml. A pool that it does not list has weight 1.")
             .withAliases("spark.scheduler.allocation.file");
 
     public static final Setting<String> POOLS = Setting.text(
             "evenkeel.scheduler.pools",
             "",
-            "NAME:WEIGHT:MINSHARE, parted by commas",
-            "Describes pools; they win over those of the file.");
+            "NAME:WEIGHT:MINSHARE, separated by commas",
+            "Pool definitions, which override those in evenkeel.scheduler.allocation.file.");
 
     /** Copies the pools. */
     public PoolSettings {

@@ -56,9 +56,9 @@ public record SchedulingSettings(
                     4,
                     1,
                     Integer.MAX_VALUE,
-                    "So many failures of one task fail its job. In local[N] it is 1 unless it is set here, or"
-                            + " in the master: local[N,F] is for F failures. Lost shuffle files do not count; what"
-                            + " disks and databases fail at, or ends an executor, is tried 4 times at least.")
+                    "Number of failures of one task that fail its job. In local[N] the default is 1, and"
+                            + " local[N,F] sets it to F. Lost shuffle files do not count. After a disk or database"
+                            + " failure, or the loss of its executor, a task is attempted at least 4 times.")
             .withAliases("spark.task.maxFailures");
 
     public static final Setting<Integer> MAX_CONSECUTIVE_STAGE_ATTEMPTS = Setting.integer(
@@ -66,14 +66,15 @@ public record SchedulingSettings(
                     4,
                     1,
                     Integer.MAX_VALUE,
-                    "So many attempts of a stage in a row that could not read shuffle files fail its jobs.")
+                    "Number of consecutive attempts of a stage that may end in a shuffle fetch failure"
+                            + " before its jobs fail.")
             .withAliases("spark.stage.maxConsecutiveAttempts");
 
     public static final Setting<Boolean> SPECULATION = Setting.flag(
                     "evenkeel.speculation",
                     false,
-                    "Whether a task that runs unusually long gets a second copy, where a slot is free; the first to"
-                            + " end counts.")
+                    "Whether to start a speculative copy of a straggler task if a slot is free. The first"
+                            + " copy to finish counts.")
             .withAliases("spark.speculation");
 
     public static final Setting<Double> SPECULATION_MULTIPLIER = Setting.fraction(
@@ -81,7 +82,8 @@ public record SchedulingSettings(
                     1.5,
                     1.0,
                     1_000_000.0,
-                    "A task runs unusually long at this many times the median of the tasks that are done.")
+                    "A task is a straggler if it has run for this multiple of the median time of the"
+                            + " finished tasks.")
             .withAliases("spark.speculation.multiplier");
 
     public static final Setting<Double> SPECULATION_QUANTILE = Setting.fraction(
@@ -89,20 +91,21 @@ public record SchedulingSettings(
                     0.75,
                     0.0,
                     1.0,
-                    "Which share of a stage's tasks must be done before one can be called unusually long.")
+                    "Fraction of a stage's tasks that must have finished before speculation starts.")
             .withAliases("spark.speculation.quantile");
 
     public static final Setting<Duration> PLACE_WAIT = Setting.duration(
                     "evenkeel.locality.wait",
                     Duration.ZERO,
-                    "For how long a task waits for a slot on an executor that keeps its rows, while others are free.")
+                    "How long a task waits for a slot on an executor that caches its input while other"
+                            + " executors are free.")
             .withAliases(Alias.of("spark.locality.wait").in("ms"));
 
     public static final Setting<Duration> CANCEL_TIMEOUT = Setting.duration(
             "evenkeel.task.cancelTimeout",
             Duration.ofSeconds(10),
-            "A task that was told to end, and interrupted, may run on for so long. Then its job ends without it, its"
-                    + " slot is given to others, and what it still writes is dropped.");
+            "How long a cancelled and interrupted task may keep running. After that its job ends"
+                    + " without it, its slot is reused, and its further output is discarded.");
 
     public static final Setting<ByteSize> MAX_RESULT_SIZE = Setting.size(
                     "evenkeel.driver.maxResultSize",
@@ -110,8 +113,9 @@ public record SchedulingSettings(
                     "b",
                     new ByteSize(0),
                     new ByteSize(Long.MAX_VALUE),
-                    "How many bytes the rows that one action brings to the driver may have, encoded; an action that"
-                            + " brings more fails. They take several times as much as objects. 0: no limit.")
+                    "Maximum encoded size of the rows that one action returns to the driver; a larger"
+                            + " result fails the action. As objects, the rows take several times as much memory. 0"
+                            + " means no limit.")
             .withAliases("spark.driver.maxResultSize");
 
     public static SchedulingSettings from(Configuration configuration) {

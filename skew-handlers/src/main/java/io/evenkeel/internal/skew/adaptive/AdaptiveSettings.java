@@ -50,13 +50,15 @@ record AdaptiveSettings(
     static final Setting<Boolean> ENABLED = Setting.flag(
                     "evenkeel.adaptive.enabled",
                     true,
-                    "Whether the tasks that read a shuffle are planned anew when it is written, from what was measured.")
+                    "Whether to plan the tasks that read a shuffle from its runtime statistics, like"
+                            + " Spark's adaptive query execution (AQE).")
             .withAliases("spark.sql.adaptive.enabled");
 
     static final Setting<Boolean> COALESCE = Setting.flag(
                     "evenkeel.adaptive.coalesce.enabled",
                     true,
-                    "Whether small neighbouring partitions are read by one task, where nobody gave or sees their number.")
+                    "Whether to coalesce small adjacent partitions, unless the program set the partition"
+                            + " count or depends on it.")
             .withAliases("spark.sql.adaptive.coalescePartitions.enabled");
 
     static final Setting<ByteSize> ADVISORY_SIZE = Setting.size(
@@ -65,8 +67,8 @@ record AdaptiveSettings(
                     "b",
                     new ByteSize(1),
                     new ByteSize(Long.MAX_VALUE),
-                    "Up to this size, as it is on disk, small partitions are read together; but not by fewer tasks than "
-                            + "can run at a time.")
+                    "Size on disk up to which small partitions are coalesced. Coalescing never leaves fewer"
+                            + " tasks than there are task slots.")
             .withAliases(
                     Alias.of("spark.sql.adaptive.advisoryPartitionSizeInBytes"),
                     Alias.of("spark.sql.adaptive.shuffle.targetPostShuffleInputSize")
@@ -75,7 +77,8 @@ record AdaptiveSettings(
     static final Setting<Boolean> SPLIT = Setting.flag(
                     "evenkeel.adaptive.split.enabled",
                     true,
-                    "Whether a hot partition of a join is read in parts by several tasks, each with all of the other side.")
+                    "Whether to split a skewed join partition across several tasks, each of which reads all"
+                            + " of the other side.")
             .withAliases("spark.sql.adaptive.skewJoin.enabled");
 
     static final Setting<Double> FACTOR = Setting.fraction(
@@ -83,7 +86,7 @@ record AdaptiveSettings(
                     1.8,
                     1.0,
                     1000.0,
-                    "A partition is hot when its records, read and made, are more than so many times the median's.")
+                    "A partition is skewed if its input and output records exceed this multiple of the" + " median.")
             .withAliases("spark.sql.adaptive.skewJoin.skewedPartitionFactor");
 
     static final Setting<ByteSize> MIN_SIZE = Setting.size(
@@ -92,7 +95,8 @@ record AdaptiveSettings(
                     "b",
                     new ByteSize(0),
                     new ByteSize(Long.MAX_VALUE),
-                    "A partition is hot only if it has at least this size on disk, or split.minRecords records.")
+                    "Minimum size on disk of a skewed partition, unless it reaches"
+                            + " evenkeel.adaptive.split.minRecords.")
             .withAliases("spark.sql.adaptive.skewJoin.skewedPartitionThresholdInBytes");
 
     static final Setting<Integer> MIN_RECORDS = Setting.integer(
@@ -100,67 +104,69 @@ record AdaptiveSettings(
             100_000,
             0,
             Integer.MAX_VALUE,
-            "A partition is hot only if it has at least so many records, or the size split.minSize.");
+            "Minimum number of records of a skewed partition, unless it reaches" + " evenkeel.adaptive.split.minSize.");
 
     static final Setting<Integer> MAX_PARTS = Setting.integer(
             "evenkeel.adaptive.split.maxParts",
             1000,
             2,
             100_000,
-            "Into how many parts a hot partition is cut at most.");
+            "Maximum number of parts into which a skewed partition is split.");
 
     static final Setting<Double> MAX_REPLICATION = Setting.fraction(
             "evenkeel.adaptive.split.maxReplication",
             0.09,
             0.0,
             1000.0,
-            "How many bytes may be read that other parts read too, as a share of all that the stage reads (and makes, "
-                    + "where that is more). A chunk at each cut, which both neighbours read, is not counted.");
+            "Maximum bytes that splitting may read repeatedly, as a fraction of the stage's input"
+                    + " (or of its output, if that is larger). The chunk at each boundary, which both adjacent"
+                    + " parts read, does not count.");
 
     static final Setting<Boolean> GRID = Setting.flag(
             "evenkeel.adaptive.grid.enabled",
             true,
-            "Whether an inner join whose two sides are hot in one partition is read in parts of both: a task for each "
-                    + "pair of parts.");
+            "Whether to split both sides of an inner join if both are skewed in one partition, with"
+                    + " one task per pair of parts.");
 
     static final Setting<Boolean> BY_KEY = Setting.flag(
             "evenkeel.adaptive.byKey.enabled",
             true,
-            "Whether, where a join may not be cut otherwise, the rows of hot keys that both sides have are read in parts, and "
-                    + "those of all other keys by a task of their own.");
+            "Whether a join that cannot be split otherwise is split by key: hot keys that occur on"
+                    + " both sides are read in parts, and all other keys by one more task.");
 
     static final Setting<Double> BY_KEY_MAX_REPLICATION = Setting.fraction(
             "evenkeel.adaptive.byKey.maxReplication",
             1.0,
             0.0,
             1000.0,
-            "How many bytes may be read more than once for byKey, as a share of all that the stage reads (and makes, where "
-                    + "that is more): a reducer that is cut is read twice at least.");
+            "Maximum bytes that splitting by key may read repeatedly, as a fraction of the stage's"
+                    + " input (or of its output, if that is larger). A partition that is split by key is read"
+                    + " at least twice.");
 
     static final Setting<Boolean> SORT = Setting.flag(
             "evenkeel.adaptive.sort.enabled",
             true,
-            "Whether the rows of a key that has a range of a sort for itself are read in parts, which follow each other.");
+            "Whether a key that has a sort range of its own is read in consecutive parts by several" + " tasks.");
 
     static final Setting<Boolean> TWO_STAGE = Setting.flag(
             "evenkeel.adaptive.twoStage.enabled",
             true,
-            "Whether a hot partition of an aggregation whose rows were not combined before the shuffle is first combined in "
-                    + "parts by several tasks.");
+            "Whether several tasks first aggregate the parts of a skewed partition whose rows were"
+                    + " not combined map-side.");
 
     static final Setting<Double> TWO_STAGE_MIN_SHARE = Setting.fraction(
             "evenkeel.adaptive.twoStage.minShare",
             0.5,
             0.0,
             1.0,
-            "A hot partition is combined in parts first only if at least this share of its records is known to be of keys "
-                    + "with many: of others as many rows would be left.");
+            "Minimum share of a skewed partition's records that must be known to have hot keys for"
+                    + " two-stage aggregation. The first stage would not reduce the rows of other keys.");
 
     static final Setting<Boolean> BROADCAST = Setting.flag(
             "evenkeel.adaptive.broadcast.enabled",
             true,
-            "Whether a join that is skewed, and one side of which turned out small, is read by tasks that each take the "
-                    + "whole small side and as much of the other side as any other.");
+            "Whether a skewed join becomes a broadcast join if one side turns out to be small: each"
+                    + " task reads all of that side and an equal share of the other.");
 
     static final Setting<ByteSize> BROADCAST_MAX_SIZE = Setting.size(
                     "evenkeel.adaptive.broadcast.maxSize",
@@ -168,7 +174,7 @@ record AdaptiveSettings(
                     "b",
                     new ByteSize(0),
                     new ByteSize(Long.MAX_VALUE),
-                    "Up to this size on disk the side of a join is small.")
+                    "Maximum size on disk of a side that adaptive execution broadcasts.")
             .withAliases(
                     Alias.of("spark.sql.adaptive.autoBroadcastJoinThreshold").meaning("-[0-9]+b?", "0b"),
                     Alias.of("spark.sql.autoBroadcastJoinThreshold")
@@ -178,7 +184,7 @@ record AdaptiveSettings(
     static final Setting<Boolean> LARGEST_FIRST = Setting.flag(
             "evenkeel.adaptive.largestFirst.enabled",
             true,
-            "Whether the tasks of a stage begin in the order of what they have to read, those with most first.");
+            "Whether the tasks of a stage start in descending order of input size.");
 
     static AdaptiveSettings from(Configuration configuration) {
         return new AdaptiveSettings(

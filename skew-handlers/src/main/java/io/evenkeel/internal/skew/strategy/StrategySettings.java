@@ -24,8 +24,8 @@ public record StrategySettings(
             "b",
             new ByteSize(0),
             new ByteSize(Long.MAX_VALUE),
-            "A join that is asked to broadcast a side does so if the side takes no more memory than this, as objects,"
-                    + " not compressed; else it is shuffled.");
+            "Maximum memory size, as uncompressed objects, of a side that a broadcast hint"
+                    + " broadcasts. A larger side is shuffled.");
 
     public static final Setting<ByteSize> SMALL_FILES = Setting.size(
             "evenkeel.join.broadcast.maxFiles",
@@ -33,9 +33,9 @@ public record StrategySettings(
             "b",
             new ByteSize(0),
             new ByteSize(Long.MAX_VALUE),
-            "A join brings one side whole to the rows of the other, without a shuffle, if the files that it comes from"
-                    + " have at most this size, and those of the other side much more; 0b for never. Of large files"
-                    + " with conditions on their records what these leave counts, as a look at some records says.");
+            "Maximum size of the input files of a join side that is broadcast automatically, if"
+                    + " those of the other side are much larger. For large files followed by a filter, the"
+                    + " size after filtering is estimated from a sample. 0b disables automatic broadcasts.");
 
     public static final Setting<ByteSize> LARGE_FILES = Setting.size(
             "evenkeel.join.broadcast.minOtherFiles",
@@ -43,15 +43,17 @@ public record StrategySettings(
             "b",
             new ByteSize(0),
             new ByteSize(Long.MAX_VALUE),
-            "It does so only if the files of the other side have at least this size.");
+            "Minimum size of the input files of the other (probe) side for an automatic broadcast.");
 
     public static final Setting<Integer> FILTERED_KEYS = Setting.integer(
             "evenkeel.join.keyFilter.maxKeys",
             2_000_000,
             0,
             1 << 26,
-            "Where conditions leave one side of a join at most so many rows, that side is shuffled first, and rows of the other"
-                    + " side whose keys it has not are dropped before their shuffle; 0 for never. A small heap allows fewer.");
+            "Maximum number of rows of a filtered join side from which a runtime Bloom filter is"
+                    + " built. That side is shuffled first, and rows of the other side that cannot match are"
+                    + " dropped before their shuffle. A small heap lowers the limit; 0 disables runtime"
+                    + " filters.");
 
     public static final Setting<ByteSize> FILTERED_FILES = Setting.size(
             "evenkeel.join.keyFilter.minOtherFiles",
@@ -59,7 +61,7 @@ public record StrategySettings(
             "b",
             new ByteSize(0),
             new ByteSize(Long.MAX_VALUE),
-            "They are dropped only if the files of the other side have at least this size.");
+            "Minimum size of the input files of the side to which a runtime filter is applied.");
 
     /** The driver holds a side several times over: as results, as a hash table, and serialized. */
     private static final int HEAP_PER_BROADCAST_BYTE = 16;

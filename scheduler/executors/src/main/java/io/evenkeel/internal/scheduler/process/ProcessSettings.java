@@ -9,7 +9,7 @@ final class ProcessSettings {
     static final Setting<Duration> HEARTBEAT_TIMEOUT = Setting.duration(
                     "evenkeel.executor.heartbeatTimeout",
                     Duration.ofSeconds(60),
-                    "An executor that says nothing for so long is killed, and another takes its place.")
+                    "An executor that sends no heartbeat for this long is killed and replaced.")
             .withAliases("spark.network.timeout")
             .withoutEffectInLocalMode();
 
