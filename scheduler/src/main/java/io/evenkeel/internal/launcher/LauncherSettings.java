@@ -89,7 +89,8 @@ public record LauncherSettings(ByteSize driverMemory, String driverJavaOptions, 
                     "evenkeel.submit.deployMode",
                     "client",
                     "client: the driver runs in the launcher's own process, there is no cluster mode",
-                    "Where the driver runs.",
+                    "Where the driver runs on one machine. With a Spark master, the flag --deploy-mode is passed to"
+                            + " spark-submit, which also supports cluster.",
                     LauncherSettings::clientOnly)
             .withAliases(Alias.of("spark.submit.deployMode")
                     .ignoring("cluster", "the driver runs in the launcher's own process"))
