@@ -63,10 +63,23 @@ def run(body, name, logs, master="local[8]", conf=None):
                 jvm.System.clearProperty(key)
 
 
+def warm_up(spark, directory):
+    """Loads the classes of common operations, so that the first programs of a batch do not pay for them."""
+    rows = spark.range(0, 2000, 1, 2).selectExpr("id", "id % 9 AS key", "md5(string(id)) AS text")
+    for kind in ("parquet", "csv", "json", "orc"):
+        rows.write.format(kind).save(f"{directory}/{kind}")
+        spark.read.format(kind).load(f"{directory}/{kind}").count()
+    ranked = rows.selectExpr("id", "rank() OVER (PARTITION BY key ORDER BY id)")
+    ranked.join(rows.hint("merge"), "id").groupBy("key").count().orderBy("key").collect()
+    rows.rdd.map(lambda row: (row.key, 1)).reduceByKey(max).collect()
+
+
 def run_batch(file, logs, names):
     programs = [value for value in runpy.run_path(file).values() if type(value).__name__ == "Program"]
     logs.mkdir(parents=True, exist_ok=True)
     (logs / "labels.tsv").write_text("".join(f"{p.name}\t{' '.join(p.labels)}\n" for p in programs))
+    with tempfile.TemporaryDirectory() as unused:
+        run(warm_up, "warm_up", Path(unused) / "logs", "local[2]")
     for each in programs:
         if each.name in names or not names:
             print(each.name, flush=True)
