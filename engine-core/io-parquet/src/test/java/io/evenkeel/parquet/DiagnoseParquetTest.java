@@ -147,12 +147,12 @@ class DiagnoseParquetTest {
     @Test
     void filesOfOtherWriters() {
         String duck = OtherWritersTest.file("duckdb.parquet").toString();
-        assertThat(diagnose("--data", "--key", "name", duck).out()).contains("250 rows", "36 rows without a key");
+        assertThat(diagnose("--data", "--key", "name", duck).out()).contains("250 rows", "36 rows with a null key");
         for (String column : List.of("id", "day", "at", "price", "uuid", "clock", "point.y", "even", "tiny")) {
             Ran ran = diagnose("--data", "--key", column, duck);
             assertThat(ran.exitCode()).as("%s: %s", column, ran.err()).isZero();
         }
         String arrow = OtherWritersTest.file("pyarrow.parquet").toString();
-        assertThat(diagnose("--data", "--key", "bytes", arrow).out()).contains("250 different keys");
+        assertThat(diagnose("--data", "--key", "bytes", arrow).out()).contains("250 distinct keys");
     }
 }

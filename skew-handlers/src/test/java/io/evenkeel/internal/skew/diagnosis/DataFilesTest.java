@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
@@ -67,7 +68,7 @@ class DataFilesTest {
     void allFormsOfAFileGiveTheSame() throws IOException {
         String expected = Run.of("--data", "--key", "the key", csv(keys(), ',').toString())
                 .out();
-        assertThat(expected).contains("Skew: of 200 partitions", "hot", "50 %");
+        assertThat(expected).contains("Skew: the largest of 200 shuffle partitions", "hot", "50 %");
         assertThat(Run.of("--data", "--key=the key", csv(keys(), ';').toString())
                         .out())
                 .isEqualTo(expected);
@@ -132,6 +133,19 @@ class DataFilesTest {
     }
 
     @Test
+    void fewEvenKeysAreNotHotKeys() throws IOException {
+        List<String> keys = new ArrayList<>();
+        for (int i = 0; i < 1_200; i++) {
+            keys.add("month" + i % 12);
+        }
+        assertThat(Run.of("--data", "--key=the key", csv(keys, ',').toString()).out())
+                .startsWith("Few distinct keys, but no hot key");
+        keys.addAll(Collections.nCopies(500, "month3"));
+        assertThat(Run.of("--data", "--key=the key", csv(keys, ',').toString()).out())
+                .startsWith("Skew: ");
+    }
+
+    @Test
     void missingKeysAreToldApart() throws IOException {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < 5_000; i++) {
@@ -139,7 +153,7 @@ class DataFilesTest {
         }
         Path file = Files.write(directory.resolve("rows.json"), lines);
         Run run = Run.of("--data", "--key", "k", file.toString());
-        assertThat(run.out()).contains("Skew by missing keys", "3333 rows without a key", "filter them out");
+        assertThat(run.out()).contains("Skew from null keys", "3333 rows with a null key", "Filter out null keys");
         Files.writeString(file, "[" + String.join(",\n ", lines) + "]");
         assertThat(Run.of("--data", "--key", "k", file.toString()).out()).isEqualTo(run.out());
     }

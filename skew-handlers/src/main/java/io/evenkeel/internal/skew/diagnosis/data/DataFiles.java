@@ -90,14 +90,14 @@ final class DataFiles {
         if (!lacking.isEmpty()) {
             LoggerFactory.getLogger(DataFiles.class)
                     .warn(
-                            "{} of {} files have no column '{}', such as {}; their rows have no key",
+                            "{} of {} files have no column '{}', such as {}; their rows have a null key",
                             lacking.size(),
                             lacking.size() + having,
                             column,
                             lacking.get(0).file().name());
         }
         if (badRows > 0) {
-            LoggerFactory.getLogger(DataFiles.class).warn("{} rows that can't be read are left out", badRows);
+            LoggerFactory.getLogger(DataFiles.class).warn("{} malformed rows were skipped", badRows);
         }
     }
 
@@ -126,7 +126,7 @@ final class DataFiles {
 
     private static void requireUnpacked(InputFile file, ColumnFormat format) {
         if (file.isPacked()) {
-            throw bad(file.name(), "a " + format.title() + " file can't be read out of another one; unpack it first");
+            throw bad(file.name(), "a " + format.title() + " file cannot be read while it is compressed as a whole; decompress it first");
         }
     }
 

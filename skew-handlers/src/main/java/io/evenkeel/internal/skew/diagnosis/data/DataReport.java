@@ -11,7 +11,7 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
 
 /**
- * Writes what was found in data files.
+ * Writes the key distribution of data files.
  *
  * @param redactKeys whether hashes stand in place of keys
  */
@@ -30,7 +30,7 @@ record DataReport(String column, KeySurvey survey, DataVerdict verdict, boolean 
     }
 
     private String distinct() {
-        return (survey.exact() ? "" : "more than ") + Words.count(survey.distinctAtLeast()) + " different keys";
+        return (survey.exact() ? "" : "more than ") + Words.count(survey.distinctAtLeast()) + " distinct keys";
     }
 
     /** For a terminal. */
@@ -38,13 +38,13 @@ record DataReport(String column, KeySurvey survey, DataVerdict verdict, boolean 
         StringBuilder text = new StringBuilder();
         text.append(verdict.headline()).append('\n');
         text.append("  ").append(Words.count(survey.rows())).append(" rows, ").append(distinct());
-        text.append(survey.exact() ? "" : "; shares are bounds").append('\n');
+        text.append(survey.exact() ? "" : "; shares are approximate").append('\n');
         if (survey.rowsWithoutKey() > 0) {
-            text.append("  ").append(Words.count(survey.rowsWithoutKey())).append(" rows without a key\n");
+            text.append("  ").append(Words.count(survey.rowsWithoutKey())).append(" rows with a null key\n");
         }
-        text.append("  rows per partition: median ").append(Words.count(survey.medianLoad()));
-        text.append(", most ").append(Words.count(survey.largestLoad()));
-        text.append(", ").append(survey.emptyPartitions()).append(" empty\n");
+        text.append("  Rows per partition: median ").append(Words.count(survey.medianLoad()));
+        text.append(", max ").append(Words.count(survey.largestLoad()));
+        text.append(", ").append(survey.emptyPartitions()).append(" empty partitions\n");
         for (KeyCounts.Key key : survey.top()) {
             text.append("    ").append(KeyText.line(shown(key), KEY_CHARS)).append("  ");
             text.append(share(key)).append('\n');
@@ -55,7 +55,7 @@ record DataReport(String column, KeySurvey survey, DataVerdict verdict, boolean 
     }
 
     private static void advice(StringBuilder text, String what, DataVerdict.Advice advice) {
-        text.append("  ").append(what).append(" > ").append(advice.title()).append('\n');
+        text.append("  ").append(what).append(": ").append(advice.title()).append('\n');
         text.append("    ").append(Words.sentence(advice.reason())).append('\n');
     }
 
@@ -114,9 +114,9 @@ record DataReport(String column, KeySurvey survey, DataVerdict verdict, boolean 
                 bars,
                 List.of(
                         Words.count(survey.rows()) + " rows, " + distinct() + ", "
-                                + Words.count(survey.rowsWithoutKey()) + " rows without a key",
-                        "Rows per partition: median " + Words.count(survey.medianLoad()) + ", most "
-                                + Words.count(survey.largestLoad()) + ", " + survey.emptyPartitions() + " empty",
+                                + Words.count(survey.rowsWithoutKey()) + " rows with a null key",
+                        "Rows per partition: median " + Words.count(survey.medianLoad()) + ", max "
+                                + Words.count(survey.largestLoad()) + ", " + survey.emptyPartitions() + " empty partitions",
                         "Join: " + verdict.join().title() + ". "
                                 + Words.sentence(verdict.join().reason()),
                         "Aggregation: " + verdict.aggregation().title() + ". "
