@@ -73,6 +73,12 @@ def broadcast_join(spark, directory, follow):
     return work(follow(lambda: skewed.join(other, F.expr("k = product"), "left"), skewed=skewed, other=other), 10)
 
 
+@case("broadcast-small-side")
+def full_outer_join(spark, directory, follow):
+    skewed, other = table(spark, "if(id % 10 < 7, 7, nullif(id % 3000, 8))"), titles(spark, 2000)
+    return work(follow(lambda: skewed.join(other, F.expr("k = product"), "full"), skewed=skewed, other=other), 10)
+
+
 @case("split-hot-keys", blanks={"yourHotKeys": "7"})
 def salted_rdd_join(spark, directory, follow):
     skewed = spark.sparkContext.parallelize(range(2000), 2).map(lambda n: (7 if n % 10 < 9 else n, n))

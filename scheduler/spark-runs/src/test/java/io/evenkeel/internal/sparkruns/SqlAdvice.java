@@ -179,7 +179,7 @@ record SqlAdvice(
                         Map.of("t", "30000 mix(id) % 500"),
                         "SELECT max(work(r, 250)) FROM (SELECT row_number() OVER (ORDER BY v) AS r FROM t)",
                         "row_number",
-                        List.of("v", "v"),
+                        List.of("v"),
                         "SELECT max(work(r + v, 250)) FROM ($) AS numbered(v, r)"),
                 new SqlAdvice(
                         "repartition to too many",

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.internal.skew.diagnosis.judge.Failure;
 import io.evenkeel.internal.skew.diagnosis.judge.Outcome;
+import io.evenkeel.internal.skew.diagnosis.judge.Timeline;
 import io.evenkeel.internal.skew.diagnosis.log.ErrorText;
+import io.evenkeel.internal.skew.diagnosis.replay.TimePart;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -126,5 +128,28 @@ class FailuresTest {
 
         assertThat(Verdicts.of(log).headline())
                 .startsWith("The application was killed or is still running: its log ends during stage 1.");
+    }
+
+    @Test
+    void aLongErrorIsCutAfterASentence() {
+        String error = "SparkArithmeticException: [DIVIDE_BY_ZERO] Division by zero. Use " + "more advice ".repeat(12)
+                + "SQLSTATE: 22012";
+
+        assertThat(Verdicts.of(aborted(shuffled(), error).end(4_000)).headline())
+                .endsWith("Division by zero.");
+    }
+
+    @Test
+    void tasksThatAnAbortKillsDidNoUsefulWork() {
+        LogBuilder log = new LogBuilder("job").executor("1", "host1", 8).job(0, 0, 1);
+        for (int i = 0; i < 8; i++) {
+            log.task(1, i)
+                    .took(9_000)
+                    .ended(i == 0 ? exception("boom") : "{\"Reason\":\"TaskKilled\"}")
+                    .add();
+        }
+        Timeline timeline = Verdicts.of(aborted(log, "Job aborted").end(9_000)).timeline();
+
+        assertThat(timeline.millis(TimePart.FAILED_ATTEMPTS)).isEqualTo(9_000);
     }
 }

@@ -8,6 +8,7 @@ import io.evenkeel.internal.skew.diagnosis.judge.StageClass;
 import io.evenkeel.internal.skew.diagnosis.judge.StageVerdict;
 import io.evenkeel.internal.skew.diagnosis.plan.OperatorKind;
 import io.evenkeel.internal.skew.diagnosis.plan.PartitionedBy;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -282,5 +283,78 @@ class SqlPlansTest {
     @Test
     void theSameWorkOnOtherDirectoriesIsOtherWork() {
         assertThat(twice("(day = .)", "").observations()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        lag(v#1, -2, null) | ts#2L ASC NULLS FIRST,                       | RowFrame, -2, -2 | lag(v, 2, null) | ' ORDER BY ts'
+        rank(ts#2, id#3)   | ts#2 DESC NULLS LAST, id#3 ASC NULLS LAST,   | RowFrame, unboundedpreceding$(), currentrow$() | rank() | ' ORDER BY ts DESC, id ASC NULLS LAST'
+        avg(_w0#1)         | ts#2 ASC NULLS FIRST,                        | RowFrame, -6, currentrow$() | avg(yourExpression) | ' ORDER BY ts ROWS BETWEEN 6 PRECEDING AND CURRENT ROW'
+        sum(v#1)           | ts#2 ASC NULLS FIRST,                        | RangeFrame, unboundedpreceding$(), currentrow$() | sum(v) | ' ORDER BY ts'
+        max(v#1)           | ''                                           | RowFrame, unboundedpreceding$(), unboundedfollowing$() | max(v) | ''
+        """)
+    void windowAdviceKeepsTheFunctionTheOrderAndTheFrame(
+            String planned, String order, String frame, String function, String clauses) {
+        String window = "Window [" + planned + " windowspecdefinition(" + order + " specifiedwindowframe(" + frame
+                + ")) AS r#9]";
+        StageVerdict stage =
+                fewTasks(plan("Exchange SinglePartition, ENSURE_REQUIREMENTS", PlanText.of("Window", window)));
+
+        assertThat(stage.remedy().orElseThrow().code())
+                .contains(function + " OVER (PARTITION BY yourGroup" + clauses + ")")
+                .doesNotContain("monotonically_increasing_id");
+    }
+
+    /** Returns the code for a skewed full outer join whose left side is small. */
+    private static String fullJoin(String condition) {
+        PlanText small = PlanText.of("Exchange", "Exchange hashpartitioning(id#4, 8), ENSURE_REQUIREMENTS")
+                .with("shuffle bytes written=11", "records read=12");
+        PlanText large = PlanText.of("Exchange", "Exchange hashpartitioning(k#1, 8), ENSURE_REQUIREMENTS")
+                .with("shuffle bytes written=21", "records read=22");
+        PlanText join = PlanText.of("SortMergeJoin", "SortMergeJoin [id#4], [k#1], FullOuter" + condition, small, large)
+                .with("number of output rows=" + CONSUMED);
+        LogBuilder log = new LogBuilder("full")
+                .executor("1", "host1", 8)
+                .query(0, join, 0, 1, 2)
+                .countedStage(0, 1, 0, 1, "[]", "11=50000")
+                .countedStage(1, 1, 0, 1, "[]", "21=90000000");
+        for (int i = 0; i < 8; i++) {
+            log.task(2, i)
+                    .took(i == 0 ? 60_000 : 2_000)
+                    .read(i == 0 ? 900_000 : 20_000, 0)
+                    .add();
+        }
+        return Verdicts.stage(
+                        log.sqlStage(2, 8, 0, 60_000, "[0,1]", CONSUMED, 12, 22).end(61_000))
+                .remedy()
+                .orElseThrow()
+                .code();
+    }
+
+    @Test
+    void aSkewedFullJoinIsRewrittenOnlyIfItsKeysAreItsWholeCondition() {
+        assertThat(fullJoin("")).contains("broadcast(other)", "a.k = b.id", "skewed.select(\"k\").distinct()");
+        assertThat(fullJoin(", (v#2 > w#5)")).contains("groupBy").doesNotContain("broadcast");
+    }
+
+    @Test
+    void aQueryWithPrunedColumnsRepeatsTheRestOfTheWork() {
+        LogBuilder log = new LogBuilder("pruned").executor("1", "host1", 4);
+        List<String> columns =
+                List.of("md5(id#1) AS note#2, score(id#1) AS s#3", "score(id#1) AS s#3", "other(id#1) AS s#3");
+        for (int query = 0; query < columns.size(); query++) {
+            PlanText range =
+                    PlanText.of("Range", "Range (0, 400, step=1, splits=4)").with("rows=" + (100 + query));
+            log.query(query, PlanText.of("Project", "Project [" + columns.get(query) + "]", range), query);
+            for (int i = 0; i < 4; i++) {
+                log.task(query, i).at(10_000L * query).took(10_000).add();
+            }
+            log.sqlStage(query, 4, 10_000L * query, 10_000L * query + 10_000, "[]", 100 + query);
+        }
+
+        assertThat(Verdicts.of(log.end(30_000)).findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.stages()).containsExactly(0, 1);
+            assertThat(finding.text()).contains("score(id)").doesNotContain("md5");
+        });
     }
 }

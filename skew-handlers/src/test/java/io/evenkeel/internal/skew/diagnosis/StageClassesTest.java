@@ -347,4 +347,20 @@ class StageClassesTest {
                 .findFirst()
                 .orElseThrow();
     }
+
+    @Test
+    void aStragglerIsNamedAndItsRowsAreNotSpreadOverFewerPartitions() {
+        LogBuilder log = log(4);
+        for (int i = 0; i < 16; i++) {
+            log.task(0, i)
+                    .at(i / 4 * 1_000L)
+                    .took(i == 9 ? 20_000 : 1_000)
+                    .computed(i == 9 ? 19_000 : 900)
+                    .add();
+        }
+        StageVerdict stage = Verdicts.stage(log.stage(0, "map", 16, 22_000).end(23_000));
+
+        assertThat(stage.explanation()).startsWith("task 9 took 20.0 s");
+        assertThat(stage.remedy().orElseThrow().code()).contains("repartition(16)");
+    }
 }

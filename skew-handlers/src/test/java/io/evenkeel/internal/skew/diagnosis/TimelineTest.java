@@ -78,4 +78,12 @@ class TimelineTest {
             assertThat(finding.savingMillis()).hasValue(18_000);
         });
     }
+
+    @Test
+    void tinyGapsAreNotNamedBesideALongOne() {
+        ApplicationVerdict job = judge(wave(wave(new LogBuilder("job").executor("1", "host1", 4), 0, 2_000), 1, 19_000)
+                .end(20_020));
+
+        assertThat(job.findings().get(0).text()).contains("16.0 s between").doesNotContain("20 ms");
+    }
 }

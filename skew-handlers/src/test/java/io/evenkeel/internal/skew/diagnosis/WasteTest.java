@@ -61,4 +61,32 @@ class WasteTest {
         assertThat(said(python, "[]", 9, 72_000))
                 .anyMatch(text -> text.contains("spends 90 % of its task time in Python (BatchEvalPython)"));
     }
+
+    private static PlanText write(String columns, PlanText input) {
+        return PlanText.of(
+                        "Execute InsertIntoHadoopFsRelationCommand",
+                        "Execute InsertIntoHadoopFsRelationCommand file:/out, false, " + columns
+                                + "Parquet, [path=/out]",
+                        input)
+                .with("number of written files=1", "written output=2");
+    }
+
+    @Test
+    void repartitioningIsNotAdvisedWhereItLeavesAsManyFiles() {
+        PlanText byUser = PlanText.of("Exchange", "Exchange hashpartitioning(user#1, 4), REPARTITION_BY_NUM")
+                .with("records read=7");
+        PlanText range =
+                PlanText.of("Range", "Range (0, 400, step=1, splits=4)").with("number of output rows=7");
+
+        assertThat(said(write("[user#1], ", byUser), "[[1,4000],[2,40960000]]", 7, 1))
+                .singleElement()
+                .asString()
+                .contains("partition by columns with fewer values")
+                .doesNotContain("repartition");
+        assertThat(said(write("", range), "[[1,4000],[2,40960000]]", 7, 1))
+                .singleElement()
+                .asString()
+                .contains("maxRecordsPerFile")
+                .doesNotContain("repartition");
+    }
 }

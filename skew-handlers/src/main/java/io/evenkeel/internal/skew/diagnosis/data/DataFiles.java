@@ -126,7 +126,10 @@ final class DataFiles {
 
     private static void requireUnpacked(InputFile file, ColumnFormat format) {
         if (file.isPacked()) {
-            throw bad(file.name(), "a " + format.title() + " file cannot be read while it is compressed as a whole; decompress it first");
+            throw bad(
+                    file.name(),
+                    "a " + format.title()
+                            + " file cannot be read while it is compressed as a whole; decompress it first");
         }
     }
 

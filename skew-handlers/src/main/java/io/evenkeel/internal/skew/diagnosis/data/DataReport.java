@@ -116,7 +116,8 @@ record DataReport(String column, KeySurvey survey, DataVerdict verdict, boolean 
                         Words.count(survey.rows()) + " rows, " + distinct() + ", "
                                 + Words.count(survey.rowsWithoutKey()) + " rows with a null key",
                         "Rows per partition: median " + Words.count(survey.medianLoad()) + ", max "
-                                + Words.count(survey.largestLoad()) + ", " + survey.emptyPartitions() + " empty partitions",
+                                + Words.count(survey.largestLoad()) + ", " + survey.emptyPartitions()
+                                + " empty partitions",
                         "Join: " + verdict.join().title() + ". "
                                 + Words.sentence(verdict.join().reason()),
                         "Aggregation: " + verdict.aggregation().title() + ". "

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
 import io.evenkeel.internal.skew.diagnosis.plan.Language;
+import io.evenkeel.internal.skew.diagnosis.plan.WindowText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,10 @@ final class Advice {
     Advice with(String variable, Object value) {
         values.put(variable, value.toString());
         return this;
+    }
+
+    Advice with(WindowText window) {
+        return with("function", window.function()).with("clauses", window.clauses());
     }
 
     /** Sets the number of partitions, and the call of the stage's RDD operator with it. */

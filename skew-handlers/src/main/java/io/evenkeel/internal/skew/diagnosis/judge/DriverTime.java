@@ -24,6 +24,9 @@ final class DriverTime {
 
     private static final int NAMED_GAPS = 3;
 
+    /** A gap under this share of the longest is not worth naming. */
+    private static final double NAMED_SHARE = 0.05;
+
     private DriverTime() {}
 
     static Optional<Finding> find(Timeline timeline, Remedies remedies) {
@@ -45,6 +48,8 @@ final class DriverTime {
             return Optional.empty();
         }
         String longest = timeline.gaps().stream()
+                .filter(gap ->
+                        gap.millis() >= NAMED_SHARE * timeline.gaps().get(0).millis())
                 .limit(NAMED_GAPS)
                 .map(DriverTime::describe)
                 .collect(Collectors.joining("; "));

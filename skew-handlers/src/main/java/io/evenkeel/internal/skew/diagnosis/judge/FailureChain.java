@@ -18,6 +18,7 @@ final class FailureChain {
     private static final Pattern RELEASED = Pattern.compile("(?i)killed by driver|idle|decommission");
     private static final Pattern PACKAGE = Pattern.compile("^(?:[a-z0-9_]+\\.)+(?=[A-Z])");
     private static final int MAX_HEADLINE_ERROR = 160;
+    private static final int MIN_HEADLINE_ERROR = 50;
 
     private final ApplicationLog application;
     private final List<JudgedStage> stages;
@@ -113,8 +114,7 @@ final class FailureChain {
     }
 
     private String describe(String frame) {
-        String error = PACKAGE.matcher(root.rootCause()).replaceFirst("").replaceFirst("\\.$", "");
-        error = error.length() <= MAX_HEADLINE_ERROR ? error : error.substring(0, MAX_HEADLINE_ERROR) + "…";
+        String error = shorten(root.rootCause());
         String text = switch (cause) {
             case OUT_OF_MEMORY -> "out of memory (" + error + ")";
             case EXECUTOR_LOST -> "an executor was lost (" + error + ")";
@@ -123,6 +123,22 @@ final class FailureChain {
             case RESULT_TOO_LARGE, EXCEPTION, CANCELLED -> error;
         };
         return text + (frame.isEmpty() ? "" : " at " + Words.fileName(frame));
+    }
+
+    /** Returns an error without its package and SQLSTATE. A long one is cut after a sentence, or else after a word. */
+    private static String shorten(String error) {
+        String text = PACKAGE.matcher(error)
+                .replaceFirst("")
+                .replaceFirst("\\s+SQLSTATE: \\w{5}$", "")
+                .replaceFirst("\\.$", "");
+        if (text.length() <= MAX_HEADLINE_ERROR) {
+            return text;
+        }
+        int sentence = text.lastIndexOf(". ", MAX_HEADLINE_ERROR);
+        int word = text.lastIndexOf(' ', MAX_HEADLINE_ERROR);
+        return sentence >= MIN_HEADLINE_ERROR
+                ? text.substring(0, sentence)
+                : text.substring(0, word >= MAX_HEADLINE_ERROR / 2 ? word : MAX_HEADLINE_ERROR) + "…";
     }
 
     /** Returns the last attempt of the partition that failed most often. */

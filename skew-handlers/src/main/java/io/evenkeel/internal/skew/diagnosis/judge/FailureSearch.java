@@ -102,7 +102,14 @@ final class FailureSearch {
                         .noneMatch(job -> job.streaming() && job.sqlExecution() == query.id()))
                 .max(Comparator.comparingLong(Endings.Query::ended))
                 .map(query -> new FailureChain(application, stages, Optional.empty(), query.error(), query.started())
-                        .explain("Query " + query.id(), Outcome.FAILED));
+                        .explain("Query " + query.id() + Headline.inParentheses(callSite(query.id())), Outcome.FAILED));
+    }
+
+    private String callSite(long query) {
+        return application
+                .sqlExecution(query)
+                .map(found -> Words.fileName(StagePlans.lineOf(found.description())))
+                .orElse("");
     }
 
     /** A driver that dies does not write the end of its job. */

@@ -138,7 +138,7 @@ final class Findings {
                     .findFirst()
                     .ifPresent(each -> found.add(new Finding(
                             same,
-                            same.label(),
+                            same.label() + (each.stages().isEmpty() ? "" : " in " + Words.stages(each.stages())),
                             each.text(),
                             OptionalLong.empty(),
                             each.stages(),

@@ -6,6 +6,7 @@ import io.evenkeel.internal.skew.diagnosis.plan.OperatorKind;
 import io.evenkeel.internal.skew.diagnosis.plan.PartitionedBy;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlans;
+import io.evenkeel.internal.skew.diagnosis.plan.WindowText;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
@@ -35,6 +36,7 @@ final class PartitionAdvice {
         String setting = plans.isAdaptive(plan) && part < COALESCED_BYTES
                 ? "more-uncoalesced-partitions"
                 : "more-shuffle-partitions";
+        WindowText window = WindowText.of(plan.detail());
         String name = switch (plan.partitioning().by()) {
             case SETTING -> setting;
             case ADAPTIVE -> plan.partitioning().number() < facts.cores() ? setting : "no-aqe-coalescing";
@@ -42,7 +44,7 @@ final class PartitionAdvice {
             case COALESCE -> "no-coalesce";
             case SINGLE ->
                 plan.kind() == OperatorKind.WINDOW
-                        ? "partition-windows"
+                        ? window.function().equals("row_number()") ? "number-rows" : "partition-windows"
                         : plan.operator().contains("Limit") || plan.operator().startsWith("TakeOrdered")
                                 ? "after-limit"
                                 : "work-before-merging";
@@ -51,6 +53,7 @@ final class PartitionAdvice {
             case CACHE, SOURCE, UNKNOWN -> "few-input-partitions";
         };
         return new Advice(name, facts)
+                .with(window)
                 .with("old", Math.max(1, plan.partitioning().number()))
                 .with("kb", Math.max(1, Long.highestOneBit((part + part / 2) / 1024)));
     }

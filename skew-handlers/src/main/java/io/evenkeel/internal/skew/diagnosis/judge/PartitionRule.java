@@ -171,7 +171,8 @@ final class PartitionRule {
         }
 
         String text = Words.plural(tasks.count(), "task") + " read " + Words.count(records.mean())
-                + " records each" + (writes ? " and write a file each" : "") + ": " + Words.time(before) + " on "
+                + " records each" + (writes ? " and write a file each" : "") + ": "
+                + Words.time(facts.load().end() - facts.load().start()) + " on "
                 + Words.plural(cores, "core") + " for the work of one task"
                 + PartitionWords.reason(facts.plan());
         return Optional.of(StageFinding.of(StageClass.TOO_MANY_TASKS, text, facts, new long[] {after}));

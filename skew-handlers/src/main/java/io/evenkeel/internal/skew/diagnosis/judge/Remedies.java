@@ -92,14 +92,24 @@ final class Remedies {
             case HOST -> Optional.of(new Advice("speculation", facts));
             case GARBAGE_COLLECTION -> Optional.of(partitions.memory("more-memory", facts, 2));
             case LOCALITY -> Optional.of(new Advice("persist-on-disk", facts));
-            case EXPENSIVE_ROWS -> Optional.of(new Advice("expensive-rows", facts));
+            case EXPENSIVE_ROWS -> Optional.of(expensiveRows(facts));
             case UNKNOWN ->
-                Optional.of(new Advice(
+                Optional.of(
                         facts.runsPython()
-                                ? "expensive-rows"
-                                : facts.plan().kind().isJoin() && !facts.plan().sql() ? "count-pairs" : "thread-dump",
-                        facts));
+                                ? expensiveRows(facts)
+                                : new Advice(
+                                        facts.plan().kind().isJoin()
+                                                        && !facts.plan().sql()
+                                                ? "count-pairs"
+                                                : "thread-dump",
+                                        facts));
         };
+    }
+
+    /** Fewer partitions than before would make every task larger. */
+    private static Advice expensiveRows(StageFacts facts) {
+        return new Advice("expensive-rows", facts)
+                .withPartitions(facts, Math.max(2 * facts.cores(), facts.tasks().count()));
     }
 
     private static Advice nestedLoop(StageFacts facts) {

@@ -37,6 +37,11 @@ public record Remedy(
         limits = List.copyOf(limits);
     }
 
+    /** Returns the heading of the code: the language, unless the code is for a command line. */
+    public String codeLabel() {
+        return code.startsWith("--conf") ? "spark-submit" : code.startsWith("jstack") ? "Shell" : language.label();
+    }
+
     Remedy withSaving(long millis) {
         return new Remedy(kind, title, warning, language, code, reason, millis, engineCode, rddCode, sqlCode, limits);
     }

@@ -101,6 +101,7 @@ final class RemedyCatalog {
             case JAVA ->
                 code.replaceAll("(?m)^val ", "var ")
                         .replaceAll("spark\\.(conf|read)\\.", "spark.$1().")
+                        .replace(".rdd.", ".javaRDD().")
                         .replaceAll("(StorageLevel\\.\\w+)", "$1()")
                         .replaceAll("(?m)^(?!//)(.*?\\))( +// .*)?$", "$1;$2");
             case SCALA, SQL, EVENKEEL -> code;

@@ -84,8 +84,9 @@ final class RepeatedDatasets {
                                 && !each.parents().isEmpty()
                                 && !each.name().matches("Shuffled.*|CoGrouped.*|Union.*|Coalesced.*")
                                 && !each.operator().equals(source)));
-        String name =
-                !rdd.callSite().isEmpty() ? rdd.callSite() : rdd.operator().isEmpty() ? rdd.name() : rdd.operator();
+        String name = rdd.callSite().startsWith("readRDDFromFile at PythonRDD")
+                ? "the same parallelize"
+                : !rdd.callSite().isEmpty() ? rdd.callSite() : rdd.operator().isEmpty() ? rdd.name() : rdd.operator();
         String users = Words.stages(
                 stages.stream().map(stage -> stage.verdict().stageId()).toList());
         String text = users + " each compute the result of " + name;

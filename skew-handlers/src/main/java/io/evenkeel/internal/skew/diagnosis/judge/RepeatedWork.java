@@ -116,7 +116,11 @@ final class RepeatedWork {
                     .map(work -> Words.time(work.stage.millis()))
                     .toList();
             return "stages " + Words.list(stageIds()) + " do the same work (" + String.join(", ", times) + "): "
-                    + works.get(0).steps.text();
+                    + works.stream()
+                            .map(Work::steps)
+                            .reduce(Steps::sharedWith)
+                            .orElseThrow()
+                            .text();
         }
     }
 }

@@ -6,12 +6,12 @@ import io.evenkeel.internal.skew.diagnosis.plan.JoinText;
 import io.evenkeel.internal.skew.diagnosis.plan.Language;
 import io.evenkeel.internal.skew.diagnosis.plan.PartitionedBy;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
+import io.evenkeel.internal.skew.diagnosis.plan.WindowText;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,8 +25,7 @@ final class SkewAdvice {
     /** AQE coalesces smaller partitions unless it is told not to, which would undo a split. */
     private static final long MIN_COALESCED_KILOBYTES = 1_024;
 
-    private static final Pattern WINDOW =
-            Pattern.compile("Window \\[(.+?) windowspecdefinition.*\\], \\[(\\w+)[^\\]]*\\]$");
+    private static final Pattern KEYS_ONLY = Pattern.compile("FullOuter(?:, Build\\w+)?\\s*$");
 
     private final ApplicationLog application;
 
@@ -56,14 +55,15 @@ final class SkewAdvice {
             case GROUP_BY_KEY -> new Advice(plan.sql() ? "group-in-parts" : "combine-first", facts);
             case AGGREGATION -> aggregation(facts, byRecords);
             case SORT -> new Advice("sort-by-more", facts);
-            case WINDOW -> window(facts);
+            case WINDOW -> new Advice("smaller-windows", facts).with(WindowText.of(plan.detail()));
             case REPARTITION ->
                 plan.write()
                                 .filter(files -> !files.partitionColumns().isEmpty())
                                 .isPresent()
                         ? new Advice("salt-writes", facts).with("kb", usualKilobytes(facts))
                         : new Advice("repartition-evenly", facts);
-            case FULL_OUTER_JOIN, EXPLODE, SCAN, OTHER -> new Advice("find-keys", facts);
+            case FULL_OUTER_JOIN -> fullJoin(facts);
+            case EXPLODE, SCAN, OTHER -> new Advice("find-keys", facts);
         };
     }
 
@@ -77,14 +77,6 @@ final class SkewAdvice {
         return facts.plan().sql() || !byRecords
                 ? new Advice("find-keys", facts)
                 : new Advice("other-number", facts).withPartitions(facts, prime);
-    }
-
-    private static Advice window(StageFacts facts) {
-        Matcher window = WINDOW.matcher(facts.plan().detail().replaceAll("#\\d+L?", ""));
-        boolean known = window.find();
-        return new Advice("smaller-windows", facts)
-                .with("function", known ? window.group(1) : "yourFunction(v)")
-                .with("order", known ? window.group(2) : "yourOrder");
     }
 
     private Advice join(StageFacts facts) {
@@ -101,22 +93,34 @@ final class SkewAdvice {
         }
         boolean outer = type.equals("LeftOuter") || type.equals("RightOuter");
         if (sides.size() == 2) {
-            long small = Collections.min(sides);
             // Only the side whose rows need a match can be broadcast.
             boolean allowed = type.equals("Inner") || type.equals("RightOuter") == (sides.get(0) < sides.get(1));
-            if (allowed && small > 0 && small <= BROADCAST_BYTES && 4 * small <= Collections.max(sides)) {
-                return join("broadcast", facts, sides).with("size", Words.bytes(small));
+            if (allowed && hasSmallSide(sides)) {
+                return join("broadcast", facts, sides).with("size", Words.bytes(Collections.min(sides)));
             }
         }
         Optional<String> hot = facts.hotKeys().stream().findFirst().map(HotKey::key);
         return join(outer && hot.map("null"::equals).orElse(true) ? "null-keys" : "salted-join", facts, sides);
     }
 
-    /** Names the sides so that {@code a} is the preserved side of an outer join, and otherwise the larger one. */
+    /** The rewrite keeps the result only if the keys are the whole condition. */
+    private Advice fullJoin(StageFacts facts) {
+        List<Long> sides = Shuffles.written(application, facts.plan(), "shuffle bytes written");
+        return KEYS_ONLY.matcher(facts.plan().detail()).find() && sides.size() == 2 && hasSmallSide(sides)
+                ? join("split-full-join", facts, sides).with("size", Words.bytes(Collections.min(sides)))
+                : new Advice("find-keys", facts);
+    }
+
+    private static boolean hasSmallSide(List<Long> sides) {
+        long small = Collections.min(sides);
+        return small > 0 && small <= BROADCAST_BYTES && 4 * small <= Collections.max(sides);
+    }
+
+    /** Names the sides so that {@code a} is the preserved side of a left or right join, and otherwise the larger one. */
     private static Advice join(String name, StageFacts facts, List<Long> sides) {
         JoinText join = JoinText.of(facts.plan().detail());
         boolean swapped = join.type().equals("RightOuter")
-                || (join.type().equals("Inner") && sides.size() == 2 && sides.get(1) > sides.get(0));
+                || (join.type().matches("Inner|FullOuter") && sides.size() == 2 && sides.get(1) > sides.get(0));
         List<String> own = Advice.columns(swapped ? join.rightKeys() : join.leftKeys());
         List<String> other = Advice.columns(swapped ? join.leftKeys() : join.rightKeys());
         String how = switch (join.type()) {
@@ -135,6 +139,8 @@ final class SkewAdvice {
                 + (needsSameKey(facts.plan()) ? "SET spark.sql.adaptive.forceOptimizeSkewedJoin = true;" : "");
         return new Advice(name, facts)
                 .with("k", own.get(0))
+                .with("ownKeys", String.join(", ", own))
+                .with("quotedOwnKeys", '"' + String.join("\", \"", own) + '"')
                 .with("otherKey", other.get(0))
                 .with("on", on)
                 .with("how", how)

@@ -6,7 +6,9 @@ import io.evenkeel.internal.skew.diagnosis.log.StageLog;
 import io.evenkeel.internal.skew.diagnosis.plan.PartitionedBy;
 import io.evenkeel.internal.skew.diagnosis.plan.Partitioning;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Decides what is wrong with one stage. The first of these that holds is its class: nested loop join, data skew,
@@ -109,7 +111,15 @@ final class StageJudge {
                                 .get(straggler.executorNumber().getAsInt())
                                 .id()
                 : "";
-        String text = Words.plural(straggler.slowTasks(), "task") + where + " took up to " + Words.time(durations.max())
+        int slowest = IntStream.range(0, tasks.count())
+                .boxed()
+                .max(Comparator.comparingLong(task -> tasks.durations()[task]))
+                .orElseThrow();
+        String slow = "task " + tasks.table().index(tasks.row(slowest));
+        String text = (straggler.slowTasks() == 1
+                        ? slow + where + " took " + Words.time(durations.max())
+                        : Words.plural(straggler.slowTasks(), "task") + where + " took up to "
+                                + Words.time(durations.max()) + " (" + slow + ")")
                 + " against a median of " + Words.time(durations.median()) + ": "
                 + straggler.cause().explanation() + cpu(straggler.cause())
                 + (tasks.unfinished() == 0 ? "" : "; " + Words.plural(tasks.unfinished(), "task") + " had not finished")

@@ -29,10 +29,12 @@ final class StageLoads {
         Map<Integer, Long> spent = table.rows() == tasks.count() ? new HashMap<>() : spentByPartition(stage, end);
         long[] work = tasks.durations().clone();
         long[] lost = new long[work.length];
+        // The tasks that still ran when another one failed the stage did no useful work.
+        boolean aborted = !stage.failureReason().isEmpty() && stage.count(TaskOutcome.FAILED) > 0;
         for (int i = 0; i < work.length; i++) {
             Long all = spent.remove(table.index(tasks.row(i)));
             lost[i] = all == null ? 0 : Math.max(0, all - work[i]);
-            if (repeats) {
+            if (repeats || (aborted && !tasks.hasEnded(i))) {
                 lost[i] += work[i];
                 work[i] = 0;
             }

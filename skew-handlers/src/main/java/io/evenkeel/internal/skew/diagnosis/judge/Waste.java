@@ -11,6 +11,7 @@ import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
 import io.evenkeel.internal.skew.diagnosis.replay.Replay;
 import io.evenkeel.internal.skew.diagnosis.replay.TimePart;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -86,15 +87,28 @@ final class Waste {
         if (write.files() < MANY_FILES || write.bytes() / write.files() >= SMALL_FILE) {
             return;
         }
-        List<String> columns = write.partitionColumns();
-        boolean spread = !columns.isEmpty() && write.files() > stage.tasks().measured();
-        String advice = spread
-                ? "; repartition by " + String.join(", ", columns)
-                        + " first, so that not every task writes to each directory"
-                : "; repartition to fewer before the write";
         String text = "stage " + stage.label() + " writes " + Words.count(write.files()) + " files of "
-                + Words.bytes(write.bytes() / write.files()) + " on average" + advice;
+                + Words.bytes(write.bytes() / write.files()) + " on average; " + fewerFiles(stage, write);
         found.add(new Observation(ObservationKind.SMALL_FILES_WRITTEN, text, 0, List.of(stage.stageId())));
+    }
+
+    /** A task writes one file per directory, or more for buckets and for maxRecordsPerFile. */
+    private static String fewerFiles(StageVerdict stage, FileWrite write) {
+        List<String> columns = write.partitionColumns();
+        int tasks = stage.tasks().measured();
+        if (write.files() <= tasks) {
+            return "repartition to fewer before the write";
+        }
+        if (columns.isEmpty()) {
+            return "each task writes several, so raise maxRecordsPerFile, or use fewer buckets or partition directories";
+        }
+        List<String> keys = stage.plan().partitioning().keys();
+        boolean oneTaskPerDirectory = tasks == 1 || (!keys.isEmpty() && columns.containsAll(keys));
+        return oneTaskPerDirectory
+                ? "one task writes each directory already, so partition by columns with fewer values than "
+                        + String.join(", ", columns)
+                : "repartition by " + String.join(", ", columns)
+                        + " first, so that not every task writes to each directory";
     }
 
     private static void addSmallInput(ApplicationLog application, PlanNode scan, List<Observation> found) {
@@ -123,6 +137,7 @@ final class Waste {
     }
 
     private static void addPython(ApplicationLog application, List<StageVerdict> stages, List<Observation> found) {
+        Map<String, List<PythonTime>> byOperator = new LinkedHashMap<>();
         for (StageVerdict verdict : stages) {
             StagePlan plan = verdict.plan();
             double millis = 0;
@@ -137,12 +152,24 @@ final class Waste {
             }
             double work = verdict.durations().sum();
             if (millis >= MIN_MILLIS && millis >= PYTHON_SHARE * work) {
-                String text = "stage " + verdict.label() + " spends " + Words.percent(Math.min(1, millis / work))
-                        + " of its task time in Python (" + operator + ")";
-                found.add(new Observation(ObservationKind.PYTHON_TIME, text, 0, List.of(verdict.stageId())));
+                byOperator
+                        .computeIfAbsent(operator, key -> new ArrayList<>())
+                        .add(new PythonTime(verdict.stageId(), Math.min(millis, work), work));
             }
         }
+        byOperator.forEach((operator, times) -> {
+            List<Integer> ids = times.stream().map(PythonTime::stage).distinct().toList();
+            double share = times.stream().mapToDouble(PythonTime::millis).sum()
+                    / Math.max(
+                            1,
+                            times.stream().mapToDouble(PythonTime::taskMillis).sum());
+            String text = Words.stages(ids) + (ids.size() == 1 ? " spends " : " spend ") + Words.percent(share)
+                    + (ids.size() == 1 ? " of its" : " of their") + " task time in Python (" + operator + ")";
+            found.add(new Observation(ObservationKind.PYTHON_TIME, text, 0, ids));
+        });
     }
+
+    private record PythonTime(int stage, double millis, double taskMillis) {}
 
     private static double accumulated(ApplicationLog application, StageVerdict verdict, PlanMetric metric) {
         for (StageLog stage : application.stages()) {

@@ -58,8 +58,15 @@ record ExchangeText(String text) {
                 columns(keys));
     }
 
-    /** Splits a list of expressions at its outer commas, without the numbers that Spark gives them. */
+    /** Returns the expressions of a list without their sort directions. */
     static List<String> columns(String list) {
+        return expressions(list).stream()
+                .map(each -> each.replaceAll(" (?:ASC|DESC) NULLS (?:FIRST|LAST)$", ""))
+                .toList();
+    }
+
+    /** Splits a list of expressions at its outer commas, without the numbers that Spark gives them. */
+    static List<String> expressions(String list) {
         List<String> columns = new ArrayList<>();
         int depth = 0;
         int from = 0;
@@ -72,7 +79,7 @@ record ExchangeText(String text) {
                         .replaceAll("")
                         .strip();
                 if (!column.isEmpty()) {
-                    columns.add(column.replaceAll(" (?:ASC|DESC) NULLS (?:FIRST|LAST)$", ""));
+                    columns.add(column);
                 }
                 from = i + 1;
             }

@@ -73,17 +73,20 @@ public record StagePlan(
         return nodes.stream().filter(node -> node.name().contains(word)).findFirst();
     }
 
-    /** Returns the operator with its key columns or its line, such as {@code SortMergeJoin on customer}; may be empty. */
-    public String summary() {
-        boolean readsSource = kind == OperatorKind.SCAN || kind == OperatorKind.OTHER;
-        Optional<PlanNode> busiest = readsSource
+    /** Returns the operator that says more about a stage than its source does; empty if the stage reads a shuffle. */
+    public Optional<PlanNode> mainStep() {
+        return kind == OperatorKind.SCAN || kind == OperatorKind.OTHER
                 ? Stream.of("Coalesce", "Python", "Join", "Generate")
                         .flatMap(word -> node(word).stream())
                         .findFirst()
                 : Optional.empty();
+    }
+
+    /** Returns the operator with its key columns or its line, such as {@code SortMergeJoin on customer}; may be empty. */
+    public String summary() {
         String name = operator.equals("Exchange")
                 ? "repartition"
-                : busiest.map(PlanNode::name).orElse(operator);
+                : mainStep().map(PlanNode::name).orElse(operator);
         if (!partitioning.keys().isEmpty()) {
             return name + " on " + String.join(", ", partitioning.keys());
         }

@@ -93,7 +93,7 @@ public final class StagePlans {
     }
 
     /** Spark names the line in which an action was called; a helper thread's frame is no use, the query's is. */
-    static String lineOf(String name) {
+    public static String lineOf(String name) {
         int at = name.indexOf(" at ");
         boolean internal = name.contains("withThreadLocalCaptured")
                 || name.contains("ThreadPoolExecutor.java")
@@ -102,6 +102,7 @@ public final class StagePlans {
                 || name.contains("<unknown>")
                 || name.contains("SparkHadoopWriter.scala")
                 || name.contains("PythonRDD.scala")
+                || name.contains("/py4j/")
                 || !name.matches(".*:\\d+");
         return at < 0 || internal ? "" : name.substring(at + 4);
     }

@@ -183,9 +183,24 @@ public record Steps(
         return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "…";
     }
 
-    /** Returns whether both compute the same expressions, whatever they aggregate or filter afterwards. */
+    /** Returns whether one calls every function that the other calls. Column pruning removes the rest from the other. */
     public boolean computesSame(Steps other) {
-        return sources.equals(other.sources)
-                && (equals(other) || (!called().isEmpty() && called().equals(other.called())));
+        return sources.equals(other.sources) && (equals(other) || likeness(called(), other.called()) == 1);
+    }
+
+    /** Returns the steps that the other has too. */
+    public Steps sharedWith(Steps other) {
+        return new Steps(
+                sources,
+                both(conditions, other.conditions),
+                both(early, other.early),
+                both(expressions, other.expressions),
+                both(aggregations, other.aggregations));
+    }
+
+    private static Set<String> both(Set<String> own, Set<String> others) {
+        Set<String> both = new LinkedHashSet<>(own);
+        both.retainAll(others);
+        return both;
     }
 }

@@ -6,6 +6,7 @@ import io.evenkeel.internal.skew.diagnosis.judge.Finding;
 import io.evenkeel.internal.skew.diagnosis.judge.StageClass;
 import io.evenkeel.internal.skew.diagnosis.judge.StageVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.Words;
+import io.evenkeel.internal.skew.diagnosis.log.PlanNode;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +30,10 @@ final class FindingText {
         StagePlan plan = stage.plan();
         String operator = stage.stageClass() == StageClass.NESTED_LOOP_JOIN
                 ? stage.subject()
-                : Words.cut(plan.detail().replaceAll("#\\d+L?", ""));
+                : Words.cut(plan.mainStep()
+                        .map(PlanNode::text)
+                        .orElse(plan.detail())
+                        .replaceAll("#\\d+L?", ""));
         return operator.isEmpty() ? "" : operator + (plan.callSite().isEmpty() ? "" : " at " + plan.callSite());
     }
 

@@ -218,7 +218,7 @@ public final class HtmlReport {
             html.element("p class=\"warning\"", "Warning: " + remedy.warning());
         }
         html.element("p", Words.sentence(remedy.reason()));
-        html.code(remedy.language().label(), remedy.code());
+        html.code(remedy.codeLabel(), remedy.code());
         if (!remedy.limits().isEmpty()) {
             html.raw("<ul>\n");
             remedy.limits().forEach(limit -> html.element("li", limit));

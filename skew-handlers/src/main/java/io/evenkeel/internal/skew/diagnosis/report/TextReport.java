@@ -243,7 +243,7 @@ public final class TextReport {
         }
         paragraph(DEEPER + INDENT, Words.sentence(remedy.reason()));
         if (!remedy.code().isEmpty()) {
-            out.println(DEEPER + INDENT + remedy.language().label() + ":");
+            out.println(DEEPER + INDENT + remedy.codeLabel() + ":");
             remedy.code().lines().forEach(line -> out.println(DEEPER + DEEPER + ink.code(PlainText.line(line))));
         }
         remedy.limits().forEach(limit -> paragraph(DEEPER + INDENT, "- " + limit));
