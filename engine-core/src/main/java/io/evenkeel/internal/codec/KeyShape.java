@@ -4,6 +4,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,9 @@ abstract class KeyShape {
         }
         if (type == Double.class || type == Float.class) {
             return new Floating(type);
+        }
+        if (type == Currency.class) {
+            return new Own(type); // there is one instance per currency code
         }
         if (type.isRecord()) {
             RecordShape shape = RecordShape.of(type);
@@ -92,7 +96,7 @@ abstract class KeyShape {
         return new Own(type);
     }
 
-    private static boolean declares(Class<?> type, String method, Class<?>... parameters) {
+    static boolean declares(Class<?> type, String method, Class<?>... parameters) {
         try {
             return type.getMethod(method, parameters).getDeclaringClass() != Object.class;
         } catch (NoSuchMethodException e) {

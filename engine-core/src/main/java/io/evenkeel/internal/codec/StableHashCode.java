@@ -2,17 +2,19 @@ package io.evenkeel.internal.codec;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
+import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes what {@code hashCode} would return if enum constants and classes were hashed by name. Their own hash codes differ between
- * JVMs, which would send equal keys to different partitions. For a value that hashes neither, the result is its {@code hashCode}, on
+ * Computes what {@code hashCode} would return if enum constants, classes and currencies were hashed by name. Their own hash codes differ between
+ * JVMs, which would send equal keys to different partitions. For a value that hashes none, the result is its {@code hashCode}, on
  * which stored buckets depend. Thread-safe.
  */
 final class StableHashCode {
@@ -23,7 +25,11 @@ final class StableHashCode {
     private static final ClassValue<Hasher> HASHERS = new ClassValue<>() {
         @Override
         protected Hasher computeValue(Class<?> type) {
-            return choose(type);
+            Hasher hasher = choose(type);
+            return ExecutorKeys.areChecked() && !isHashedByContract(type)
+                    ? new Hasher(
+                            ExecutorKeys.checking(type, hasher.isFollowed(), hasher.function()), hasher.isFollowed())
+                    : hasher;
         }
     };
 
@@ -75,12 +81,19 @@ final class StableHashCode {
         return new Hasher(value -> invoke(method, value), true);
     }
 
+    private static boolean isHashedByContract(Class<?> type) {
+        return Stream.of(Enum.class, Class.class, Currency.class, List.class, Set.class, Map.class, Map.Entry.class)
+                .anyMatch(contract -> contract.isAssignableFrom(type));
+    }
+
     /** The hash codes that the JDK specifies. */
     private static ToIntFunction<Object> byContract(Class<?> type) {
         if (Enum.class.isAssignableFrom(type)) {
             return value -> ((Enum<?>) value).name().hashCode();
         } else if (type == Class.class) {
             return value -> ((Class<?>) value).getName().hashCode();
+        } else if (type == Currency.class) {
+            return value -> ((Currency) value).getCurrencyCode().hashCode();
         } else if (type == Optional.class) {
             return value -> of(((Optional<?>) value).orElse(null));
         } else if (List.class.isAssignableFrom(type)) {

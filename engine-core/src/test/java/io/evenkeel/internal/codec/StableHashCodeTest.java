@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.util.Arrays;
+import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -93,12 +94,25 @@ class StableHashCodeTest {
     void hashesEnumsAndClassesByNameAtAnyDepthAndChangesNoOtherHash() {
         for (UnaryOperator<Object> outer : WRAPPERS) {
             for (UnaryOperator<Object> inner : WRAPPERS) {
-                Map.of(DayOfWeek.MONDAY, "MONDAY", String.class, "java.lang.String", "text", "text")
+                Map.of(
+                                DayOfWeek.MONDAY,
+                                "MONDAY",
+                                String.class,
+                                "java.lang.String",
+                                Currency.getInstance("NOK"),
+                                "NOK",
+                                "text",
+                                "text")
                         .forEach((part, name) -> assertThat(
                                         StructuralHash.hash(new Bean(outer.apply(inner.apply(part)))))
                                 .isEqualTo(StructuralHash.mix(new Bean(outer.apply(inner.apply(name))).hashCode())));
             }
         }
+    }
+
+    @Test
+    void currencyIsHashedByItsCode() {
+        assertThat(StructuralHash.hash(Currency.getInstance("NOK"))).isEqualTo(StructuralHash.mix("NOK".hashCode()));
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.evenkeel.config.Configuration;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
+import io.evenkeel.internal.codec.ExecutorKeys;
 import io.evenkeel.internal.event.PlainLogging;
 import io.evenkeel.internal.read.MapOutputFiles;
 import io.evenkeel.internal.rpc.EndpointRef;
@@ -42,6 +43,7 @@ public final class ExecutorProcess {
         ExecutorStart start = read(fromDriver);
         PlainLogging.useIfNothingIsChosen();
         start.stores().forEach(System::setProperty);
+        ExecutorKeys.requireSameHashInEveryJvm();
         ProcessEnd processEnd = new ProcessEnd();
         Thread end = new Thread(() -> endWith(fromDriver, processEnd), "evenkeel-driver-watch");
         end.setDaemon(true);

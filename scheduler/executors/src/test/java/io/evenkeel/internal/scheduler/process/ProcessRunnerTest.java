@@ -14,12 +14,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.DayOfWeek;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -53,6 +56,36 @@ class ProcessRunnerTest {
         Set<Long> pids = new TreeSet<>(
                 session.range(0, 100).repartition(8).map(row -> pid()).collect());
         assertThat(pids).hasSizeBetween(1, 2).doesNotContain(pid());
+    }
+
+    private record StoredHash(List<Object> parts, int hash) {
+        StoredHash(List<Object> parts) {
+            this(parts, parts.hashCode());
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof StoredHash same && same.parts.equals(parts);
+        }
+
+        @Override
+        public int hashCode() {
+            return hash;
+        }
+    }
+
+    @Test
+    void keyWhoseHashDiffersBetweenProcessesIsRejected() {
+        Dataset<Long> rows = session.range(0, 100);
+        // The first key of the task has no enum.
+        assertThatThrownBy(() -> rows.keyBy(row -> new StoredHash(List.of(row == 77 ? DayOfWeek.MONDAY : "none")))
+                        .countByKey())
+                .isInstanceOf(EngineException.class)
+                .hasMessageContaining("several JVMs")
+                .hasMessageContaining("DayOfWeek");
+        assertThat(rows.keyBy(row -> new StoredHash(List.of(DayOfWeek.MONDAY.name())))
+                        .countByKey())
+                .containsOnly(Map.entry(new StoredHash(List.of("MONDAY")), 100L));
     }
 
     @Test

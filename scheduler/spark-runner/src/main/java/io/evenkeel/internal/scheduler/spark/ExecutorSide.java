@@ -6,6 +6,7 @@ import io.evenkeel.id.ExecutorId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
+import io.evenkeel.internal.codec.ExecutorKeys;
 import io.evenkeel.internal.memory.MemorySettings;
 import io.evenkeel.internal.shuffle.ShuffleSettings;
 import io.evenkeel.internal.storage.BlockFiles;
@@ -63,6 +64,9 @@ final class ExecutorSide implements Closeable {
         BlockFiles local = EncryptedFiles.with(EncryptedFiles.newKey(configuration), new LocalBlockFiles());
         this.files = new KeptOpenFiles(local);
         SparkEnv spark = SparkEnv.get();
+        if (!spark.executorId().equals("driver")) {
+            ExecutorKeys.requireSameHashInEveryJvm();
+        }
         int slots = Cores.slotsOfExecutor(spark.conf(), System.getProperty("sun.java.command", ""));
         this.size = new ExecutorSize(1, slots, new ByteSize(Runtime.getRuntime().maxMemory()));
         this.services = ExecutorServices.start(
