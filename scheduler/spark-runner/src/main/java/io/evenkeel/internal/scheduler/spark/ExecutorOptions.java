@@ -13,9 +13,10 @@ final class ExecutorOptions {
     /** Spark puts these before {@code spark.executor.extraJavaOptions}. */
     private static final String DEFAULTS = "spark.executor.defaultJavaOptions";
 
-    private static final String COMPILER = "-XX:CompileThresholdScaling=3 -XX:FreqInlineSize=150"
+    private static final String COMMON = "-XX:CompileThresholdScaling=3 -XX:FreqInlineSize=150"
             + " -XX:Tier3MinInvocationThreshold=2 -XX:Tier4MinInvocationThreshold=5"
-            + " -XX:Tier4InvocationThreshold=15000 -XX:Tier4CompileThreshold=50000 -XX:Tier4BackEdgeThreshold=150000";
+            + " -XX:Tier4InvocationThreshold=15000 -XX:Tier4CompileThreshold=50000 -XX:Tier4BackEdgeThreshold=150000"
+            + " -XX:+UseCondCardMark -XX:MetaspaceSize=128m";
 
     /** Spark tells executors to pass over options that they don't know, as that for pages is outside Linux. */
     private static final String HEAP = "-XX:+UseParallelGC -XX:+UseTransparentHugePages";
@@ -28,7 +29,7 @@ final class ExecutorOptions {
     static void addTo(SparkConf spark) {
         boolean hasCollector = Arrays.stream(spark.getAllWithPrefix("spark.executor")) // also spark.executorEnv
                 .anyMatch(setting -> COLLECTOR.matcher(setting._2()).find());
-        String own = hasCollector ? COMPILER : COMPILER + " " + HEAP;
+        String own = hasCollector ? COMMON : COMMON + " " + HEAP;
         spark.set(DEFAULTS, (own + " " + spark.get(DEFAULTS, "")).strip());
     }
 }
