@@ -6,6 +6,7 @@ import static io.evenkeel.internal.jdbc.Database.Trait.BOOLEAN_IS_INTEGER;
 import static io.evenkeel.internal.jdbc.Database.Trait.DIGITS_IN_PRECISION;
 import static io.evenkeel.internal.jdbc.Database.Trait.DIGITS_IN_SCALE;
 import static io.evenkeel.internal.jdbc.Database.Trait.EMPTY_TEXT_IS_NULL;
+import static io.evenkeel.internal.jdbc.Database.Trait.EXACT_RESULT_TYPES;
 import static io.evenkeel.internal.jdbc.Database.Trait.KEEPS_SENDING;
 import static io.evenkeel.internal.jdbc.Database.Trait.QUESTION_MARK_OPERATORS;
 import static io.evenkeel.internal.jdbc.Database.Trait.SHIFTS_SKIPPED_TIMES;
@@ -59,6 +60,7 @@ enum Database {
             BOOLEAN_IS_INTEGER),
     SQL_SERVER("Microsoft", 1_000, DIGITS_IN_SCALE, KEEPS_SENDING),
     ORACLE("Oracle", 1_000, DIGITS_IN_SCALE, EMPTY_TEXT_IS_NULL),
+    DUCKDB("DuckDB", 1_000, EXACT_RESULT_TYPES),
     OTHER("", 1_000);
 
     /** Something that not all databases do. */
@@ -93,6 +95,8 @@ enum Database {
         QUESTION_MARK_OPERATORS,
         /** Each fetch is a round trip, and its size can be changed while the result is read. */
         ADAPTIVE_FETCH,
+        /** Every result column has an exact type, also an expression. The driver does not name the table of a column. */
+        EXACT_RESULT_TYPES,
         /** A text without characters is kept as null. */
         EMPTY_TEXT_IS_NULL
     }

@@ -42,11 +42,12 @@ final class QueryColumns {
                         Property property = rowClass.properties().get(i);
                         boolean isDecimal = described.getColumnType(column) == Types.DECIMAL
                                 || described.getColumnType(column) == Types.NUMERIC;
-                        // Drivers only estimate the type of an expression.
-                        boolean isOfTable = !Objects.requireNonNullElse(described.getTableName(column), "")
-                                .isEmpty();
+                        // Most drivers only estimate the type of an expression.
+                        boolean isExact = database.has(Database.Trait.EXACT_RESULT_TYPES)
+                                || !Objects.requireNonNullElse(described.getTableName(column), "")
+                                        .isEmpty();
                         if (isDecimal
-                                && isOfTable
+                                && isExact
                                 && property.hasPlainAccessors()
                                 && property.type().javaClass() == BigDecimal.class
                                 && !described.getColumnTypeName(column).contains("FLOAT")) {

@@ -60,7 +60,7 @@ record SqlColumn(String name, int type, String title, ColumnKind kind, int secon
     static SqlColumn ofCatalog(ResultSet described, Database database) throws SQLException {
         int type = described.getInt("DATA_TYPE");
         int digits = described.getInt("DECIMAL_DIGITS");
-        if (database == Database.OTHER) {
+        if (database == Database.OTHER || database == Database.DUCKDB) {
             digits = NANOSECONDS;
         } else if (described.wasNull() || database.has(Trait.DIGITS_IN_PRECISION)) {
             int clock = database == Database.MARIADB ? DURATION_WIDTH : CLOCK_WIDTH;

@@ -13,9 +13,11 @@ import io.evenkeel.testing.SampleRows;
 import io.evenkeel.testing.SampleRows.Kind;
 import io.evenkeel.testing.SampleRows.Shape;
 import io.evenkeel.testing.Seeds;
+import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.List;
@@ -85,5 +87,30 @@ class JdbcRoundTripTest {
                     Zones.unlessSaid());
             assertThat(source.decimalTypes().types()).isEqualTo(Map.of(List.of("amount"), new DecimalType(12, 2)));
         }
+    }
+
+    @Test
+    void decimalsOfDuckDbKeepTheirTypeWithoutATableName() throws Exception {
+        String url = "jdbc:h2:mem:" + UUID.randomUUID();
+        JdbcSource<Price> source = JdbcSource.ofRecords(
+                () -> asDuckDb(Connection.class, DriverManager.getConnection(url)),
+                "SELECT CAST(1 AS DECIMAL(6, 2)) AS amount, CAST(1 AS DECIMAL(9, 4)) AS third",
+                QueryCut.none(),
+                Price.class,
+                Zones.unlessSaid());
+        assertThat(source.decimalTypes().types())
+                .isEqualTo(Map.of(List.of("amount"), new DecimalType(6, 2), List.of("third"), new DecimalType(9, 4)));
+    }
+
+    /** Gives a connection the name of DuckDB's driver. */
+    private static <T> T asDuckDb(Class<T> type, Object target) {
+        return type.cast(Proxy.newProxyInstance(
+                JdbcRoundTripTest.class.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "getDriverName" -> "DuckDBJ";
+                    case "getMetaData" -> asDuckDb(DatabaseMetaData.class, method.invoke(target, arguments));
+                    default -> method.invoke(target, arguments);
+                }));
     }
 }
