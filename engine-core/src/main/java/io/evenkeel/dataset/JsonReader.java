@@ -32,6 +32,7 @@ public final class JsonReader {
     private final TextOptions options;
     private final BadRows badRows;
     private final Optional<Condition> where;
+    private final boolean checksNesting;
 
     JsonReader(EngineSession session, String path) {
         this(
@@ -40,7 +41,8 @@ public final class JsonReader {
                 TimeFormats.from(session.configuration()),
                 TextOptions.ofFields(TextSettings.from(session.configuration()), session.defaultPartitions()),
                 new BadRows.Refuse(),
-                Optional.empty());
+                Optional.empty(),
+                true);
     }
 
     private JsonReader(
@@ -49,13 +51,15 @@ public final class JsonReader {
             TimeFormats times,
             TextOptions options,
             BadRows badRows,
-            Optional<Condition> where) {
+            Optional<Condition> where,
+            boolean checksNesting) {
         this.session = session;
         this.path = path;
         this.times = times;
         this.options = options;
         this.badRows = badRows;
         this.where = where;
+        this.checksNesting = checksNesting;
     }
 
     /**
@@ -71,19 +75,19 @@ public final class JsonReader {
 
     /** Sets the compression of the files. By default it is detected from their first bytes. */
     public JsonReader compression(Packing packing) {
-        return new JsonReader(session, path, times, options.withPacking(packing), badRows, where);
+        return new JsonReader(session, path, times, options.withPacking(packing), badRows, where, checksNesting);
     }
 
     /**
      * Sets the charset. By default it is detected from a file's byte order mark or zero bytes, and is otherwise UTF-8.
      */
     public JsonReader charset(Charset charset) {
-        return new JsonReader(session, path, times, options.withCharset(charset), badRows, where);
+        return new JsonReader(session, path, times, options.withCharset(charset), badRows, where, checksNesting);
     }
 
     /** Sets how bytes that are invalid in the charset are handled. The default is {@code evenkeel.text.malformed}. */
     public JsonReader malformed(Malformed malformed) {
-        return new JsonReader(session, path, times, options.withMalformed(malformed), badRows, where);
+        return new JsonReader(session, path, times, options.withMalformed(malformed), badRows, where, checksNesting);
     }
 
     /**
@@ -116,12 +120,13 @@ public final class JsonReader {
     }
 
     private JsonReader withTimes(TimeFormats changed) {
-        return new JsonReader(session, path, changed.requireReadable(), options, badRows, where);
+        return new JsonReader(session, path, changed.requireReadable(), options, badRows, where, checksNesting);
     }
 
     /** Sets the minimum number of partitions. Small inputs and compressed files can yield fewer. */
     public JsonReader minPartitions(int partitions) {
-        return new JsonReader(session, path, times, options.withMinPartitions(partitions), badRows, where);
+        return new JsonReader(
+                session, path, times, options.withMinPartitions(partitions), badRows, where, checksNesting);
     }
 
     /**
@@ -129,7 +134,7 @@ public final class JsonReader {
      * rows count as malformed inputs of the job. By default a bad row fails the job.
      */
     public JsonReader skipBadRows() {
-        return new JsonReader(session, path, times, options, counted(new BadRows.Skip()), where);
+        return new JsonReader(session, path, times, options, counted(new BadRows.Skip()), where, checksNesting);
     }
 
     /**
@@ -137,7 +142,7 @@ public final class JsonReader {
      * and reason.
      */
     public JsonReader collectBadRows(CollectionAccumulator<BadRow> rows) {
-        return new JsonReader(session, path, times, options, counted(new BadRows.Collect(rows)), where);
+        return new JsonReader(session, path, times, options, counted(new BadRows.Collect(rows)), where, checksNesting);
     }
 
     private BadRows counted(BadRows leftOut) {
@@ -155,7 +160,16 @@ public final class JsonReader {
                 times,
                 options,
                 badRows,
-                Optional.of(where.map(before -> before.and(condition)).orElse(condition)));
+                Optional.of(where.map(before -> before.and(condition)).orElse(condition)),
+                checksNesting);
+    }
+
+    /**
+     * Reads each top-level object as a row, even if the objects nested in it match the row class better. By default
+     * {@link #records} rejects such an input, because {@code {"results": [...]}} would become one row of nulls.
+     */
+    public JsonReader topLevelRows() {
+        return new JsonReader(session, path, times, options, badRows, where, false);
     }
 
     /**
@@ -170,7 +184,8 @@ public final class JsonReader {
     public <R> Dataset<R> records(Class<R> type) {
         SparkResultSettings.check(session.configuration(), Use.READ_RECORDS);
         return session.source(
-                JsonFileSource.ofRecords(path, options, times, type, where, badRows), CallSites.of("records"));
+                JsonFileSource.ofRecords(path, options, times, type, where, badRows, checksNesting),
+                CallSites.of("records"));
     }
 
     /**

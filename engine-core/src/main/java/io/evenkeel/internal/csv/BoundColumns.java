@@ -7,7 +7,6 @@ import io.evenkeel.internal.column.ValueMaker;
 import io.evenkeel.internal.column.Words;
 import io.evenkeel.internal.column.WrittenColumn;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +20,7 @@ final class BoundColumns {
     private final CsvParser parser;
     private final PlainRows rows;
 
-    /** How rows begin that may repeat the header. */
-    private final byte[] firstName;
-
-    private final int headerLength;
+    private final HeaderLine headerLine;
 
     private final Slices slices = new Slices(Slices.MOST_ROWS);
     private final WrittenColumn[] columns;
@@ -36,13 +32,7 @@ final class BoundColumns {
         this.fields = fields;
         this.parser = parser;
         this.rows = rows;
-        String name = header.names().get(0);
-        int ascii = 0;
-        while (ascii < name.length() && name.charAt(ascii) < 0x80) {
-            ascii++;
-        }
-        this.firstName = name.substring(0, ascii).getBytes(StandardCharsets.US_ASCII);
-        this.headerLength = header.rowLength();
+        this.headerLine = header.line();
         this.columns = new WrittenColumn[fields.components()];
         Arrays.setAll(columns, this::column);
     }
@@ -71,23 +61,11 @@ final class BoundColumns {
     /** How many rows come before one that looks like a header. */
     private int beforeHeader(int count) {
         for (int row = 0; row < count; row++) {
-            int start = rows.start(row);
-            if (rows.start(row + 1) - start == headerLength && startsWithName(start)) {
+            if (headerLine.matches(rows.bytes(), rows.start(row), rows.start(row + 1))) {
                 return row;
             }
         }
         return count;
-    }
-
-    private boolean startsWithName(int start) {
-        byte[] bytes = rows.bytes();
-        int from = rows.isQuoted(start, start + headerLength) ? start + 1 : start;
-        for (int i = 0; i < firstName.length; i++) {
-            if (from + i < start + headerLength && bytes[from + i] != firstName[i]) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Looks whether the fields are text, which nobody wants; gives of how many rows they are. */

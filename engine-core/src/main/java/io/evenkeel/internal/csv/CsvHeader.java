@@ -25,9 +25,9 @@ import java.util.regex.Pattern;
  * @param own how many of them stand in the file; others, behind these, in its path
  * @param bytes where the first row behind it starts, in the unpacked file
  * @param lines how many lines it takes
- * @param rowLength how many bytes the names take with what ends their line; 0 if none stand there
+ * @param line the header as it is written, to recognize copies of it
  */
-record CsvHeader(List<String> names, int own, long bytes, long lines, int rowLength) implements Serializable {
+record CsvHeader(List<String> names, int own, long bytes, long lines, HeaderLine line) implements Serializable {
 
     /** What is wrong with a row that {@link #isRepeatedBy} tells. */
     static final String REPEATED = "it repeats the names of the columns, as where files were put together";
@@ -43,7 +43,7 @@ record CsvHeader(List<String> names, int own, long bytes, long lines, int rowLen
 
     /** A header of columns that all stand in the file. */
     CsvHeader(List<String> names, long bytes, long lines) {
-        this(names, names.size(), bytes, lines, 0);
+        this(names, names.size(), bytes, lines, HeaderLine.NONE);
     }
 
     /** The same with the columns of the file's path; what a file without any row has in it is not asked. */
@@ -56,7 +56,7 @@ record CsvHeader(List<String> names, int own, long bytes, long lines, int rowLen
                 .map(PathColumn::name)
                 .filter(name -> !names.contains(name))
                 .forEach(all::add);
-        return new CsvHeader(all, own, bytes, lines, rowLength);
+        return new CsvHeader(all, own, bytes, lines, line);
     }
 
     /** The values that the path has for all rows, by the places of their columns; they count more than those of the file. */
@@ -104,13 +104,14 @@ record CsvHeader(List<String> names, int own, long bytes, long lines, int rowLen
                 return new CsvHeader(numbered(parser.fields()), start, linesAbove);
             }
             List<String> names = names(file, parser, parser.fields() + (dialect.endsWithSeparator() ? 1 : 0));
-            int rowLength = parser.rowLength();
+            // A single column may have its name as a value.
+            HeaderLine line = names.size() < 2 || parser.isEmpty() ? HeaderLine.NONE : parser.asHeader();
             long end = parser.position();
             long lines = parser.nextLine() - 1;
             if (!mayBeRule(head, end, dialect) || !parser.advance() || !isRule(parser)) {
-                return new CsvHeader(names, names.size(), end, lines, rowLength);
+                return new CsvHeader(names, names.size(), end, lines, line);
             }
-            return new CsvHeader(names, names.size(), parser.position(), parser.nextLine() - 1, rowLength);
+            return new CsvHeader(names, names.size(), parser.position(), parser.nextLine() - 1, line);
         }
     }
 
@@ -152,21 +153,9 @@ record CsvHeader(List<String> names, int own, long bytes, long lines, int rowLen
         return hasDashes;
     }
 
-    /** Whether the row at hand is another header, as where files were put together. One column may have its name as a value. */
+    /** Whether the row at hand is another header, as where files were put together. */
     boolean isRepeatedBy(CsvParser parser) {
-        if (parser.rowLength() != rowLength || own < 2 || parser.fields() != own) {
-            return false;
-        }
-        for (int i = 0; i < own; i++) {
-            try {
-                if (!names.get(i).equals(parser.text(i))) {
-                    return false;
-                }
-            } catch (MalformedLineException e) {
-                return false;
-            }
-        }
-        return true;
+        return parser.repeats(line);
     }
 
     private static List<String> numbered(int count) {

@@ -281,9 +281,14 @@ final class CsvParser implements AutoCloseable {
         return true;
     }
 
-    /** How many bytes the row at hand takes, with what ends it. */
-    int rowLength() {
-        return rowLength;
+    /** Returns the bytes of the current row as a header. */
+    HeaderLine asHeader() {
+        return HeaderLine.of(input.bytes(), input.start(), input.start() + rowLength);
+    }
+
+    /** Returns whether the current row is a copy of a header. */
+    boolean repeats(HeaderLine header) {
+        return header.matches(input.bytes(), input.start(), input.start() + rowLength);
     }
 
     /** Whether all fields are empty. */

@@ -48,6 +48,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
             Class<?> type,
             Optional<Condition> where,
             BadRows badRows,
+            boolean checksNesting,
             int bufferBytes) {
         this.input = input;
         this.options = options;
@@ -58,7 +59,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
         this.bufferBytes = bufferBytes;
         WantedFiles wanted = WantedFiles.of(input, where);
         TextInput files = TextInput.ofObjects(describe(), wanted, options);
-        if (type != Map.class) {
+        if (checksNesting) {
             WrappedRows.reject(describe(), wanted, options, type);
         }
         FieldChecks.requireConditionColumns(describe(), wanted, options, type);
@@ -75,17 +76,18 @@ public final class JsonFileSource<R> implements FileSource<R> {
      */
     public static <R> JsonFileSource<R> ofRecords(
             String input, TextOptions options, Class<R> type, Optional<Condition> where, BadRows badRows) {
-        return ofRecords(input, options, TimeFormats.NONE, type, where, badRows);
+        return ofRecords(input, options, TimeFormats.NONE, type, where, badRows, true);
     }
 
-    /** The same with time formats. */
+    /** The same with time formats, and a choice of whether rows that appear to be nested are rejected. */
     public static <R> JsonFileSource<R> ofRecords(
             String input,
             TextOptions options,
             TimeFormats times,
             Class<R> type,
             Optional<Condition> where,
-            BadRows badRows) {
+            BadRows badRows,
+            boolean checksNesting) {
         DataFormat.JSON.requireReadable(type);
         return new JsonFileSource<>(
                 input,
@@ -94,19 +96,21 @@ public final class JsonFileSource<R> implements FileSource<R> {
                 type,
                 where.map(condition -> ConditionRewrites.forRecords(condition, type)),
                 badRows,
+                checksNesting,
                 BUFFER_BYTES);
     }
 
     /** Objects as maps. */
     public static JsonFileSource<Map<String, Object>> ofMaps(
             String input, TextOptions options, Optional<Condition> where, BadRows badRows) {
-        return new JsonFileSource<>(input, options, TimeFormats.NONE, Map.class, where, badRows, BUFFER_BYTES);
+        return new JsonFileSource<>(input, options, TimeFormats.NONE, Map.class, where, badRows, false, BUFFER_BYTES);
     }
 
     /** The same with a read buffer of another size. */
     static <R> JsonFileSource<R> of(
             String input, TextOptions options, Class<?> type, BadRows badRows, int bufferBytes) {
-        return new JsonFileSource<>(input, options, TimeFormats.NONE, type, Optional.empty(), badRows, bufferBytes);
+        return new JsonFileSource<>(
+                input, options, TimeFormats.NONE, type, Optional.empty(), badRows, type != Map.class, bufferBytes);
     }
 
     @Override

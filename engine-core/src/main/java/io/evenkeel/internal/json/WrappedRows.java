@@ -40,6 +40,9 @@ final class WrappedRows {
     private int bestCount;
     private boolean isBestInList;
 
+    /** The components that have a field in some object at that place. */
+    private final Set<Integer> atBest = new HashSet<>();
+
     /** Whether objects have unread lists that are empty, as in a response without rows, or contain objects. */
     private boolean hasLists;
 
@@ -71,13 +74,15 @@ final class WrappedRows {
                     source + ": its objects have fields for " + check.atTop.size() + " of the components of "
                             + type.getName()
                             + "; the rows appear to be nested in '" + check.bestPlace
-                            + "'. Read a record with a component for that field, and flatMap it to the rows");
+                            + "'. Read a record with a component for that field, and flatMap it to the rows."
+                            + " If the top-level objects are the rows, use topLevelRows()");
         }
     }
 
     private boolean isSuspect() {
         if (!atTop.isEmpty()) {
-            return objectsWithComponents == 1 && isBestInList && bestCount > atTop.size();
+            // A component that only the top level has, such as the customer of an order, shows that it is a row.
+            return objectsWithComponents == 1 && isBestInList && bestCount > atTop.size() && atBest.containsAll(atTop);
         }
         return bestCount > 0 || (hasLists && !hasFileWithSeveral);
     }
@@ -119,11 +124,17 @@ final class WrappedRows {
 
     private void nested(JsonParser json, @Nullable JsonToken value, String place, int depth, boolean isInList) {
         if (value == JsonToken.START_OBJECT) {
-            int count = fields(json, place, depth, isInList).size();
-            if (count > bestCount) {
+            Set<Integer> found = fields(json, place, depth, isInList);
+            if (found.size() > bestCount) {
+                if (!place.equals(bestPlace)) {
+                    atBest.clear();
+                }
                 bestPlace = place;
-                bestCount = count;
+                bestCount = found.size();
                 isBestInList = isInList;
+            }
+            if (place.equals(bestPlace)) {
+                atBest.addAll(found);
             }
         } else if (value == JsonToken.START_ARRAY) {
             JsonToken next = json.nextToken();

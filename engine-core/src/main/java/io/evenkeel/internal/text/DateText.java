@@ -66,6 +66,12 @@ final class DateText {
         boolean hasPoints = date.group(2).equals(".");
         Optional<LocalDate> byDay = date(year, second, first);
         Optional<LocalDate> byMonth = hasPoints ? Optional.empty() : date(year, first, second);
+        if (hasPoints && byDay.isEmpty() && date(year, first, second).isPresent()) {
+            // Not a bad row that could be skipped: the other dates may have been read in the wrong order.
+            throw new UnclearValueException(
+                    "it has the month first, but dates with points are read with the day first",
+                    "set a pattern such as dateFormat(\"MM.dd.yyyy\") if that is the order of all its dates, else read it as a string");
+        }
         if (!hasPoints && dayFirst != null) {
             if ((dayFirst ? byDay : byMonth).isEmpty() && (dayFirst ? byMonth : byDay).isPresent()) {
                 // Not a bad row that could be skipped: the other dates may have been read in the wrong order.

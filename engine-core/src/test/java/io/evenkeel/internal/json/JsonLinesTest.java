@@ -129,6 +129,28 @@ class JsonLinesTest {
                 .containsExactly(new Item(1L, null), new Item(1L, null));
     }
 
+    record Order(
+            long id,
+            @Nullable String customer,
+            @Nullable String note,
+            @Nullable Double discount) {}
+
+    record FullOrder(
+            List<Item> items,
+            @Nullable String note,
+            @Nullable Double discount) {}
+
+    @Test
+    void aSingleObjectWithAComponentThatItsNestedObjectsLackIsARow() throws Exception {
+        String lines = "[{\"id\":5,\"note\":\"gift\",\"discount\":0.5}]";
+        assertThat(records("{\"id\":1,\"customer\":\"Ann\",\"items\":" + lines + "}", Order.class))
+                .containsExactly(new Order(1, "Ann", null, null));
+        assertThat(records("{\"items\":" + lines + ",\"history\":" + lines + "}", FullOrder.class))
+                .containsExactly(new FullOrder(List.of(new Item(5L, null)), null, null));
+        String page = "{\"customer\":\"Ann\",\"orders\":[{\"customer\":\"Bo\"}," + lines.substring(1) + "}";
+        assertThatThrownBy(() -> records(page, Order.class)).hasMessageContaining("nested in 'orders'");
+    }
+
     private List<Item> items(String text, Optional<Condition> where) throws Exception {
         return read(
                 JsonFileSource.ofRecords(file(text).toString(), options(1000), Item.class, where, new BadRows.Skip()),

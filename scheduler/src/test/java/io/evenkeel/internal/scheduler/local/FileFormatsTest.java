@@ -3,8 +3,10 @@ package io.evenkeel.internal.scheduler.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.dataset.CsvReader;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.JsonReader;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.file.BadRow;
 import io.evenkeel.file.Compression;
@@ -16,10 +18,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -87,6 +92,59 @@ class FileFormatsTest {
                             .records(Item.class)
                             .count())
                     .isEqualTo(1);
+        }
+    }
+
+    record Order(long id, Optional<String> note) {}
+
+    @Test
+    void anObjectThatLooksLikeAWrapperIsARowOnRequest() throws IOException {
+        Files.writeString(directory.resolve("order.json"), "{\"id\":1,\"items\":[{\"id\":5,\"note\":\"gift\"}]}");
+        try (TestCluster cluster = cluster()) {
+            JsonReader reader = cluster.session().json(path("order.json"));
+            assertThatThrownBy(() -> reader.records(Order.class)).hasMessageContaining("topLevelRows()");
+            assertThat(reader.topLevelRows()
+                            .minPartitions(1)
+                            .records(Order.class)
+                            .map(Order::id)
+                            .collect())
+                    .containsExactly(1L);
+        }
+    }
+
+    @Test
+    void copiesOfTheHeaderAreBadRowsInEveryReader() throws IOException {
+        try (TestCluster cluster = cluster()) {
+            for (String header : List.of("code,label", "\"code\",\"label\"", ",code,label", "code,label,label")) {
+                String row = header.split(",", -1).length == 2 ? "c,c\n" : "c,c,c\n";
+                String text = "\uFEFF" + header + "\n" + row + "\uFEFF" + header + "\n" + row + header + "\r\n" + row
+                        + header;
+                Files.writeString(directory.resolve("joined.csv"), text);
+                CsvReader reader = cluster.session().csv(path("joined.csv"));
+                assertThatThrownBy(() -> reader.rows().collect()).hasMessageContaining("repeats the names");
+                assertThat(reader.skipBadRows().rows("code").collect()).isEqualTo(Collections.nCopies(3, List.of("c")));
+                assertThat(reader.skipBadRows()
+                                .records(Label.class)
+                                .filter(label -> !label.code().isEmpty())
+                                .map(Label::code)
+                                .collect())
+                        .containsExactly("c", "c", "c");
+            }
+        }
+    }
+
+    record Label(String code, String label) {}
+
+    record Due(int id, LocalDate day) {}
+
+    @Test
+    void aDateWithPointsAndTheMonthFirstIsNotSkipped() throws IOException {
+        Files.writeString(directory.resolve("due.csv"), "id,day\n1,01.02.2026\n2,02.13.2026\n3,31.31.2026\n");
+        try (TestCluster cluster = cluster()) {
+            CsvReader reader = cluster.session().csv(path("due.csv")).skipBadRows();
+            assertThatThrownBy(() -> reader.records(Due.class).collect()).hasMessageContaining("MM.dd.yyyy");
+            assertThat(reader.dateFormat("MM.dd.yyyy").records(Due.class).collect())
+                    .containsExactly(new Due(1, LocalDate.of(2026, 1, 2)), new Due(2, LocalDate.of(2026, 2, 13)));
         }
     }
 
