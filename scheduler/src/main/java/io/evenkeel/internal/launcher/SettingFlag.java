@@ -11,7 +11,7 @@ enum SettingFlag {
             "--master",
             "MASTER",
             ApplicationSettings.MASTER,
-            "local, local[N], local[*] (the default) or local-cluster[N,CORES,MEMORY]."),
+            "local, local[N], local[*] (the default), local-cluster[N,CORES,MEMORY] or a Spark master."),
     NAME("--name", "NAME", ApplicationSettings.NAME, "Name of the program in reports and messages."),
     JARS(
             "--jars",
@@ -75,7 +75,7 @@ enum SettingFlag {
             LauncherSettings.EXECUTOR_JAVA_OPTIONS,
             "With --master local-cluster: more options of the executors' JVMs, separated by white space."),
     TOTAL_EXECUTOR_CORES("--total-executor-cores", "N", LauncherSettings.CORES_MAX, "Accepted; no effect in local[N]."),
-    DEPLOY_MODE("--deploy-mode", "MODE", LauncherSettings.DEPLOY_MODE, "Only client, which has no effect in local[N]."),
+    DEPLOY_MODE("--deploy-mode", "MODE", LauncherSettings.DEPLOY_MODE, "client, or cluster with a Spark master."),
     REDACT_KEYS(
             "--redact-keys",
             "",
