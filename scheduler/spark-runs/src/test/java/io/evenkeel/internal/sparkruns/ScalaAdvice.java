@@ -413,7 +413,7 @@ record ScalaAdvice(
         for (Map.Entry<String, String> gap : filled.entrySet()) {
             code = code.replace(gap.getKey(), gap.getValue());
         }
-        return given + "\n" + followed.replace("$", code);
+        return given + "\n" + followed.replace("$", code.replace("yourAscending", "true"));
     }
 
     /** The settings with which a reader starts the program again. */

@@ -54,7 +54,7 @@ record SqlAdvice(
                         PLAIN,
                         Map.of("skewed", "100000 " + HOT, "other", "60000 id"),
                         JOINED,
-                        "AS salt FROM skewed",
+                        "AS skew_salt FROM skewed",
                         List.of("sum(work(a.v, 300))"),
                         "$"),
                 new SqlAdvice(
@@ -82,7 +82,7 @@ record SqlAdvice(
                         Map.of("t", "100000 if(part(id) < 0.6, 0, mix(id) % 40)"),
                         "CREATE TABLE saved USING parquet PARTITIONED BY (k) AS"
                                 + " SELECT work(v, 300) AS w, text, k FROM (SELECT /*+ REPARTITION(k) */ * FROM t)",
-                        "k, salt)",
+                        "k, skew_salt)",
                         List.of(),
                         "CREATE TABLE saved USING parquet PARTITIONED BY (k) AS SELECT work(v, 300) AS w, text, k FROM"
                                 + " ($)"),
@@ -264,7 +264,7 @@ record SqlAdvice(
                         PLAIN,
                         Map.of("skewed", "50000 if(id < 900, 0, id)", "other", "50000 if(id < 900, 0, id)"),
                         "SELECT sum(work(a.v * b.v, 20)) FROM skewed a JOIN other b ON a.k = b.k",
-                        "AS salt FROM skewed",
+                        "AS skew_salt FROM skewed",
                         List.of("sum(work(a.v * b.v, 20))"),
                         "$"),
                 new SqlAdvice(
@@ -405,6 +405,7 @@ record SqlAdvice(
                 .replace("yourGroup", "k")
                 .replace("yourBucket", "date_trunc('day', ts)")
                 .replace("(list)", "(k)")
+                .replace("yourAggregate", "sum")
                 .replace("yourCostlyStep(v)", "work(v, 300)");
         for (String gap : filled) {
             text = text.replaceFirst("…", gap.replace("$", "\\$"));

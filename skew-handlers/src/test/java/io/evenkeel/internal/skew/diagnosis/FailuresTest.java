@@ -2,6 +2,7 @@ package io.evenkeel.internal.skew.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.Failure;
 import io.evenkeel.internal.skew.diagnosis.judge.Outcome;
 import io.evenkeel.internal.skew.diagnosis.judge.Timeline;
@@ -151,5 +152,32 @@ class FailuresTest {
         Timeline timeline = Verdicts.of(aborted(log, "Job aborted").end(9_000)).timeline();
 
         assertThat(timeline.millis(TimePart.FAILED_ATTEMPTS)).isEqualTo(9_000);
+    }
+
+    @Test
+    void theFailureAndItsNoteAgreeOnSkewAndAGpuNeedsNoHeap() {
+        String gpu = exception("com.nvidia.GpuRetryOOM: GPU OutOfMemory");
+        LogBuilder log = shuffled();
+        log.task(1, 0).at(1_000).ended(gpu).add();
+        log.task(1, 1).at(1_000).read(400_000, 1 << 20).ended(gpu).add();
+        ApplicationVerdict verdict = Verdicts.of(aborted(log, "Job aborted").end(4_000));
+
+        assertThat(verdict.observations())
+                .filteredOn(note -> note.text().contains("ran out of memory"))
+                .singleElement()
+                .satisfies(note -> assertThat(note.text())
+                        .endsWith(verdict.failure().orElseThrow().skewEvidence()));
+        assertThat(verdict.findings().get(0).remedy().orElseThrow().title()).contains("GPU");
+    }
+
+    @Test
+    void evenkeelIsAdvisedWithItsOwnOptions() {
+        LogBuilder log = shuffled().line("{\"Event\":\"io.evenkeel.event.LogStart\",\"Evenkeel Version\":\"0.1.0\"}");
+        log.task(1, 0).at(1_000).ended(HEAP).add();
+        aborted(log, "Job aborted").end(4_000);
+
+        assertThat(Run.of(log.bytes(), false, "-").out())
+                .contains("--driver-memory")
+                .doesNotContain("memoryOverhead");
     }
 }

@@ -86,4 +86,18 @@ class TimelineTest {
 
         assertThat(job.findings().get(0).text()).contains("16.0 s between").doesNotContain("20 ms");
     }
+
+    @Test
+    void idleTimeIsNotCalledStartUp() {
+        LogBuilder log = new LogBuilder("Spark shell").executor("1", "host1", 4);
+
+        assertThat(judge(wave(log, 0, 6_000).end(7_000)).headline()).contains("idle or starting for 6.0 s");
+    }
+
+    @Test
+    void stagesOutsideTheTimeOfTheApplicationDoNotBlameTheDriver() {
+        LogBuilder log = new LogBuilder("job").executor("1", "host1", 4);
+
+        assertThat(judge(wave(log, 0, -50_000).end(20_000)).findings()).isEmpty();
+    }
 }

@@ -12,7 +12,14 @@ import java.util.stream.Collectors;
 /** An entry of the remedy catalog, and the values of its variables. Confined to one thread. */
 final class Advice {
 
-    private static final Pattern COLUMN = Pattern.compile("[A-Za-z]\\w*");
+    static final String ANY_KEY = "yourKey";
+
+    /** Spark gives other names with an underscore to expressions that it computes ahead. */
+    private static final Pattern COLUMN = Pattern.compile("[A-Za-z]\\w*|_id|_c?\\d+");
+
+    /** Names that need backticks. Expressions have parentheses, or start with a keyword. */
+    private static final Pattern QUOTED_COLUMN = Pattern.compile("(?!CASE |NOT )\\p{L}[\\p{L}\\p{N}_ -]*");
+
     private static final Pattern PLAIN_KEY = Pattern.compile("[\\w .@:/+-]{1,60}");
 
     private final String name;
@@ -32,6 +39,7 @@ final class Advice {
                 "hotKeys",
                 hot.map(key -> isNull || key.matches("-?\\d{1,9}") ? key : '"' + key + '"')
                         .orElse("yourHotKeys"));
+        with("operator", facts.plan().operator());
         with("hotText", hot.orElse("yourHotKey"));
         withPartitions(facts, 2 * facts.cores());
     }
@@ -46,10 +54,16 @@ final class Advice {
 
     /** Returns the names of columns, or a placeholder if the plan has none or has expressions. */
     static List<String> columns(List<String> keys) {
-        return !keys.isEmpty()
-                        && keys.stream().allMatch(key -> COLUMN.matcher(key).matches())
-                ? keys
-                : List.of("k");
+        List<String> names =
+                keys.stream().map(Advice::column).flatMap(Optional::stream).toList();
+        return !keys.isEmpty() && names.size() == keys.size() ? names : List.of(ANY_KEY);
+    }
+
+    private static Optional<String> column(String key) {
+        return COLUMN.matcher(key).matches()
+                ? Optional.of(key)
+                : Optional.of("`" + key + "`")
+                        .filter(unused -> QUOTED_COLUMN.matcher(key).matches());
     }
 
     Advice with(String variable, Object value) {
@@ -65,16 +79,16 @@ final class Advice {
     Advice withPartitions(StageFacts facts, int number) {
         String operator = facts.plan().operator();
         String call = switch (operator) {
-            case "sortByKey" -> "sortByKey(true, " + number + ")";
-            case "sortBy" -> "sortBy(f, true, " + number + ")";
+            case "sortByKey" -> "sortByKey(yourAscending, " + number + ")";
+            case "sortBy" -> "sortBy(f, yourAscending, " + number + ")";
             case "groupByKey", "distinct", "repartition" -> operator + "(" + number + ")";
             case "join", "cogroup", "leftOuterJoin", "rightOuterJoin", "fullOuterJoin" ->
                 operator + "(other, " + number + ")";
             case "reduceByKey", "groupBy" -> operator + "(f, " + number + ")";
             case "partitionBy" ->
                 facts.language() == Language.PYTHON
-                        ? "partitionBy(" + number + ")"
-                        : "partitionBy(new HashPartitioner(" + number + "))";
+                        ? "partitionBy(" + number + ")      # keep your partition function, if any"
+                        : "partitionBy(new HashPartitioner(" + number + "))      // or your partitioner";
             case "aggregateByKey" ->
                 switch (facts.language()) {
                     case PYTHON -> "aggregateByKey(zero, add, merge, " + number + ")";

@@ -30,6 +30,11 @@ final class DriverTime {
     private DriverTime() {}
 
     static Optional<Finding> find(Timeline timeline, Remedies remedies) {
+        // Stages ran, but at no time of the application: the timestamps of the log disagree.
+        if (timeline.withoutStages() == timeline.millis()
+                && timeline.gaps().stream().anyMatch(gap -> !gap.after().isEmpty())) {
+            return Optional.empty();
+        }
         long millis = 0;
         long outsideQueries = 0;
         for (Timeline.Gap gap : timeline.gaps()) {

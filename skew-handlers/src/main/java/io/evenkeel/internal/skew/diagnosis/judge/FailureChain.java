@@ -142,7 +142,7 @@ final class FailureChain {
     }
 
     /** Returns the last attempt of the partition that failed most often. */
-    private static Optional<FailedTask> fatalTask(JudgedStage stage) {
+    static Optional<FailedTask> fatalTask(JudgedStage stage) {
         return stage.facts().stage().failures().stream()
                 .filter(task -> !task.problem().startsWith("Resubmitted"))
                 .reduce((one, other) ->

@@ -37,9 +37,7 @@ final class Headline {
                         + " costs little on " + Words.plural(stage.cores(), "core"))
                 .orElse("");
         long waiting = timeline.millis() - timeline.activeMillis();
-        String what = timeline.millis(TimePart.IDLE) > timeline.millis(TimePart.STARTUP)
-                ? "the session was idle or starting for "
-                : "start-up took ";
+        String what = timeline.millis(TimePart.IDLE) > 0 ? "the session was idle or starting for " : "start-up took ";
         return skew
                 + (2 * waiting > timeline.millis()
                         ? "; " + what + Words.time(waiting) + " of " + Words.time(timeline.millis())

@@ -126,8 +126,8 @@ final class Observations {
                     .max(Map.Entry.comparingByValue())
                     .map(Map.Entry::getKey)
                     .orElse("");
-            String text = Words.plural(failed, "attempt") + " failed and " + killed + " were killed"
-                    + (most.isEmpty() ? "" : ". Most frequent error: " + most);
+            String text = Words.plural(failed, "attempt") + " failed and " + killed + (killed == 1 ? " was" : " were")
+                    + " killed" + (most.isEmpty() ? "" : ". Most frequent error: " + most);
             Map<StageLoad, StageLoad> changes = new HashMap<>();
             stages.stream()
                     .map(JudgedStage::load)
@@ -164,10 +164,14 @@ final class Observations {
                     .filter(FailedTask::outOfMemory)
                     .toList();
             if (!died.isEmpty() && said++ < MAX_OF_A_KIND) {
-                FailedTask largest = Collections.max(died, Comparator.comparingLong(FailedTask::bytes));
+                // An aborted stage is judged by the same task as its failure, so that the two agree.
+                FailedTask task = FailureChain.fatalTask(stage)
+                        .filter(fatal ->
+                                fatal.outOfMemory() && !stage.facts().stage().succeeded())
+                        .orElseGet(() -> Collections.max(died, Comparator.comparingLong(FailedTask::bytes)));
                 String text = "stage " + stage.verdict().label() + ": " + Words.plural(died.size(), "attempt")
                         + " ran out of memory; "
-                        + FailedData.of(application, stage.facts(), largest).evidence();
+                        + FailedData.of(application, stage.facts(), task).evidence();
                 found.add(new Observation(
                         ObservationKind.OUT_OF_MEMORY,
                         text,

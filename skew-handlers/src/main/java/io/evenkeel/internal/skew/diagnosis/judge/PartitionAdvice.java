@@ -1,7 +1,9 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
 import io.evenkeel.config.ByteSize;
+import io.evenkeel.internal.skew.diagnosis.log.FailedTask;
 import io.evenkeel.internal.skew.diagnosis.log.Measure;
+import io.evenkeel.internal.skew.diagnosis.plan.Language;
 import io.evenkeel.internal.skew.diagnosis.plan.OperatorKind;
 import io.evenkeel.internal.skew.diagnosis.plan.PartitionedBy;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
@@ -111,6 +113,12 @@ final class PartitionAdvice {
 
     /** Returns an entry whose variable {@code memory} is a setting for so many times the heap. */
     Advice memory(String name, StageFacts facts, double factor) {
+        if (facts.stage().failures().stream().anyMatch(FailedTask::outOfGpuMemory)) {
+            return new Advice("gpu-memory", facts);
+        }
+        if (facts.language() == Language.EVENKEEL && !name.equals("spill")) {
+            return new Advice("evenkeel-memory", facts);
+        }
         boolean local = plans.setting(facts.stage(), "spark.master").orElse("").matches("local(\\[.*)?");
         String key = local ? "spark.driver.memory" : "spark.executor.memory";
         String now = plans.setting(facts.stage(), key).orElse("1g");

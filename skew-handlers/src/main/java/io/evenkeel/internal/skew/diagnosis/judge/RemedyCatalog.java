@@ -53,9 +53,6 @@ final class RemedyCatalog {
         }
         UnaryOperator<String> field = key -> fill(entry.getOrDefault(key, ""), values);
         String code = code(field, language, sql);
-        String comment = language == Language.PYTHON || code.startsWith("--conf")
-                ? "# "
-                : language == Language.SQL ? "-- " : "// ";
         String settings = field.apply("conf");
         return new Remedy(
                 RemedyKind.valueOf(field.apply("kind")),
@@ -64,7 +61,7 @@ final class RemedyCatalog {
                 language,
                 code.isEmpty() || callSite.isEmpty() || code.equals(settings)
                         ? code
-                        : comment + "at " + callSite + "\n" + code,
+                        : comment(language) + "at " + callSite + "\n" + code,
                 field.apply("reason").replace('\n', ' '),
                 saving,
                 field.apply("evenkeel"),
@@ -86,7 +83,14 @@ final class RemedyCatalog {
             String own = field.apply(language.key());
             code = own.isEmpty() ? translate(field.apply("rdd"), language) : own;
         }
-        return lines(code, field.apply("conf"));
+        String settings = field.apply("conf");
+        return code.isEmpty() || settings.isEmpty()
+                ? lines(code, settings)
+                : lines(code, comment(language) + "or: spark-submit " + settings);
+    }
+
+    private static String comment(Language language) {
+        return language == Language.PYTHON ? "# " : language == Language.SQL ? "-- " : "// ";
     }
 
     /** Translates the subset of Scala that is one statement per line, and SQL's {@code SET}. */

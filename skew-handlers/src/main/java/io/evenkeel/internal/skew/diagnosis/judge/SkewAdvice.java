@@ -5,6 +5,7 @@ import io.evenkeel.internal.skew.diagnosis.log.Measure;
 import io.evenkeel.internal.skew.diagnosis.plan.JoinText;
 import io.evenkeel.internal.skew.diagnosis.plan.Language;
 import io.evenkeel.internal.skew.diagnosis.plan.PartitionedBy;
+import io.evenkeel.internal.skew.diagnosis.plan.SortKey;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlan;
 import io.evenkeel.internal.skew.diagnosis.plan.WindowText;
 import java.math.BigInteger;
@@ -12,9 +13,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Chooses the remedy for skewed data by the operator that reads it. Immutable. */
 final class SkewAdvice {
@@ -25,7 +25,12 @@ final class SkewAdvice {
     /** AQE coalesces smaller partitions unless it is told not to, which would undo a split. */
     private static final long MIN_COALESCED_KILOBYTES = 1_024;
 
-    private static final Pattern KEYS_ONLY = Pattern.compile("FullOuter(?:, Build\\w+)?\\s*$");
+    /** The types of joins that keep their result if one side is salted or the other is broadcast. */
+    private static final Set<String> REWRITTEN =
+            Set.of("Inner", "Cross", "LeftOuter", "RightOuter", "LeftSemi", "LeftAnti");
+
+    /** The joins of Evenkeel that split hot keys. */
+    private static final Set<String> SPLIT_BY_ENGINE = Set.of("join", "leftOuterJoin", "rightOuterJoin");
 
     private final ApplicationLog application;
 
@@ -36,10 +41,12 @@ final class SkewAdvice {
     Advice of(StageFacts facts, DataSide side, boolean byRecords) {
         StagePlan plan = facts.plan();
         if (side == DataSide.MADE) {
-            boolean shuffled = plan.kind().isJoin();
-            return shuffled
+            if (!plan.kind().isJoin()) {
+                return new Advice(plan.node("Generate").isPresent() ? "after-explode" : "after-join", facts);
+            }
+            return REWRITTEN.contains(JoinText.of(plan.detail()).type())
                     ? join("exploding-join", facts, List.of())
-                    : new Advice(plan.node("Generate").isPresent() ? "after-explode" : "after-join", facts);
+                    : new Advice("find-keys", facts);
         }
         if (side == DataSide.PAIRED && facts.language() != Language.PYTHON) {
             return new Advice("count-pairs", facts);
@@ -54,7 +61,7 @@ final class SkewAdvice {
             case JOIN -> join(facts);
             case GROUP_BY_KEY -> new Advice(plan.sql() ? "group-in-parts" : "combine-first", facts);
             case AGGREGATION -> aggregation(facts, byRecords);
-            case SORT -> new Advice("sort-by-more", facts);
+            case SORT -> sort(facts);
             case WINDOW -> new Advice("smaller-windows", facts).with(WindowText.of(plan.detail()));
             case REPARTITION ->
                 plan.write()
@@ -65,6 +72,22 @@ final class SkewAdvice {
             case FULL_OUTER_JOIN -> fullJoin(facts);
             case EXPLODE, SCAN, OTHER -> new Advice("find-keys", facts);
         };
+    }
+
+    private static Advice sort(StageFacts facts) {
+        List<SortKey> keys = SortKey.of(facts.plan().detail());
+        List<String> names =
+                Advice.columns(keys.stream().map(SortKey::expression).toList());
+        if (names.contains(Advice.ANY_KEY)) {
+            return new Advice("sort-by-more", facts).with("order", "yourOrder").with("orderColumns", "yourOrder");
+        }
+        List<SortKey> named = keys.stream()
+                .map(key ->
+                        new SortKey(Advice.columns(List.of(key.expression())).get(0), key.direction()))
+                .toList();
+        return new Advice("sort-by-more", facts)
+                .with("order", named.stream().map(SortKey::sql).collect(Collectors.joining(", ")))
+                .with("orderColumns", named.stream().map(SortKey::call).collect(Collectors.joining(", ")));
     }
 
     /** Spark combines each key in the map tasks, so a task that reads many records has many keys. */
@@ -82,15 +105,16 @@ final class SkewAdvice {
     private Advice join(StageFacts facts) {
         StagePlan plan = facts.plan();
         if (facts.language() == Language.EVENKEEL) {
-            return new Advice("salted-join", facts);
+            return new Advice(SPLIT_BY_ENGINE.contains(plan.operator()) ? "salted-join" : "find-keys", facts);
         }
-        String type = JoinText.of(plan.detail()).type();
+        JoinText join = JoinText.of(plan.detail());
+        String type = plan.sql() ? join.type() : plan.operator().equals("join") ? "Inner" : "";
+        if (!REWRITTEN.contains(type)) {
+            return new Advice("find-keys", facts); // the RDD snippets are inner joins
+        }
         List<Long> sides = plan.sql()
                 ? Shuffles.written(application, plan, "shuffle bytes written")
                 : facts.stage().parents().stream().map(this::written).toList();
-        if (!plan.sql() && !plan.operator().equals("join")) {
-            return new Advice("find-keys", facts); // the RDD snippets are inner joins
-        }
         boolean outer = type.equals("LeftOuter") || type.equals("RightOuter");
         if (sides.size() == 2) {
             // Only the side whose rows need a match can be broadcast.
@@ -100,13 +124,17 @@ final class SkewAdvice {
             }
         }
         Optional<String> hot = facts.hotKeys().stream().findFirst().map(HotKey::key);
-        return join(outer && hot.map("null"::equals).orElse(true) ? "null-keys" : "salted-join", facts, sides);
+        boolean nulls = outer
+                && hot.map("null"::equals).orElse(true)
+                && JoinKeys.of(join, false).nullsNeverMatch();
+        return join(nulls ? "null-keys" : "salted-join", facts, sides);
     }
 
     /** The rewrite keeps the result only if the keys are the whole condition. */
     private Advice fullJoin(StageFacts facts) {
         List<Long> sides = Shuffles.written(application, facts.plan(), "shuffle bytes written");
-        return KEYS_ONLY.matcher(facts.plan().detail()).find() && sides.size() == 2 && hasSmallSide(sides)
+        JoinText join = JoinText.of(facts.plan().detail());
+        return join.type().equals("FullOuter") && join.condition().isEmpty() && sides.size() == 2 && hasSmallSide(sides)
                 ? join("split-full-join", facts, sides).with("size", Words.bytes(Collections.min(sides)))
                 : new Advice("find-keys", facts);
     }
@@ -121,17 +149,14 @@ final class SkewAdvice {
         JoinText join = JoinText.of(facts.plan().detail());
         boolean swapped = join.type().equals("RightOuter")
                 || (join.type().matches("Inner|FullOuter") && sides.size() == 2 && sides.get(1) > sides.get(0));
-        List<String> own = Advice.columns(swapped ? join.rightKeys() : join.leftKeys());
-        List<String> other = Advice.columns(swapped ? join.leftKeys() : join.rightKeys());
+        JoinKeys keys = JoinKeys.of(join, swapped);
+        List<String> own = keys.own();
         String how = switch (join.type()) {
             case "LeftOuter", "RightOuter" -> "left";
             case "LeftSemi" -> "left_semi";
             case "LeftAnti" -> "left_anti";
             default -> "inner";
         };
-        String on = IntStream.range(0, Math.min(own.size(), other.size()))
-                .mapToObj(i -> "a." + own.get(i) + " = b." + other.get(i))
-                .collect(Collectors.joining(" AND "));
         long usual = usualKilobytes(facts);
         String more = (usual < MIN_COALESCED_KILOBYTES
                         ? "SET spark.sql.adaptive.coalescePartitions.minPartitionSize = " + usual + "k;\n"
@@ -141,8 +166,13 @@ final class SkewAdvice {
                 .with("k", own.get(0))
                 .with("ownKeys", String.join(", ", own))
                 .with("quotedOwnKeys", '"' + String.join("\", \"", own) + '"')
-                .with("otherKey", other.get(0))
-                .with("on", on)
+                .with("otherKey", keys.other().get(0))
+                .with("on", keys.on())
+                .with(
+                        "condition",
+                        join.condition().isEmpty()
+                                ? ""
+                                : "In the plan, yourOtherCondition is " + Words.cut(join.condition()) + ".")
                 .with("how", how)
                 .with(
                         "join",

@@ -8,4 +8,10 @@ package io.evenkeel.internal.skew.diagnosis.log;
  * @param outOfMemory whether the error is a shortage of memory
  */
 public record FailedTask(
-        int index, int attempt, String problem, long bytes, long records, boolean outOfMemory, ErrorText error) {}
+        int index, int attempt, String problem, long bytes, long records, boolean outOfMemory, ErrorText error) {
+
+    /** Returns whether the RAPIDS plugin ran out of the memory of its GPU. */
+    public boolean outOfGpuMemory() {
+        return outOfMemory && error.rootCause().contains("GPU OutOfMemory");
+    }
+}

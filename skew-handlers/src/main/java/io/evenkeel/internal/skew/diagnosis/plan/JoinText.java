@@ -8,20 +8,23 @@ import java.util.regex.Pattern;
  * The arguments of a join operator in a SQL plan, without expression ids.
  *
  * <pre>
- * SortMergeJoin [k#1], [id#4], LeftOuter
+ * SortMergeJoin [k#1], [id#4], LeftOuter, (ts#2 &gt; start#5)
  * BroadcastNestedLoopJoin BuildRight, Inner, ((mail#1 = a#4) OR (phone#2 = b#5))
  * CartesianProduct (ts#1 &gt;= start#4)
  * </pre>
  *
- * @param type such as {@code Inner} or {@code LeftOuter}
- * @param condition of a nested loop join; empty if it has none
+ * @param type such as {@code Inner} or {@code LeftOuter}; empty if the text is not that of a join of two tables
+ * @param condition what a pair must satisfy besides having equal keys; empty if nothing
  */
 public record JoinText(List<String> leftKeys, List<String> rightKeys, String type, String condition) {
 
-    private static final Pattern KEYS = Pattern.compile("\\[([^\\]]*)\\], \\[([^\\]]*)\\]");
-    private static final Pattern TYPE =
-            Pattern.compile("\\b(?:Inner|Cross|(?:Left|Right|Full)Outer|LeftSemi|LeftAnti)\\b");
-    private static final Pattern CONDITION = Pattern.compile("(?:CartesianProduct|NestedLoopJoin \\w+, \\w+,) (.+)");
+    private static final Pattern KEYED =
+            Pattern.compile("(?!Streaming)\\w+Join(?:\\(skew=true\\))? \\[(.*?)\\], \\[(.*?)\\], (\\w+)(.*)");
+    private static final Pattern NESTED_LOOP = Pattern.compile("\\w*NestedLoopJoin \\w+, (\\w+)(?:\\(\\w*\\))?(.*)");
+    private static final Pattern CARTESIAN = Pattern.compile("\\w*CartesianProduct(.*)");
+
+    /** The build side stands before the condition, and the flags of broadcast joins after it. */
+    private static final Pattern OTHER_ARGUMENTS = Pattern.compile("^(?:, (?:Gpu)?Build\\w+)|(?:, (?:true|false))+$");
 
     /** Copies the keys. */
     public JoinText {
@@ -29,17 +32,32 @@ public record JoinText(List<String> leftKeys, List<String> rightKeys, String typ
         rightKeys = List.copyOf(rightKeys);
     }
 
-    /** Parses the text of an operator; what it lacks stays empty, and the type is then {@code Inner}. */
+    /** Parses the text of an operator; what it lacks stays empty. */
     public static JoinText of(String operator) {
-        String text = operator.replaceAll("#\\d+L?", "");
-        Matcher keys = KEYS.matcher(text);
-        Matcher type = TYPE.matcher(text);
-        Matcher condition = CONDITION.matcher(text);
-        boolean keyed = keys.find();
-        return new JoinText(
-                keyed ? ExchangeText.columns(keys.group(1)) : List.of(),
-                keyed ? ExchangeText.columns(keys.group(2)) : List.of(),
-                type.find() ? type.group() : "Inner",
-                condition.find() ? condition.group(1) : "");
+        String text = operator.replaceAll("#\\d+L?", "").strip();
+        Matcher keyed = KEYED.matcher(text);
+        if (keyed.lookingAt()) {
+            return new JoinText(
+                    ExchangeText.columns(keyed.group(1)),
+                    ExchangeText.columns(keyed.group(2)),
+                    keyed.group(3),
+                    condition(keyed.group(4)));
+        }
+        Matcher loop = NESTED_LOOP.matcher(text);
+        if (loop.lookingAt()) {
+            return new JoinText(List.of(), List.of(), loop.group(1), condition(loop.group(2)));
+        }
+        Matcher cartesian = CARTESIAN.matcher(text);
+        return cartesian.lookingAt()
+                ? new JoinText(List.of(), List.of(), "Inner", condition(cartesian.group(1)))
+                : new JoinText(List.of(), List.of(), "", "");
+    }
+
+    private static String condition(String rest) {
+        return OTHER_ARGUMENTS
+                .matcher(rest)
+                .replaceAll("")
+                .replaceFirst("^,", "")
+                .strip();
     }
 }

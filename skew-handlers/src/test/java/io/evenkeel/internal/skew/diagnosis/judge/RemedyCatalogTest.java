@@ -50,4 +50,12 @@ class RemedyCatalogTest {
                         .code())
                 .isEqualTo("df.repartition(2)      # instead of coalesce(2)");
     }
+
+    @Test
+    void optionsOfSparkSubmitAreACommentInCode() {
+        Map<String, String> values = Map.of("call", "distinct(8)", "memory", "--conf a=b");
+
+        assertThat(catalog.remedy("spill", Language.JAVA, false, "", values, 0).code())
+                .isEqualTo("rdd.distinct(8);\n// or: spark-submit --conf a=b");
+    }
 }

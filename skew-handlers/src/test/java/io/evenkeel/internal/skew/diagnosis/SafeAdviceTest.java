@@ -1,0 +1,90 @@
+package io.evenkeel.internal.skew.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.internal.skew.diagnosis.judge.Remedy;
+import io.evenkeel.internal.skew.diagnosis.judge.RemedyKind;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Advice for skew keeps the type and condition of a join, and the directions of a sort. */
+class SafeAdviceTest {
+
+    private static final int OUTPUT = 3;
+
+    private static Remedy remedy(String operator, boolean explodes) {
+        String partitioning = operator.startsWith("Sort ") ? "range" : "hash";
+        PlanText exchange = PlanText.of("Exchange", "Exchange " + partitioning + "partitioning(k#1, 8)")
+                .with("records read=1");
+        PlanText plan = PlanText.of(operator.substring(0, operator.indexOf(' ')), operator, exchange)
+                .with("number of output rows=" + OUTPUT);
+        LogBuilder log = new LogBuilder("job").executor("1", "host1", 8).query(0, plan, 1);
+        for (int i = 0; i < 8; i++) {
+            log.task(1, i)
+                    .took(i == 0 ? 60_000 : 2_000)
+                    .read(i == 0 && !explodes ? 900_000 : 20_000, 0)
+                    .counted(OUTPUT, i == 0 && explodes ? 25_000_000 : 9_000)
+                    .add();
+        }
+        return Verdicts.stage(log.sqlStage(1, 8, 0, 60_000, "[0]", 1, OUTPUT).end(61_000))
+                .remedy()
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        [k#1, d#2], [id#3, d#4], Inner                 | a.k = b.id AND a.d = b.d AND a.skew_salt
+        [k#1], [id#3], Inner, (ts#2 > start#4)         | a.k = b.id AND (yourOtherCondition) AND
+        [k#1], [id#3], LeftAnti, BuildRight            | a.k = b.id AND a.skew_salt = b.skew_salt"), "left_anti"
+        [Cross#1], [_c0#3], LeftSemi                   | a.Cross = b._c0 AND a.skew_salt = b.skew_salt"), "left_semi"
+        [user id#1], [user-id#3], Inner                | a.`user id` = b.`user-id` AND
+        [lower(k#1), d#2], [k#3, d#4], LeftOuter       | yourJoinCondition AND a.skew_salt
+        [a#1[0]], [k#3], Inner                         | yourJoinCondition AND a.skew_salt
+        [coalesce(k#1, ), isnull(k#1)], [coalesce(k#3, ), isnull(k#3)], LeftOuter | a.k <=> b.k AND a.skew_salt
+        """)
+    void theConditionIsKeptOrLeftToFillIn(String arguments, String code) {
+        assertThat(remedy("ShuffledHashJoin " + arguments, false).code()).contains(code);
+        assertThat(remedy("ShuffledHashJoin " + arguments, true).code()).contains(code);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        SortMergeJoin [k#1], [k#3], ExistenceJoin(exists#9)               | false
+        ShuffledHashJoin [k#1], [k#3], LeftSingle, BuildRight             | false
+        StreamingSymmetricHashJoin [k#1], [k#3], Inner, condition = [ ]   | false
+        FlatMapCoGroupsInPandas [k#1], [k#3], merge(v#2)                  | false
+        SortMergeJoin [k#1], [k#3], FullOuter                             | true
+        """)
+    void otherJoinsAreNotRewrittenAsInnerJoins(String operator, boolean explodes) {
+        assertThat(remedy(operator, explodes).kind()).isEqualTo(RemedyKind.FIND_KEYS);
+    }
+
+    @Test
+    void aTieBreakerKeepsTheDirections() {
+        Remedy remedy = remedy("Sort [k#1 DESC NULLS LAST, d#2 ASC NULLS LAST], true, 0", false);
+
+        assertThat(remedy.sqlCode()).contains("ORDER BY k DESC, d ASC NULLS LAST, id");
+        assertThat(remedy.code()).contains("orderBy(desc(\"k\"), asc_nulls_last(\"d\"), col(\"id\"))");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"leftOuterJoin, true", "rightOuterJoin, true", "join, true", "antiJoin, false", "cogroup, false"})
+    void evenkeelKeepsItsTypeOfJoin(String operator, boolean split) {
+        LogBuilder log = new LogBuilder("job")
+                .line("{\"Event\":\"io.evenkeel.event.LogStart\",\"Evenkeel Version\":\"0.1.0\"}")
+                .executor("1", "host1", 8);
+        for (int i = 0; i < 8; i++) {
+            log.task(1, i)
+                    .took(i == 0 ? 60_000 : 2_000)
+                    .read(i == 0 ? 900_000 : 20_000, 1 << 20)
+                    .add();
+        }
+
+        assertThat(Verdicts.stage(log.stage(1, operator, 8, 60_000).end(61_000))
+                        .remedy()
+                        .orElseThrow()
+                        .code())
+                .containsPattern(split ? "\\)\\)\\." + operator + "\\(other\\)" : "^$");
+    }
+}
