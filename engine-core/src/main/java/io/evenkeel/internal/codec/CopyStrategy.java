@@ -5,6 +5,8 @@ import com.esotericsoftware.kryo.kryo5.objenesis.strategy.StdInstantiatorStrateg
 import io.evenkeel.internal.record.Detachable;
 import java.io.Serializable;
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,8 +19,13 @@ import org.jspecify.annotations.Nullable;
  * How {@link ValueCopier} copies the objects of one class. Immutable.
  *
  * @param fields the instance fields, for {@link Kind#FIELDS}
+ * @param readResolve the method of that name, for a serializable class of kind {@link Kind#FIELDS}
  */
-record CopyStrategy(Kind kind, List<Field> fields, @Nullable ObjectInstantiator<?> instantiator) {
+record CopyStrategy(
+        Kind kind,
+        List<Field> fields,
+        @Nullable ObjectInstantiator<?> instantiator,
+        @Nullable Method readResolve) {
 
     enum Kind {
         /** Immutable, or not data: lambdas and engine handles. */
@@ -44,7 +51,7 @@ record CopyStrategy(Kind kind, List<Field> fields, @Nullable ObjectInstantiator<
     };
 
     private CopyStrategy(Kind kind) {
-        this(kind, List.of(), null);
+        this(kind, List.of(), null, null);
     }
 
     static CopyStrategy of(Class<?> type) {
@@ -53,6 +60,16 @@ record CopyStrategy(Kind kind, List<Field> fields, @Nullable ObjectInstantiator<
 
     Object newInstance() {
         return Objects.requireNonNull(instantiator).newInstance();
+    }
+
+    /** Returns whether {@code readResolve} turns the copy back into its original, which is then a singleton. */
+    @SuppressWarnings("ReferenceEquality") // singletons are a matter of identity
+    boolean resolvesToOriginal(Object copy, Object original) throws IllegalAccessException {
+        try {
+            return readResolve != null && readResolve.invoke(copy) == original;
+        } catch (InvocationTargetException e) {
+            return false; // a class that refuses to be deserialized can still be copied
+        }
     }
 
     private static CopyStrategy choose(Class<?> type) {
@@ -75,7 +92,20 @@ record CopyStrategy(Kind kind, List<Field> fields, @Nullable ObjectInstantiator<
         }
         return type.isRecord()
                 ? new CopyStrategy(Kind.RECORD)
-                : new CopyStrategy(Kind.FIELDS, fields, new StdInstantiatorStrategy().newInstantiatorOf(type));
+                : new CopyStrategy(
+                        Kind.FIELDS, fields, new StdInstantiatorStrategy().newInstantiatorOf(type), readResolve(type));
+    }
+
+    private static @Nullable Method readResolve(Class<?> type) {
+        if (!Serializable.class.isAssignableFrom(type) || !ClassTraits.has(type, "readResolve")) {
+            return null;
+        }
+        return ClassTraits.hierarchy(type)
+                .flatMap(owner -> Arrays.stream(owner.getDeclaredMethods()))
+                .filter(method -> method.getName().equals("readResolve") && method.getParameterCount() == 0)
+                .findFirst()
+                .filter(method -> !ClassFiles.isJdk(method.getDeclaringClass()) && method.trySetAccessible())
+                .orElse(null);
     }
 
     private static boolean isImmutable(Class<?> type) {

@@ -151,10 +151,10 @@ public final class ValueCopier {
                 Object content = field.get(value);
                 field.set(copy, field.getType().isPrimitive() ? content : copyPart(content));
             }
+            return strategy.resolvesToOriginal(copy, value) ? remember(value, value) : copy;
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("can't copy a " + value.getClass().getName(), e);
         }
-        return copy;
     }
 
     @SuppressWarnings({"unchecked", "JdkObsolete"}) // elements are only moved; the copy has the original's class

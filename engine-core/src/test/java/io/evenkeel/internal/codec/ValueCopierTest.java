@@ -3,6 +3,7 @@ package io.evenkeel.internal.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.record.Pair;
+import java.io.Serializable;
 import java.sql.Timestamp;
 import java.time.DayOfWeek;
 import java.time.ZonedDateTime;
@@ -44,6 +45,31 @@ class ValueCopierTest {
         Node(long[] content) {
             super(content);
         }
+    }
+
+    /** Like the ends of a Guava range, of which the open one is recognized by identity. */
+    private static final class Bound implements Serializable {
+        private static final long serialVersionUID = 1;
+        static final Bound OPEN = new Bound(new long[0]);
+        final long[] limit;
+
+        Bound(long[] limit) {
+            this.limit = limit;
+        }
+
+        private Object readResolve() {
+            return limit.length == 0 ? OPEN : this;
+        }
+    }
+
+    @Test
+    void singletonsThatResolveToThemselvesAreNotCopied() {
+        Bound closed = new Bound(new long[] {1});
+        Bound[] copy = ValueCopier.copy(new Bound[] {Bound.OPEN, closed, Bound.OPEN});
+        closed.limit[0] = 2;
+
+        assertThat(copy[0]).isSameAs(Bound.OPEN).isSameAs(copy[2]);
+        assertThat(copy[1].limit).containsExactly(1);
     }
 
     @Test
