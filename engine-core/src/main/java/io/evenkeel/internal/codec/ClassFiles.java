@@ -3,8 +3,10 @@ package io.evenkeel.internal.codec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
 import java.net.URL;
 import java.security.CodeSource;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -48,6 +50,21 @@ public final class ClassFiles {
     /** Returns the code of a method or constructor; empty for the JDK, for native code, or if no class file is found. */
     public static Optional<MethodNode> code(Class<?> owner, String name, String descriptor) {
         return Optional.ofNullable(METHODS.get(owner).get(name + descriptor));
+    }
+
+    /** Returns the user class or interface whose code runs when a method is called on an instance of exactly this class. */
+    static Optional<Class<?>> implementor(Class<?> type, String name, String descriptor) {
+        for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
+            if (code(owner, name, descriptor).isPresent()) {
+                return Optional.of(owner);
+            }
+        }
+        return Arrays.stream(type.getMethods())
+                .filter(method -> method.isDefault() && !isJdk(method.getDeclaringClass()))
+                .filter(method -> method.getName().equals(name)
+                        && Type.getMethodDescriptor(method).equals(descriptor))
+                .findFirst()
+                .map(Method::getDeclaringClass);
     }
 
     /** Returns the code of all methods of a class; empty where {@link #code} is. */

@@ -69,14 +69,16 @@ public final class ExecutorKeys {
             return hash;
         }
         return key -> {
-            new ExecutorKeys(type).visitFields(key, hashed);
+            ExecutorKeys keys = new ExecutorKeys(type);
+            keys.visitFields(key, hashed);
+            elements(key).forEach(element -> keys.visit(element, hashed, true));
             return hash.applyAsInt(key);
         };
     }
 
     private void visitFields(Object owner, Set<Class<?>> hashed) {
         for (Class<?> type : hashed) {
-            if (type == Class.class || type == Currency.class || type.isEnum()) {
+            if (isHashedByIdentity(type)) {
                 throw rejection(type);
             }
         }
@@ -87,6 +89,12 @@ public final class ExecutorKeys {
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** Also true for a class that the key reaches through a static method, as a Protobuf message does its descriptor. */
+    private static boolean isHashedByIdentity(Class<?> type) {
+        return type.isEnum()
+                || (Modifier.isFinal(type.getModifiers()) && !type.isArray() && !KeyShape.declares(type, "hashCode"));
     }
 
     private void visit(@Nullable Object value, Set<Class<?>> hashed, boolean isInHashedCollection) {
@@ -130,14 +138,24 @@ public final class ExecutorKeys {
         List<Field> fields = new ArrayList<>();
         for (Class<?> owner = type; owner != null && !ClassFiles.isJdk(owner); owner = owner.getSuperclass()) {
             for (Field field : owner.getDeclaredFields()) {
-                if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
-                        && !field.getType().isPrimitive()
-                        && field.trySetAccessible()) {
+                if (mayBeHashed(field) && field.trySetAccessible()) {
                     fields.add(field);
                 }
             }
         }
         return List.copyOf(fields);
+    }
+
+    /** Collection classes keep their elements in transient fields and serialize them themselves. */
+    private static boolean mayBeHashed(Field field) {
+        Class<?> type = field.getType();
+        if (Modifier.isStatic(field.getModifiers()) || type.isPrimitive()) {
+            return false;
+        }
+        return !Modifier.isTransient(field.getModifiers())
+                || type.isArray()
+                || Collection.class.isAssignableFrom(type)
+                || Map.class.isAssignableFrom(type);
     }
 
     private EngineException rejection(Class<?> part) {

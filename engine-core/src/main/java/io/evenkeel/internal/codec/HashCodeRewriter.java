@@ -50,6 +50,7 @@ final class HashCodeRewriter {
     private static final Set<String> HASHES_OF_ELEMENTS =
             Set.of("java/util/Objects.hash([Ljava/lang/Object;)I", "java/util/Arrays.hashCode([Ljava/lang/Object;)I");
 
+    private final Class<?> keyType;
     private final Class<?> owner;
     private final Lookup lookup;
     private final int depth;
@@ -57,7 +58,8 @@ final class HashCodeRewriter {
     private boolean isChanged;
     private boolean readsIntField;
 
-    private HashCodeRewriter(Class<?> owner, int depth) throws IllegalAccessException {
+    private HashCodeRewriter(Class<?> keyType, Class<?> owner, int depth) throws IllegalAccessException {
+        this.keyType = keyType;
         this.owner = owner;
         this.lookup = MethodHandles.privateLookupIn(owner, MethodHandles.lookup());
         this.depth = depth;
@@ -69,7 +71,7 @@ final class HashCodeRewriter {
             Class<?> owner = type.getMethod("hashCode").getDeclaringClass();
             return ClassFiles.isJdk(owner)
                     ? Optional.empty()
-                    : Optional.of(new HashCodeRewriter(owner, 0)
+                    : Optional.of(new HashCodeRewriter(type, owner, 0)
                             .copy("hashCode", "()I", MethodType.methodType(int.class, Object.class)));
         } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
             return Optional.empty();
@@ -140,24 +142,40 @@ final class HashCodeRewriter {
             return replacement("of", Object.class);
         } else if (HASHES_OF_ELEMENTS.contains(signature)) {
             return replacement("ofElements", Object[].class);
+        } else if (signature.equals("java/util/Arrays.deepHashCode([Ljava/lang/Object;)I")) {
+            return replacement("ofNestedElements", Object[].class);
+        } else if (signature.equals("java/lang/System.identityHashCode(Ljava/lang/Object;)I")) {
+            return replacement("ofIdentity", Object.class);
         }
         MethodType type = ClassFiles.methodType(call.desc, owner);
         MethodHandle method =
                 isStatic ? lookup.findStatic(named, call.name, type) : lookup.findVirtual(named, call.name, type);
         MethodHandleInfo resolved = lookup.revealDirect(method);
         if (ClassFiles.isJdk(resolved.getDeclaringClass())) {
-            require(!isSpecial && !call.name.equals("identityHashCode") && !call.name.equals("deepHashCode"));
+            require(!isSpecial);
             return method;
         }
-        Result callee = new HashCodeRewriter(resolved.getDeclaringClass(), depth + 1)
-                .copy(call.name, call.desc, method.type().erase());
-        isChanged |= callee.isChanged();
-        readsIntField |= callee.readsIntField();
+        Result callee = copyCallee(resolved.getDeclaringClass(), call, method);
         if (isStatic || isSpecial || (resolved.getModifiers() & (Modifier.PRIVATE | Modifier.FINAL)) != 0) {
             return callee.method();
         }
         require(!callee.isChanged()); // it may be overridden, so it is called as it is
+        if (named.isAssignableFrom(keyType)) {
+            Class<?> overrider =
+                    ClassFiles.implementor(keyType, call.name, call.desc).orElseThrow();
+            require(overrider == resolved.getDeclaringClass()
+                    || !copyCallee(overrider, call, method).isChanged());
+        }
         return method;
+    }
+
+    private Result copyCallee(Class<?> declaring, MethodInsnNode call, MethodHandle method)
+            throws ReflectiveOperationException {
+        Result callee = new HashCodeRewriter(keyType, declaring, depth + 1)
+                .copy(call.name, call.desc, method.type().erase());
+        isChanged |= callee.isChanged();
+        readsIntField |= callee.readsIntField();
+        return callee;
     }
 
     private MethodHandle replacement(String name, Class<?> parameter) throws ReflectiveOperationException {

@@ -32,12 +32,15 @@ final class HashedTypes {
     private static final Set<String> NOT_HASHING =
             Set.of("equals", "toString", "valueOf", "requireNonNull", "checkNotNull", "isNull", "nonNull");
 
+    private final Class<?> keyType;
     private final Set<Class<?>> types = new HashSet<>();
     private final Set<MethodNode> visited = new HashSet<>();
     private final Set<String> fieldsRead = new HashSet<>();
     private boolean hashes;
 
-    private HashedTypes() {}
+    private HashedTypes(Class<?> keyType) {
+        this.keyType = keyType;
+    }
 
     /**
      * Returns the types, without those that have the same hash code in every JVM. {@code Object} stands for unreadable code.
@@ -46,7 +49,7 @@ final class HashedTypes {
      */
     static Set<Class<?>> of(Class<?> type, boolean storedOnly) {
         try {
-            HashedTypes direct = new HashedTypes();
+            HashedTypes direct = new HashedTypes(type);
             direct.follow(type, "hashCode", "()I");
             Set<Class<?>> found = new HashSet<>(storedOnly ? Set.of() : direct.types);
             if (direct.visited.isEmpty()
@@ -56,7 +59,7 @@ final class HashedTypes {
             for (Class<?> owner = type; owner != null && !ClassFiles.isJdk(owner); owner = owner.getSuperclass()) {
                 for (MethodNode method : ClassFiles.allCode(owner)) {
                     if (direct.mayStoreHash(owner, method)) {
-                        HashedTypes writer = new HashedTypes();
+                        HashedTypes writer = new HashedTypes(type);
                         writer.scan(owner, method);
                         found.addAll(writer.hashes ? writer.types : Set.of());
                     }
@@ -87,12 +90,9 @@ final class HashedTypes {
     }
 
     private void follow(Class<?> named, String name, String descriptor) throws AnalyzerException {
-        for (Class<?> owner = named; owner != null; owner = owner.getSuperclass()) {
-            Optional<MethodNode> code = ClassFiles.code(owner, name, descriptor);
-            if (code.isPresent()) {
-                scan(owner, code.get());
-                return;
-            }
+        Optional<Class<?>> owner = ClassFiles.implementor(named, name, descriptor);
+        if (owner.isPresent()) {
+            scan(owner.get(), ClassFiles.code(owner.get(), name, descriptor).orElseThrow());
         }
     }
 
@@ -159,6 +159,9 @@ final class HashedTypes {
         // The code of a builder would only say that it hashes objects of any type.
         if (!takesObjects || named.isAssignableFrom(context)) {
             follow(named, name, descriptor);
+            if (opcode != Opcodes.INVOKESTATIC && opcode != Opcodes.INVOKESPECIAL && named.isAssignableFrom(keyType)) {
+                follow(keyType, name, descriptor);
+            }
         }
     }
 

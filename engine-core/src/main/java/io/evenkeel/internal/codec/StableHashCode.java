@@ -2,6 +2,9 @@ package io.evenkeel.internal.codec;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
+import java.math.MathContext;
+import java.time.chrono.Chronology;
+import java.util.Arrays;
 import java.util.Currency;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +58,32 @@ final class StableHashCode {
         return hash;
     }
 
+    /** Replaces {@code Arrays.deepHashCode}, which Lombok generates for arrays of objects. */
+    static int ofNestedElements(@Nullable Object @Nullable [] elements) {
+        if (elements == null) {
+            return 0;
+        }
+        int hash = 1;
+        for (Object element : elements) {
+            if (element instanceof Object[] nested) {
+                hash = 31 * hash + ofNestedElements(nested);
+            } else if (element != null && element.getClass().isArray()) {
+                hash = 31 * hash + Arrays.deepHashCode(new Object[] {element}) - 31; // an array of any primitive type
+            } else {
+                hash = 31 * hash + of(element);
+            }
+        }
+        return hash;
+    }
+
+    /** Replaces {@code System.identityHashCode}, with which singletons such as the open end of a Guava range hash themselves. */
+    static int ofIdentity(@Nullable Object value) {
+        if (value == null || value instanceof Enum<?> || value instanceof Class<?>) {
+            return of(value);
+        }
+        return value.getClass().getName().hashCode();
+    }
+
     /** Returns the function for values of exactly this class. */
     static ToIntFunction<Object> function(Class<?> type) {
         return HASHERS.get(type).function();
@@ -74,6 +103,9 @@ final class StableHashCode {
         if (rewritten.isEmpty()) {
             return new Hasher(byContract(type), false);
         } else if (!rewritten.get().isChanged()) {
+            if (Set.class.isAssignableFrom(type)) {
+                return new Hasher(value -> ofSetWithStoredHash((Set<?>) value), false);
+            }
             // An int field may hold a hash code that the constructor computed.
             return new Hasher(Object::hashCode, !rewritten.get().readsIntField());
         }
@@ -94,6 +126,10 @@ final class StableHashCode {
             return value -> ((Class<?>) value).getName().hashCode();
         } else if (type == Currency.class) {
             return value -> ((Currency) value).getCurrencyCode().hashCode();
+        } else if (type == MathContext.class) {
+            return value -> value.toString().hashCode(); // its own hashes the rounding mode
+        } else if (Chronology.class.isAssignableFrom(type) && ClassFiles.isJdk(type)) {
+            return value -> ((Chronology) value).getId().hashCode(); // its own hashes the class
         } else if (type == Optional.class) {
             return value -> of(((Optional<?>) value).orElse(null));
         } else if (List.class.isAssignableFrom(type)) {
@@ -106,6 +142,12 @@ final class StableHashCode {
             return value -> of(((Map.Entry<?, ?>) value).getKey()) ^ of(((Map.Entry<?, ?>) value).getValue());
         }
         return Object::hashCode;
+    }
+
+    /** Guava's immutable sets store the sum of their elements' hash codes. A set that returns something else keeps its hash. */
+    private static int ofSetWithStoredHash(Set<?> set) {
+        int stored = set.hashCode();
+        return stored == set.stream().mapToInt(Objects::hashCode).sum() ? sum(set) : stored;
     }
 
     private static int sum(Set<?> elements) {

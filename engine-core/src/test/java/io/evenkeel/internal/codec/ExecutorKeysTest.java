@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.error.EngineException;
 import java.time.DayOfWeek;
-import java.util.Arrays;
 import java.util.Currency;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +32,6 @@ class ExecutorKeysTest {
         @Override
         public int hashCode() {
             return new Builder().append(part).total;
-        }
-    }
-
-    private record Deep(Object part) {
-        @Override
-        public int hashCode() {
-            return Arrays.deepHashCode(new Object[] {part});
         }
     }
 
@@ -99,8 +91,69 @@ class ExecutorKeysTest {
         }
     }
 
+    private static class Base {
+        int extra() {
+            return 0;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 + extra();
+        }
+    }
+
+    private static final class Overriding extends Base {
+        private final Object part;
+
+        Overriding(Object part) {
+            this.part = part;
+        }
+
+        @Override
+        int extra() {
+            return part.hashCode();
+        }
+    }
+
+    private interface Identified {
+        Object part();
+
+        default int partHash() {
+            return part().hashCode();
+        }
+    }
+
+    private record Defaulted(Object part) implements Identified {
+        @Override
+        public int hashCode() {
+            return partHash();
+        }
+    }
+
+    private static final class Bag {
+        private final transient List<Object> parts;
+
+        Bag(Object part) {
+            parts = List.of(part);
+        }
+
+        @Override
+        public int hashCode() {
+            return new Builder().append(parts).total;
+        }
+    }
+
+    private record Message(long id) {
+        private static final Builder DESCRIPTOR = new Builder();
+
+        @Override
+        public int hashCode() {
+            return new Builder().append(DESCRIPTOR).append(id).total;
+        }
+    }
+
     private static final List<Function<Object, Object>> NOT_FOLLOWED =
-            List.of(Built::new, Deep::new, Streamed::new, Lazy::new, Eager::new);
+            List.of(Built::new, Streamed::new, Lazy::new, Eager::new, Overriding::new, Defaulted::new, Bag::new);
 
     private static int hashInExecutor(Object key) {
         Class<?> type = key.getClass();
@@ -135,6 +188,7 @@ class ExecutorKeysTest {
     @Test
     void rejectsPartsThatAreHashedByIdentity() {
         assertThatThrownBy(() -> hashInExecutor(new Builder())).hasMessageContaining("Builder can't be part of a key");
+        assertThatThrownBy(() -> hashInExecutor(new Message(1))).hasMessageContaining("Builder, which differs");
     }
 
     @Test

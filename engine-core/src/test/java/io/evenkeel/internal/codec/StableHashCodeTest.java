@@ -3,9 +3,13 @@ package io.evenkeel.internal.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.DayOfWeek;
+import java.time.chrono.IsoChronology;
+import java.util.AbstractSet;
 import java.util.Arrays;
 import java.util.Currency;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -80,9 +84,55 @@ class StableHashCodeTest {
         }
     }
 
+    private static final class StoredSet extends AbstractSet<Object> {
+        private final Set<Object> parts;
+        private final int hash;
+
+        StoredSet(Object part) {
+            parts = Set.of(part, 1);
+            hash = parts.hashCode();
+        }
+
+        @Override
+        public Iterator<Object> iterator() {
+            return parts.iterator();
+        }
+
+        @Override
+        public int size() {
+            return parts.size();
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return parts.equals(other);
+        }
+
+        @Override
+        public int hashCode() {
+            return hash;
+        }
+    }
+
+    private record Deep(Object part) {
+        @Override
+        public int hashCode() {
+            return Arrays.deepHashCode(new Object[] {part, null, new long[] {7}, new Object[] {part}});
+        }
+    }
+
+    private record Unbounded() {
+        @Override
+        public int hashCode() {
+            return System.identityHashCode(this);
+        }
+    }
+
     private static final List<UnaryOperator<Object>> WRAPPERS = List.of(
             Bean::new,
             Derived::new,
+            StoredSet::new,
+            Deep::new,
             part -> new Plain(7, 0.5, part),
             part -> List.of(part, new BigDecimal("1.50")),
             part -> Set.of(part, 1),
@@ -108,6 +158,14 @@ class StableHashCodeTest {
                                 .isEqualTo(StructuralHash.mix(new Bean(outer.apply(inner.apply(name))).hashCode())));
             }
         }
+    }
+
+    @Test
+    void singletonsAndJdkValuesThatHashByIdentityAreHashedByName() {
+        assertThat(StableHashCode.of(new Unbounded()))
+                .isEqualTo(Unbounded.class.getName().hashCode());
+        assertThat(StableHashCode.of(IsoChronology.INSTANCE)).isEqualTo("ISO".hashCode());
+        assertThat(StableHashCode.of(MathContext.DECIMAL32)).isEqualTo("precision=7 roundingMode=HALF_EVEN".hashCode());
     }
 
     @Test
