@@ -119,7 +119,7 @@ public final class ConfigurationResolver {
                     name + "=" + value + " (" + layer.origin() + "): " + rule.remedy());
         }
         if (!layer.origin().equals(ConfigurationLayer.SPARK_PROPERTIES)) { // the launcher has printed these notices
-            notices.add(name + "=" + value, "an error " + rule.use().when() + ": " + rule.remedy());
+            notices.addUnsupported(name + "=" + value, "an error " + rule.use().when() + ": " + rule.remedy());
         }
     }
 

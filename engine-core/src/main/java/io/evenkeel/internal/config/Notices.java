@@ -6,19 +6,32 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What was written and has no effect, by the reason for it. Confined to one thread. */
+/** The settings that are ignored, or that fail a later operation, grouped by the reason. Confined to one thread. */
 final class Notices {
 
-    private final Map<String, Set<String>> writtenByAdvice = new LinkedHashMap<>();
+    private record Reason(String prefix, String advice) {}
 
+    private final Map<Reason, Set<String>> writtenByReason = new LinkedHashMap<>();
+
+    /** Adds a setting that is ignored. */
     void add(String written, String advice) {
-        writtenByAdvice.computeIfAbsent(advice, reason -> new TreeSet<>()).add(written);
+        add(written, new Reason("no effect", advice));
+    }
+
+    /** Adds a setting that fails the operation that it would change. */
+    void addUnsupported(String written, String advice) {
+        add(written, new Reason("not supported", advice));
+    }
+
+    private void add(String written, Reason reason) {
+        writtenByReason.computeIfAbsent(reason, absent -> new TreeSet<>()).add(written);
     }
 
     /** A line for each reason. */
     List<String> lines() {
-        return writtenByAdvice.entrySet().stream()
-                .map(entry -> "no effect: " + String.join(", ", entry.getValue()) + " (" + entry.getKey() + ")")
+        return writtenByReason.entrySet().stream()
+                .map(entry -> entry.getKey().prefix() + ": " + String.join(", ", entry.getValue()) + " ("
+                        + entry.getKey().advice() + ")")
                 .toList();
     }
 }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * @param configuration the values, by key
  * @param origins the origin of the layer that won, by key
  * @param stores settings of Hadoop's for the stores that files may be in, as they were written; some are secret
- * @param notices what was written and has no effect, a line for each reason
+ * @param notices the settings that are ignored or that fail a later operation, a line for each reason
  */
 public record ResolvedConfiguration(
         Configuration configuration, Map<String, String> origins, Map<String, String> stores, List<String> notices) {

@@ -66,6 +66,16 @@ final class ConfigurationResolverTest {
     }
 
     @Test
+    void aSettingThatFailsALaterOperationIsAnnouncedAsUnsupported() {
+        ResolvedConfiguration resolved = resolver.resolve(List.of(layer("f", "spark.sql.caseSensitive", "true")));
+
+        assertThat(resolved.notices())
+                .singleElement()
+                .asString()
+                .startsWith("not supported: spark.sql.caseSensitive=true (an error when JSON or Parquet is read");
+    }
+
+    @Test
     void aWiderNameGivesWayInOneLayerAndWinsFromAHigherOne() {
         ConfigurationLayer file =
                 layer("my.conf", "spark.sql.shuffle.partitions", "200", "spark.default.parallelism", "48");
