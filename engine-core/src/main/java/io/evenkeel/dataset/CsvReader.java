@@ -131,6 +131,7 @@ public final class CsvReader {
 
     /**
      * Sets whether the day precedes the month in dates such as 1/2/2026. By default this is detected for each column.
+     * With {@code false}, dates with dots have the month first too, unless values such as 25.12.2026 show otherwise.
      */
     public CsvReader dayFirst(boolean dayFirst) {
         return with(options.withDayFirst(dayFirst));

@@ -7,6 +7,8 @@ import io.evenkeel.internal.file.InputFile;
 import io.evenkeel.internal.file.PackingFinder;
 import io.evenkeel.internal.file.WrongFormat;
 import io.evenkeel.internal.packing.ByteFeed;
+import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.text.DateOrder;
 import io.evenkeel.internal.text.DecimalMark;
 import io.evenkeel.internal.text.FoundText;
 import io.evenkeel.internal.text.TextPiece;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,30 +46,45 @@ record CsvFile(
         return new CsvFile(text, dialect, header, end, hasUnseenEnd, columns);
     }
 
-    /** The same, knowing the names of the columns that have decimal commas in some file of the input. */
-    CsvFile withCommaColumns(Set<String> names) {
-        Set<Integer> indexes = IntStream.range(0, header.own())
-                .filter(i -> names.contains(header.names().get(i)))
-                .boxed()
-                .collect(Collectors.toSet());
-        CsvDialect changed =
-                dialect.withValues(dialect.values().withCommaElsewhere(indexes), dialect.endsWithSeparator());
-        return new CsvFile(text, changed, header, end, hasUnseenEnd, missing);
+    /** Returns this file with the {@link #commaColumns} and {@link #dayFirstColumns} of all files of the input. */
+    CsvFile withOtherFiles(Set<String> comma, Set<String> dayFirst) {
+        ValueEvidence values = dialect.values().withOtherFiles(indexes(comma), indexes(dayFirst));
+        return new CsvFile(
+                text, dialect.withValues(values, dialect.endsWithSeparator()), header, end, hasUnseenEnd, missing);
     }
 
-    /** The names of the columns that show a decimal comma. */
+    /** Returns the normalized names of the columns that show a decimal comma. */
     Stream<String> commaColumns() {
+        return normalizedNames(dialect.values()::hasComma);
+    }
+
+    /** Returns the normalized names of the columns that show the day first in dates with dots. */
+    Stream<String> dayFirstColumns() {
+        return normalizedNames(dialect.values().dotted()::hasDayFirst);
+    }
+
+    private Stream<String> normalizedNames(IntPredicate test) {
+        return IntStream.range(0, header.own()).filter(test).mapToObj(this::normalizedName);
+    }
+
+    private Set<Integer> indexes(Set<String> normalizedNames) {
         return IntStream.range(0, header.own())
-                .filter(dialect.values()::hasComma)
-                .mapToObj(header.names()::get);
+                .filter(i -> normalizedNames.contains(normalizedName(i)))
+                .boxed()
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the name as it is matched with components, so that {@code KG} in one file is {@code kg} in another. */
+    private String normalizedName(int column) {
+        return RecordColumns.key(header.names().get(column));
     }
 
     /** How each column is written, given the types that columns are read as. Values in the path are in Java's notation. */
     IntFunction<ValueSpelling> spellings(Map<Integer, Class<?>> types) {
         IntFunction<ValueSpelling> own = dialect.values().spellings(types);
         Set<Integer> inPath = fixed().keySet();
-        ValueSpelling ofPath =
-                new ValueSpelling(DecimalMark.USUAL, dialect.values().givenDayFirst(), "");
+        DateOrder order = DateOrder.of(dialect.values().givenDayFirst());
+        ValueSpelling ofPath = new ValueSpelling(DecimalMark.USUAL, order, "");
         return column -> inPath.contains(column) ? ofPath : own.apply(column);
     }
 

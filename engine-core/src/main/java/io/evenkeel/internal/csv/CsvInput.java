@@ -73,8 +73,12 @@ public final class CsvInput {
         Findings findings = new Findings();
         Set<String> commaColumns =
                 found.stream().flatMap(file -> file.file().commaColumns()).collect(Collectors.toSet());
+        Set<String> dayFirstColumns =
+                found.stream().flatMap(file -> file.file().dayFirstColumns()).collect(Collectors.toSet());
         for (CsvFile.Found file : found) {
-            CsvFile csv = commaColumns.isEmpty() ? file.file() : file.file().withCommaColumns(commaColumns);
+            CsvFile csv = commaColumns.isEmpty() && dayFirstColumns.isEmpty()
+                    ? file.file()
+                    : file.file().withOtherFiles(commaColumns, dayFirstColumns);
             if (files.put(csv.file(), InputColumns.completed(csv, columns)) == null) {
                 findings.add(file.file().file(), file.words(), file.isUsual());
             }

@@ -2,9 +2,11 @@ package io.evenkeel.internal.csv;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.record.RecordColumns;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The columns of several files together. Stateless. */
 final class InputColumns {
@@ -28,10 +30,13 @@ final class InputColumns {
             if (all.isEmpty()) {
                 first = file.file().name();
             } else if (names.subList(0, file.header().own()).stream().noneMatch(all::contains)) {
-                throw refused(
-                        file,
-                        "has none of the columns of " + first + ", but " + shown(names)
-                                + "; if these are no names, its header is missing: read it by itself, withoutHeader()");
+                Set<String> keys = all.stream().map(RecordColumns::key).collect(Collectors.toSet());
+                String advice = names.subList(0, file.header().own()).stream()
+                                .map(RecordColumns::key)
+                                .anyMatch(keys::contains)
+                        ? "the names differ in case or punctuation: read the files separately, and combine them with union"
+                        : "if these are no names, its header is missing: read it by itself, withoutHeader()";
+                throw refused(file, "has none of the columns of " + first + ", but " + shown(names) + "; " + advice);
             } else if (same && !Set.copyOf(names).equals(all)) {
                 throw refused(
                         file,

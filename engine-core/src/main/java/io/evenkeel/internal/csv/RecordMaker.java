@@ -71,18 +71,29 @@ public record RecordMaker<R>(Class<R> type, boolean byName) implements RowMaker<
                 .orElse(name);
     }
 
-    /** What a file has itself counts more than what others have. */
+    /** Returns the places of the components' columns. A file's own columns come before closer names in other files. */
     private int[] byName(CsvFile file, String name) {
         RecordColumns wanted = RecordColumns.of(type);
         try {
-            return wanted.find(file.header().names());
-        } catch (IllegalArgumentException e) {
-            try {
-                return wanted.find(file.columns());
-            } catch (IllegalArgumentException inNoFile) {
-                throw new EngineException(ErrorCode.INVALID_ARGUMENT, name + " has " + inNoFile.getMessage(), inNoFile);
+            int[] places = wanted.findPresent(file.header().names());
+            List<String> columns = file.columns();
+            for (int i = 0; i < places.length; i++) {
+                if (places[i] < 0) {
+                    places[i] = inOtherFiles(wanted, i, columns);
+                }
             }
+            return places;
+        } catch (IllegalArgumentException e) {
+            throw new EngineException(ErrorCode.INVALID_ARGUMENT, name + " has " + e.getMessage(), e);
         }
+    }
+
+    /** Returns the place of a column that a file lacks. It is null there, so any of its spellings will do. */
+    private static int inOtherFiles(RecordColumns wanted, int component, List<String> columns) {
+        return IntStream.range(0, columns.size())
+                .filter(i -> wanted.componentOf(columns.get(i)).orElse(-1) == component)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(wanted.missing(component, columns)));
     }
 
     private void requireNullable(int[] places, List<String> names, String file) {

@@ -1,7 +1,9 @@
 package io.evenkeel.internal.csv;
 
 import io.evenkeel.internal.text.ColumnEvidence;
+import io.evenkeel.internal.text.DateOrder;
 import io.evenkeel.internal.text.DecimalMark;
+import io.evenkeel.internal.text.DottedDates;
 import io.evenkeel.internal.text.TimeFormats;
 import io.evenkeel.internal.text.ValueSpelling;
 import java.io.Serializable;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param separator the field separator
  * @param mayHaveComma whether decimal commas are likely even if no number that is read has one
  * @param commaElsewhere the columns that have decimal commas in other files of the input
+ * @param dotted the evidence on dates with dots, which only {@code dayFirst(false)} needs
  * @param times the time formats of the options
  */
 record ValueEvidence(
@@ -40,11 +43,12 @@ record ValueEvidence(
         char separator,
         boolean mayHaveComma,
         Set<Integer> commaElsewhere,
+        DottedDates dotted,
         TimeFormats times)
         implements Serializable {
 
-    static final ValueEvidence NONE =
-            new ValueEvidence(Map.of(), null, null, SeparatorFinder.USUAL, false, Set.of(), TimeFormats.NONE);
+    static final ValueEvidence NONE = new ValueEvidence(
+            Map.of(), null, null, SeparatorFinder.USUAL, false, Set.of(), DottedDates.NONE, TimeFormats.NONE);
 
     private static final Set<Class<?>> WHOLE_NUMBERS = Set.of(
             byte.class,
@@ -84,12 +88,23 @@ record ValueEvidence(
                 separator,
                 isOfSpreadsheet || (hasComma && separator != SeparatorFinder.USUAL),
                 Set.of(),
+                options.hasDayFirst().orElse(true)
+                        ? DottedDates.NONE
+                        : DottedDates.of(rows.stream().map(CsvHead.Row::fields).toList()),
                 options.times());
     }
 
-    ValueEvidence withCommaElsewhere(Set<Integer> changed) {
+    /** Returns this evidence with the columns that show decimal commas, or the day first with dots, in other files. */
+    ValueEvidence withOtherFiles(Set<Integer> comma, Set<Integer> dayFirst) {
         return new ValueEvidence(
-                columns, givenMark, givenDayFirst, separator, mayHaveComma, Set.copyOf(changed), times);
+                columns,
+                givenMark,
+                givenDayFirst,
+                separator,
+                mayHaveComma,
+                Set.copyOf(comma),
+                dotted.withDayFirst(dayFirst),
+                times);
     }
 
     /** Whether a column shows a decimal comma. */
@@ -115,7 +130,8 @@ record ValueEvidence(
                 .collect(Collectors.toSet());
         Set<DecimalMark> marks = shown(numbers, ColumnEvidence::mark);
         DecimalMark unreadMark = only(shown(unread, ColumnEvidence::mark)).orElse(null);
-        Set<Boolean> orders = shown(indexes(types, Temporal.class::isAssignableFrom), ColumnEvidence::dayFirst);
+        Set<Integer> dates = indexes(types, Temporal.class::isAssignableFrom);
+        Set<Boolean> orders = shown(dates, ColumnEvidence::dayFirst);
         Boolean sharedOrder = only(orders.isEmpty() ? shown(unread, ColumnEvidence::dayFirst) : orders)
                 .orElse(null);
         Set<String> readCurrencies = currencies(numbers);
@@ -128,7 +144,9 @@ record ValueEvidence(
                     : own.currencies().isEmpty() ? unreadCurrencies : own.currencies();
             return new ValueSpelling(
                     mark(index, types.getOrDefault(index, Object.class), marks, unreadMark),
-                    givenDayFirst != null ? givenDayFirst : order,
+                    Boolean.FALSE.equals(givenDayFirst)
+                            ? dotted.order(index, dates)
+                            : DateOrder.of(givenDayFirst != null ? givenDayFirst : order),
                     only(currencies).orElse(""),
                     times);
         };

@@ -179,7 +179,7 @@ public final class RecordColumns {
     }
 
     /** The letters and digits of a name, in one case. */
-    private static String key(String name) {
+    public static String key(String name) {
         String composed = Normalizer.normalize(name, Normalizer.Form.NFC);
         return composed.codePoints()
                 .filter(letter -> Character.isUnicodeIdentifierPart(letter)

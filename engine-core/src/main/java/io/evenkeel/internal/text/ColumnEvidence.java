@@ -53,7 +53,7 @@ public record ColumnEvidence(
                 numbers.stream()
                         .anyMatch(number -> AMBIGUOUS_POINT.matcher(number).matches()),
                 numbers.stream().anyMatch(AMBIGUOUS_COMMA.asMatchPredicate()),
-                majority(values.stream().map(value -> DateText.shownDayFirst(value.strip())))
+                majority(values.stream().map(value -> DateText.shownDayFirst(value.strip(), false)))
                         .orElse(null),
                 values.stream().map(CurrencySign::of).flatMap(Optional::stream).collect(Collectors.toSet()),
                 false);
@@ -73,10 +73,11 @@ public record ColumnEvidence(
     }
 
     private static boolean isDate(String value, @Nullable Boolean dayFirst) {
+        DateOrder order = DateOrder.of(dayFirst);
         try {
-            return DateText.day(value, dayFirst).isPresent()
-                    || DateText.dateAndTime(value, dayFirst).isPresent()
-                    || DateText.moment(value, dayFirst).isPresent();
+            return DateText.day(value, order).isPresent()
+                    || DateText.dateAndTime(value, order).isPresent()
+                    || DateText.moment(value, order).isPresent();
         } catch (UnclearValueException e) {
             return false;
         }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Dates and times as people and their programs write them, as ISO 8601 has them. Stateless. */
 final class DateText {
@@ -31,10 +30,9 @@ final class DateText {
     /**
      * A date.
      *
-     * @param dayFirst whether the day stands before the month where either may; null if nobody knows
      * @return empty if the text is none
      */
-    static Optional<LocalDate> date(String text, @Nullable Boolean dayFirst) throws UnclearValueException {
+    static Optional<LocalDate> date(String text, DateOrder order) throws UnclearValueException {
         Matcher date = YEAR_FIRST.matcher(text);
         if (date.matches()) {
             return date(date.group(1), date.group(3), date.group(4));
@@ -49,7 +47,7 @@ final class DateText {
         }
         date = YEAR_LAST.matcher(text);
         if (date.matches()) {
-            return yearLast(date, dayFirst);
+            return yearLast(date, order);
         }
         date = DAY_AND_NAME.matcher(text);
         if (date.matches()) {
@@ -59,27 +57,22 @@ final class DateText {
         return date.matches() ? named(date.group(3), date.group(1), date.group(2)) : Optional.empty();
     }
 
-    private static Optional<LocalDate> yearLast(Matcher date, @Nullable Boolean dayFirst) throws UnclearValueException {
+    private static Optional<LocalDate> yearLast(Matcher date, DateOrder order) throws UnclearValueException {
         String first = date.group(1);
         String second = date.group(3);
         String year = date.group(4);
         boolean hasPoints = date.group(2).equals(".");
         Optional<LocalDate> byDay = date(year, second, first);
-        Optional<LocalDate> byMonth = hasPoints ? Optional.empty() : date(year, first, second);
-        if (hasPoints && byDay.isEmpty() && date(year, first, second).isPresent()) {
-            // Not a bad row that could be skipped: the other dates may have been read in the wrong order.
-            throw new UnclearValueException(
-                    "it has the month first, but dates with points are read with the day first",
-                    "set a pattern such as dateFormat(\"MM.dd.yyyy\") if that is the order of all its dates, else read it as a string");
-        }
-        if (!hasPoints && dayFirst != null) {
+        Optional<LocalDate> byMonth = date(year, first, second);
+        Boolean dayFirst = hasPoints ? order.dottedDayFirst() : order.dayFirst();
+        if (dayFirst != null) {
             if ((dayFirst ? byDay : byMonth).isEmpty() && (dayFirst ? byMonth : byDay).isPresent()) {
                 // Not a bad row that could be skipped: the other dates may have been read in the wrong order.
                 throw new UnclearValueException(
                         "it has the " + (dayFirst ? "month" : "day") + " first, but the column is read with the "
                                 + (dayFirst ? "day" : "month") + " first",
-                        "set dayFirst(" + !dayFirst
-                                + ") if that is the order of all its dates, else read it as a string");
+                        "set " + option(hasPoints, !dayFirst)
+                                + " if that is the order of all its dates, else read it as a string");
             }
             return withCentury(year, dayFirst ? byDay : byMonth);
         }
@@ -91,9 +84,15 @@ final class DateText {
         if (readings.size() > 1) {
             throw new UnclearValueException(
                     "it can be " + readings.get(0) + " or " + readings.get(1),
-                    "say by dayFirst(true) or dayFirst(false) whether the day stands before the month");
+                    hasPoints
+                            ? "set dayFirst(true), or a pattern such as dateFormat(\"MM.dd.yyyy\"), or read it as a string"
+                            : "say by dayFirst(true) or dayFirst(false) whether the day stands before the month");
         }
         return withCentury(byYear.isPresent() ? first : year, readings.stream().findFirst());
+    }
+
+    private static String option(boolean hasPoints, boolean dayFirst) {
+        return hasPoints && !dayFirst ? "a pattern such as dateFormat(\"MM.dd.yyyy\")" : "dayFirst(" + dayFirst + ")";
     }
 
     private static Optional<LocalDate> named(String year, String name, String day) throws UnclearValueException {
@@ -150,9 +149,9 @@ final class DateText {
     }
 
     /** A date with or without a time, as ISO 8601 has it; one without stands for the beginning of the day. */
-    static Optional<String> dateAndTime(String text, @Nullable Boolean dayFirst) throws UnclearValueException {
+    static Optional<String> dateAndTime(String text, DateOrder order) throws UnclearValueException {
         Matcher both = DATE_AND_TIME.matcher(text);
-        Optional<LocalDate> date = date(both.matches() ? both.group(1) : text, dayFirst);
+        Optional<LocalDate> date = date(both.matches() ? both.group(1) : text, order);
         Optional<LocalTime> time = both.matches() ? time(both.group(2)) : Optional.of(LocalTime.MIDNIGHT);
         return date.isPresent() && time.isPresent()
                 ? Optional.of(date.get().atTime(time.get()).toString())
@@ -160,15 +159,15 @@ final class DateText {
     }
 
     /** A date that may have a time of midnight behind it. */
-    static Optional<String> day(String text, @Nullable Boolean dayFirst) throws UnclearValueException {
+    static Optional<String> day(String text, DateOrder order) throws UnclearValueException {
         Matcher both = DATE_AND_TIME.matcher(text);
         boolean isMidnight = both.matches()
                 && time(both.group(2)).filter(LocalTime.MIDNIGHT::equals).isPresent();
-        return date(isMidnight ? both.group(1) : text, dayFirst).map(LocalDate::toString);
+        return date(isMidnight ? both.group(1) : text, order).map(LocalDate::toString);
     }
 
     /** A date, time and offset. */
-    static Optional<OffsetDateTime> moment(String text, @Nullable Boolean dayFirst) throws UnclearValueException {
+    static Optional<OffsetDateTime> moment(String text, DateOrder order) throws UnclearValueException {
         Matcher parts = WITH_OFFSET.matcher(text);
         if (!parts.matches()) {
             return Optional.empty();
@@ -177,24 +176,37 @@ final class DateText {
         String iso = Character.isLetter(offset.charAt(0))
                 ? "Z"
                 : offset.substring(0, 3) + ":" + (offset.length() > 3 ? offset.substring(offset.length() - 2) : "00");
-        return dateAndTime(parts.group(1), dayFirst).map(local -> OffsetDateTime.parse(local + iso));
+        return dateAndTime(parts.group(1), order).map(local -> OffsetDateTime.parse(local + iso));
     }
 
-    /** Whether the day stands before the month in a text; empty if it is no date, or does not show it. */
-    static Optional<Boolean> shownDayFirst(String text) {
+    /** Returns whether a text is a date or timestamp such as 1/2/2026 or 1-2-2026. */
+    static boolean isSlashed(String text) {
+        return matchYearLast(text, false).isPresent();
+    }
+
+    /**
+     * Returns whether the day precedes the month in a text; empty if it is no date, or does not show it.
+     *
+     * @param dotted whether to consider dates with dots, or those with slashes and dashes
+     */
+    static Optional<Boolean> shownDayFirst(String text, boolean dotted) {
+        return matchYearLast(text, dotted).flatMap(date -> {
+            String year = date.group(4);
+            boolean byDay = date(year, date.group(3), date.group(1)).isPresent();
+            boolean byMonth = date(year, date.group(1), date.group(3)).isPresent();
+            boolean byYear = !dotted
+                    && year.length() == 2
+                    && date(date.group(1), date.group(3), year).isPresent();
+            return byDay == byMonth || byYear ? Optional.empty() : Optional.of(byDay);
+        });
+    }
+
+    private static Optional<Matcher> matchYearLast(String text, boolean dotted) {
         if (text.length() < 6 || text.length() > 40 || !Character.isDigit(text.charAt(0))) {
             return Optional.empty();
         }
         Matcher both = DATE_AND_TIME.matcher(text);
         Matcher date = YEAR_LAST.matcher(both.matches() ? both.group(1) : text);
-        if (!date.matches() || date.group(2).equals(".")) {
-            return Optional.empty();
-        }
-        String year = date.group(4);
-        boolean byDay = date(year, date.group(3), date.group(1)).isPresent();
-        boolean byMonth = date(year, date.group(1), date.group(3)).isPresent();
-        boolean byYear =
-                year.length() == 2 && date(date.group(1), date.group(3), year).isPresent();
-        return byDay == byMonth || byYear ? Optional.empty() : Optional.of(byDay);
+        return date.matches() && date.group(2).equals(".") == dotted ? Optional.of(date) : Optional.empty();
     }
 }

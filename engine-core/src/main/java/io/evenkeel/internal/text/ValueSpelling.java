@@ -10,33 +10,31 @@ import java.time.ZonedDateTime;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How people and their programs write numbers and dates in a column. Immutable.
  *
  * @param decimalMark before the decimals of numbers
- * @param dayFirst whether the day stands before the month in dates such as 1/2/2026; null if that is not known
+ * @param order the order of day and month in dates such as 1/2/2026
  * @param currency the sign that may stand beside numbers; empty if none may, since amounts of two currencies are no numbers of one
  * @param times the patterns, epoch unit and time zone that were set
  */
-public record ValueSpelling(
-        DecimalMark decimalMark, @Nullable Boolean dayFirst, String currency, TimeFormats times)
+public record ValueSpelling(DecimalMark decimalMark, DateOrder order, String currency, TimeFormats times)
         implements Serializable {
 
     /** As other programs write them. */
-    public static final ValueSpelling USUAL = new ValueSpelling(DecimalMark.USUAL, null, "");
+    public static final ValueSpelling USUAL = new ValueSpelling(DecimalMark.USUAL, DateOrder.of(null), "");
 
     private static final Set<String> TRUE = Set.of("t", "yes", "y", "1", "on", "wahr", "ja", "vrai", "oui");
     private static final Set<String> FALSE = Set.of("f", "no", "n", "0", "off", "falsch", "nein", "faux", "non");
 
     /** Without time formats. */
-    public ValueSpelling(DecimalMark decimalMark, @Nullable Boolean dayFirst, String currency) {
-        this(decimalMark, dayFirst, currency, TimeFormats.NONE);
+    public ValueSpelling(DecimalMark decimalMark, DateOrder order, String currency) {
+        this(decimalMark, order, currency, TimeFormats.NONE);
     }
 
     public ValueSpelling withTimes(TimeFormats changed) {
-        return new ValueSpelling(decimalMark, dayFirst, currency, changed);
+        return new ValueSpelling(decimalMark, order, currency, changed);
     }
 
     /** Whether texts of a type are read as Java writes them first, and {@link #parse} tells of the others. */
@@ -83,8 +81,8 @@ public record ValueSpelling(
             return Optional.empty();
         }
         return type == LocalDateTime.class
-                ? DateText.moment(text, dayFirst).flatMap(moment -> times.as(type, moment.toZonedDateTime()))
-                : DateText.dateAndTime(text, dayFirst).flatMap(local -> times.as(type, LocalDateTime.parse(local)));
+                ? DateText.moment(text, order).flatMap(moment -> times.as(type, moment.toZonedDateTime()))
+                : DateText.dateAndTime(text, order).flatMap(local -> times.as(type, LocalDateTime.parse(local)));
     }
 
     /** Says why a text is no value of a class, and what may help. */
@@ -125,20 +123,19 @@ public record ValueSpelling(
 
     private Optional<String> plain(Class<?> type, String text) throws UnclearValueException {
         if (type == LocalDate.class) {
-            return DateText.day(text, dayFirst);
+            return DateText.day(text, order);
         }
         if (type == LocalTime.class) {
             return DateText.time(text).map(LocalTime::toString);
         }
         if (type == LocalDateTime.class) {
-            return DateText.dateAndTime(text, dayFirst);
+            return DateText.dateAndTime(text, order);
         }
         if (type == OffsetDateTime.class || type == ZonedDateTime.class) {
-            return DateText.moment(text, dayFirst).map(OffsetDateTime::toString);
+            return DateText.moment(text, order).map(OffsetDateTime::toString);
         }
         if (type == Instant.class) {
-            return DateText.moment(text, dayFirst)
-                    .map(moment -> moment.toInstant().toString());
+            return DateText.moment(text, order).map(moment -> moment.toInstant().toString());
         }
         if (type == boolean.class || type == Boolean.class) {
             String lower = text.toLowerCase(Locale.ROOT);

@@ -135,6 +135,56 @@ class ValueEvidenceTest {
                 .hasMessageContaining("dayFirst");
     }
 
+    record Trip(LocalDate start, LocalDate end) {}
+
+    private <R> List<R> readMonthFirst(String text, Class<R> type) throws Exception {
+        return read(text, type, CsvRows.options().withDayFirst(false), new BadRows.Skip());
+    }
+
+    @Test
+    void monthFirstAppliesToDatesWithDots() throws Exception {
+        Day march = new Day(LocalDate.of(2026, 3, 4));
+        assertThat(readMonthFirst("day\n03.04.2026\n", Day.class)).containsExactly(march);
+        assertThat(readMonthFirst("day\n03.04.26\n12.25.26\n", Day.class))
+                .containsExactly(march, new Day(LocalDate.of(2026, 12, 25)));
+        assertThat(read("day\n04.03.2026\n", Day.class)).containsExactly(march);
+        assertThatThrownBy(() -> readMonthFirst("day\n" + "03.04.2026\n".repeat(200) + "25.04.2026\n", Day.class))
+                .hasMessageContainingAll("line 202", "dayFirst(true)");
+        assertThatThrownBy(() -> readMonthFirst("start,end\n03.04.2026,03/04/2026\n", Trip.class))
+                .hasMessageContainingAll("2026-04-03 or 2026-03-04", "MM.dd.yyyy");
+    }
+
+    @Test
+    void datesWithDotsThatShowTheDayFirstKeepIt() throws Exception {
+        LocalDate early = LocalDate.of(2026, 4, 3);
+        LocalDate late = LocalDate.of(2026, 4, 25);
+        assertThat(readMonthFirst("start,end\n03.04.2026,04/03/2026\n25.04.2026,04/03/2026\n", Trip.class))
+                .containsExactly(new Trip(early, early), new Trip(late, early));
+        assertThat(readMonthFirst("start,end\n03.04.2026,25.04.2026\n", Trip.class))
+                .containsExactly(new Trip(early, late));
+        Files.writeString(directory.resolve("b.csv"), "id,DAY\n1,25.04.2026\n");
+        assertThat(readMonthFirst("id,day\n2,03.04.2026\n", Day.class)).containsExactly(new Day(early), new Day(late));
+    }
+
+    @Test
+    void aDecimalCommaInAnotherFileCountsUnderAnySpellingOfTheColumn() throws Exception {
+        Files.writeString(directory.resolve("b.csv"), "id,KG\na,\"2,5\"\n");
+        assertThatThrownBy(() -> read("id,kg\na,1.250\n", Weight.class))
+                .hasMessageContainingAll("a.csv", "decimalMark");
+    }
+
+    record Parcel(int id, @Nullable String city, @Nullable String note) {}
+
+    @Test
+    void aFileThatLacksAColumnKeepsItsOwnSpellingOfTheOthers() throws Exception {
+        Files.writeString(directory.resolve("b.csv"), "id,city,Note\n2,Oslo,late\n");
+        Files.writeString(directory.resolve("c.csv"), "id,CITY,NOTE\n3,Rome,lost\n");
+        assertThat(read("id,City\n1,Bern\n", Parcel.class))
+                .containsExactly(
+                        new Parcel(1, "Bern", null), new Parcel(2, "Oslo", "late"), new Parcel(3, "Rome", "lost"));
+        assertThatThrownBy(() -> read("ID,City\n1,Bern\n", Parcel.class)).hasMessageContaining("differ in case");
+    }
+
     @Test
     void wordsForNullInfinityAndNaN() throws Exception {
         assertThat(read(
