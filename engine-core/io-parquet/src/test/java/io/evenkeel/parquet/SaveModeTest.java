@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Append and dynamic partition overwrite in every format. */
@@ -160,6 +161,30 @@ class SaveModeTest {
                         .saveRecords(Event.class))
                 .hasMessageContaining("timestamp in Spark's format");
         assertThat(session.csv(table.toString()).maps().count()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2026-12-01 10%3A00%3A00%2B00, 2026-12-01T10:00:00Z, true",
+        "2026-12-01T10%3A00%3A00, 2026-12-01T10:00, true",
+        "10%3A00%3A00, 10:00, true",
+        "00%3A00%3A01.25, 00:00:01.250, true",
+        "1e%2B20, 1.0E20, true",
+        "0.0001, 1.0E-4, true",
+        "10%3A00%3A01, 10:00, false",
+        "01, 1, false"
+    })
+    void theSameValueInAnotherNotationIsNotDoubled(String existing, String written, boolean isSame) throws IOException {
+        file("city=" + existing + "/data_0.csv", "id,dt\n1,1\n");
+        Runnable job = () -> write("csv", sales(new Sale(2, 1, written)), table, SaveMode.OVERWRITE_PARTITIONS, "city");
+        if (isSame) {
+            assertThatThrownBy(job::run).hasMessageContaining("write the column as a string");
+        } else {
+            job.run();
+        }
+        assertThat(session.csv(table.toString()).rows("id").collect())
+                .containsExactlyInAnyOrderElementsOf(
+                        isSame ? List.of(List.of("1")) : List.of(List.of("1"), List.of("2")));
     }
 
     @Test

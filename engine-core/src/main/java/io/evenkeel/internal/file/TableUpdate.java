@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,8 +29,6 @@ import java.util.stream.Stream;
 public record TableUpdate(boolean replacesPartitions, List<String> columns, String suffix) {
 
     private static final Set<String> FORMATS = Set.of("csv", "json", "parquet", "orc", "avro");
-    private static final Pattern SPARK_TIMESTAMP = Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d[.\\d]*");
-    private static final Pattern ISO_TIMESTAMP = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d.*");
 
     /** Copies the list. */
     public TableUpdate {
@@ -104,14 +101,12 @@ public record TableUpdate(boolean replacesPartitions, List<String> columns, Stri
         }
         Set<PathColumn> wanted = written.children()
                 .getOrDefault(values.stream().map(TableUpdate::emptyAsNull).toList(), Set.of());
-        boolean writesTimestamps = replacesPartitions && wanted.stream().anyMatch(value -> is(ISO_TIMESTAMP, value));
+        PartitionNotations notations = new PartitionNotations(replacesPartitions ? wanted : Set.of());
         for (FileStatus entry : entries.stream().filter(InputListing::isData).toList()) {
             PathColumn value = PathColumn.of(entry.path().name()).orElseThrow();
-            if (writesTimestamps && is(SPARK_TIMESTAMP, value)) {
-                throw mismatch(
-                        entry,
-                        "has a timestamp in Spark's format, which the job's values would not replace;"
-                                + " write the column as a string of that format");
+            Optional<String> conflict = notations.conflict(value);
+            if (conflict.isPresent()) {
+                throw mismatch(entry, conflict.get() + "; write the column as a string of that format");
             }
             if (wanted.contains(emptyAsNull(value))) {
                 List<PathColumn> below =
@@ -119,10 +114,6 @@ public record TableUpdate(boolean replacesPartitions, List<String> columns, Stri
                 collect(entry.path(), below, written, replaced);
             }
         }
-    }
-
-    private static boolean is(Pattern pattern, PathColumn column) {
-        return pattern.matcher(String.valueOf(column.value())).matches();
     }
 
     private static PathColumn emptyAsNull(PathColumn column) {
