@@ -14,12 +14,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * How {@link ValueCopier} copies the objects of one class. Immutable.
  *
  * @param fields the instance fields, for {@link Kind#FIELDS}
- * @param readResolve the method of that name, for a serializable class of kind {@link Kind#FIELDS}
+ * @param readResolve the method of that name, for a serializable class of kind {@link Kind#FIELDS}, if it may return
+ *     another object
  */
 record CopyStrategy(
         Kind kind,
@@ -105,7 +109,17 @@ record CopyStrategy(
                 .filter(method -> method.getName().equals("readResolve") && method.getParameterCount() == 0)
                 .findFirst()
                 .filter(method -> !ClassFiles.isJdk(method.getDeclaringClass()) && method.trySetAccessible())
+                .filter(method -> !returnsOnlyThis(method))
                 .orElse(null);
+    }
+
+    /** Such a method initializes or registers a deserialized object, and says nothing about singletons. */
+    private static boolean returnsOnlyThis(Method method) {
+        return ClassFiles.code(method.getDeclaringClass(), method.getName(), Type.getMethodDescriptor(method))
+                .filter(code -> Arrays.stream(code.instructions.toArray())
+                        .filter(instruction -> instruction.getOpcode() == Opcodes.ARETURN)
+                        .allMatch(exit -> exit.getPrevious() instanceof VarInsnNode load && load.var == 0))
+                .isPresent();
     }
 
     private static boolean isImmutable(Class<?> type) {

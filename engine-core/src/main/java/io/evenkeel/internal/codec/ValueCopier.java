@@ -35,8 +35,15 @@ public final class ValueCopier {
 
     private final Consumer<Object> uncopied;
 
-    private ValueCopier(Consumer<Object> uncopied) {
+    /** Whether singletons are looked for; if not, they are already in {@link #copies}. */
+    private final boolean findsSingletons;
+
+    /** Whether {@code readResolve} has run on an object that is part of the copy, and may have modified it. */
+    private boolean isTainted;
+
+    private ValueCopier(Consumer<Object> uncopied, boolean findsSingletons) {
         this.uncopied = uncopied;
+        this.findsSingletons = findsSingletons;
     }
 
     /** A value with the same content that shares no mutable state with this one. */
@@ -49,13 +56,15 @@ public final class ValueCopier {
         return switch (strategy.kind()) {
             case SHARED, UNCOPYABLE -> value;
             case PRIMITIVE_ARRAY -> (T) copyPrimitives(value);
-            default -> (T) new ValueCopier(object -> {}).copyWith(strategy, value);
+            default -> (T) new ValueCopier(object -> {}, true).copyRoot(strategy, value);
         };
     }
 
     /** Copies a value, and reports once each object in it that may change but can't be copied. */
     public static @Nullable Object copy(@Nullable Object value, Consumer<Object> uncopied) {
-        return new ValueCopier(uncopied).copyPart(value);
+        return value == null || isScalar(value)
+                ? value
+                : new ValueCopier(uncopied, true).copyRoot(CopyStrategy.of(value.getClass()), value);
     }
 
     /** What a function returned for an argument; a copy if it is that argument, which the caller does not own. */
@@ -67,6 +76,25 @@ public final class ValueCopier {
 
     private static boolean isScalar(@Nullable Object value) {
         return value instanceof Long || value instanceof Integer || value instanceof Double || value instanceof String;
+    }
+
+    /**
+     * Finding singletons runs {@code readResolve}, which may also initialize fields that the copy has already. In that case
+     * the value is copied again without it, sharing the objects that the first pass shared.
+     */
+    @SuppressWarnings("ReferenceEquality") // a shared object is its own copy
+    private Object copyRoot(CopyStrategy strategy, Object value) {
+        Object copy = copyWith(strategy, value);
+        if (!isTainted || copy == value) {
+            return copy;
+        }
+        ValueCopier second = new ValueCopier(object -> {}, false);
+        copies.forEach((original, result) -> {
+            if (original == result) {
+                second.remember(original, original);
+            }
+        });
+        return second.copyWith(strategy, value);
     }
 
     private @Nullable Object copyPart(@Nullable Object value) {
@@ -151,7 +179,13 @@ public final class ValueCopier {
                 Object content = field.get(value);
                 field.set(copy, field.getType().isPrimitive() ? content : copyPart(content));
             }
-            return strategy.resolvesToOriginal(copy, value) ? remember(value, value) : copy;
+            if (findsSingletons && strategy.readResolve() != null) {
+                if (strategy.resolvesToOriginal(copy, value)) {
+                    return remember(value, value);
+                }
+                isTainted = true;
+            }
+            return copy;
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("can't copy a " + value.getClass().getName(), e);
         }

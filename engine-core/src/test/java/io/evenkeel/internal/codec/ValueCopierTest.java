@@ -72,6 +72,65 @@ class ValueCopierTest {
         assertThat(copy[1].limit).containsExactly(1);
     }
 
+    /** Rebuilds its transient total after deserialization, and has a singleton for no amounts. */
+    private static final class Amounts implements Serializable {
+        private static final long serialVersionUID = 1;
+        static final Amounts NONE = new Amounts();
+        final long[] amounts;
+        transient long total;
+
+        Amounts(long... amounts) {
+            this.amounts = amounts;
+            addUp();
+        }
+
+        private void addUp() {
+            for (long amount : amounts) {
+                total += amount;
+            }
+        }
+
+        private Object readResolve() {
+            addUp();
+            return amounts.length == 0 ? NONE : this;
+        }
+    }
+
+    /** Reports its deserialization to a listener, which copies share. */
+    private static final class Registered implements Serializable {
+        private static final long serialVersionUID = 1;
+        final transient Runnable listener;
+
+        Registered(Runnable listener) {
+            this.listener = listener;
+        }
+
+        private Object readResolve() {
+            listener.run();
+            return this;
+        }
+    }
+
+    @Test
+    void readResolveDoesNotModifyACopy() {
+        Amounts original = new Amounts(2, 3);
+        Amounts[] copy = ValueCopier.copy(new Amounts[] {original, Amounts.NONE, original});
+
+        assertThat(copy[0].total).isEqualTo(5);
+        assertThat(copy[0]).isNotSameAs(original).isSameAs(copy[2]);
+        assertThat(copy[1]).isSameAs(Amounts.NONE);
+        assertThat(original.total).isEqualTo(5);
+    }
+
+    @Test
+    void readResolveIsNotCalledIfItOnlyReturnsThis() {
+        int[] calls = {0};
+        Registered original = new Registered(() -> calls[0]++);
+
+        assertThat(ValueCopier.copy(original)).isNotSameAs(original);
+        assertThat(calls[0]).isZero();
+    }
+
     @Test
     void aComparatorReadsTheCopyOfItsOuterInstance() {
         ValueSamples.Ranking original = new ValueSamples.Ranking("b", "c", "a");
