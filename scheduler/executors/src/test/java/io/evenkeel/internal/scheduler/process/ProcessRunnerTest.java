@@ -36,10 +36,7 @@ class ProcessRunnerTest {
 
     @BeforeAll
     static void start() {
-        session = EngineSession.builder()
-                .master("local-cluster[2,1,256]")
-                .config("evenkeel.ui.enabled", "true")
-                .build();
+        session = EngineSession.builder().master("local-cluster[2,1,256]").build();
     }
 
     @AfterAll
@@ -90,14 +87,20 @@ class ProcessRunnerTest {
 
     @Test
     void theWebUiShowsTheThreadOfATaskInAnotherProcess() throws IOException {
-        URI ui = session.livePage().orElseThrow();
-        Awaitility.await().until(() -> get(ui).contains("/applications/local-"));
-        URI executors = ui.resolve(get(ui).replaceFirst("(?s).*?(/applications/local-[0-9]+/).*", "$1executors/"));
-        // The task asks for the dumps itself, so it is running when they are taken.
-        List<String> dumps = session.range(0, 1)
-                .map(row -> get(executors.resolve("0/threads")) + get(executors.resolve("1/threads")))
-                .collect();
-        assertThat(dumps.get(0)).containsPattern("Task [0-9]+.0 in stage").contains("ProcessRunnerTest.get(");
+        // Other tests replace the executors of the shared session, which changes their ids.
+        try (EngineSession own = EngineSession.builder()
+                .master("local-cluster[1,1,256]")
+                .config("evenkeel.ui.enabled", "true")
+                .build()) {
+            URI ui = own.livePage().orElseThrow();
+            assertThat(own.range(0, 1).count()).isEqualTo(1);
+            Awaitility.await().until(() -> get(ui).contains("/applications/local-"));
+            URI threads =
+                    ui.resolve(get(ui).replaceFirst("(?s).*?(/applications/local-[0-9]+/).*", "$1executors/0/threads"));
+            // The task asks for the dump itself, so it is running when the dump is taken.
+            List<String> dumps = own.range(0, 1).map(row -> get(threads)).collect();
+            assertThat(dumps.get(0)).containsPattern("Task [0-9]+.0 in stage").contains("ProcessRunnerTest.get(");
+        }
     }
 
     private static String get(URI address) throws IOException {
