@@ -2,7 +2,8 @@
 
     python remedies.py LOGS [CASE...]
 
-A remedy without a warning must keep the result. The claimed saving must be within 30 % of the measured one.
+A remedy that warns of the row order at most must keep the rows. The claimed saving must be within 30 % of the
+measured one.
 """
 
 import ast
@@ -147,7 +148,7 @@ def check(logs, body, kind, until, blanks):
     measured = before["criticalPath"]["stageMillis"] - after["criticalPath"]["stageMillis"]
     print(f"{body.__name__}: claimed {claimed} ms, measured {measured} ms,"
           f" {'same' if actual == expected else 'other'} result", flush=True)
-    problems = [] if actual == expected or remedy["warning"] else ["the result changed without a warning"]
+    problems = [] if actual == expected or not remedy["keepsRows"] else ["the result changed without a warning"]
     return problems + ([] if abs(claimed - measured) <= TOLERANCE * measured else ["the saving is off"])
 
 

@@ -54,9 +54,9 @@ class SqlAdviceTest {
         // Finding keys is another query, and a LIMIT without an order may return any rows.
         boolean comparable =
                 advice.remedy() != RemedyKind.FIND_KEYS && advice.remedy() != RemedyKind.DIVIDE_BEHIND_LIMIT;
-        if (comparable && before.object("remedy").fields().get("warning") == null) {
+        if (comparable && Boolean.TRUE.equals(before.object("remedy").fields().get("keepsRows"))) {
             assertThat(results.get(1))
-                    .as("advice without a warning keeps the result")
+                    .as("advice that warns of the row order at most keeps the rows")
                     .containsExactlyInAnyOrderElementsOf(results.get(0));
         }
     }

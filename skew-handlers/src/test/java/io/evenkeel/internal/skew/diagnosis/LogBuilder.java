@@ -116,6 +116,20 @@ final class LogBuilder {
         return this;
     }
 
+    /** The end of a stage with a chain of RDDs, each given as its class, operator and call site with bars between. */
+    LogBuilder rddStage(int id, String stageName, int tasks, long completed, String... rdds) {
+        List<String> infos = new ArrayList<>();
+        for (int i = 0; i < rdds.length; i++) {
+            String[] parts = rdds[i].split("\\|", -1);
+            infos.add("{\"RDD ID\":" + i + ",\"Name\":\"" + parts[0] + "\",\"Scope\":\"{\\\"name\\\":\\\"" + parts[1]
+                    + "\\\"}\",\"Callsite\":\"" + parts[2] + "\",\"Parent IDs\":[" + (i == 0 ? "" : i - 1) + "]}");
+        }
+        return line("{\"Event\":\"SparkListenerStageCompleted\",\"Stage Info\":{\"Stage ID\":" + id
+                + ",\"Stage Name\":\"" + stageName + "\",\"Number of Tasks\":" + tasks + ",\"RDD Info\":["
+                + String.join(",", infos) + "],\"Parent IDs\":[],\"Submission Time\":" + START
+                + ",\"Completion Time\":" + (START + completed) + "}}");
+    }
+
     Task task(int stage, int index) {
         return new Task(this, stage, index);
     }

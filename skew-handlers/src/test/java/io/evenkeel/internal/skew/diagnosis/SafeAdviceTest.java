@@ -69,7 +69,14 @@ class SafeAdviceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"leftOuterJoin, true", "rightOuterJoin, true", "join, true", "antiJoin, false", "cogroup, false"})
+    @CsvSource({
+        "leftOuterJoin, true",
+        "rightOuterJoin, true",
+        "join, true",
+        "semiJoin, true",
+        "antiJoin, true",
+        "cogroup, false"
+    })
     void evenkeelKeepsItsTypeOfJoin(String operator, boolean split) {
         LogBuilder log = new LogBuilder("job")
                 .line("{\"Event\":\"io.evenkeel.event.LogStart\",\"Evenkeel Version\":\"0.1.0\"}")
@@ -86,5 +93,83 @@ class SafeAdviceTest {
                         .orElseThrow()
                         .code())
                 .containsPattern(split ? "\\)\\)\\." + operator + "\\(other\\)" : "^$");
+    }
+
+    @Test
+    void aColumnNamedSaltIsNeitherOverwrittenNorDropped() {
+        Remedy remedy = remedy("ShuffledHashJoin [salt#1], [salt#3], Inner", false);
+
+        assertThat(remedy.code())
+                .contains("a.salt = b.salt AND a.skew_salt = b.skew_salt")
+                .doesNotContain("withColumn(\"salt\"", "drop(\"salt\")");
+        assertThat(remedy.sqlCode()).contains("AS skew_salt").doesNotContain("AS salt");
+    }
+
+    private static LogBuilder oneLongTask() {
+        return new LogBuilder("job")
+                .executor("1", "host1", 8)
+                .task(0, 0)
+                .took(60_000)
+                .add();
+    }
+
+    @Test
+    void theWarningOfAnotherRowOrderComesBeforeTheAdvice() {
+        byte[] log =
+                oneLongTask().stage(0, "reduceByKey", 1, 60_000).end(60_000).bytes();
+
+        assertThat(Run.of(log, false, "-").out())
+                .containsSubsequence("Warning:", "order of rows", "> Use 16 partitions");
+        assertThat(Run.of(log, false, "--format", "html", "-").out())
+                .containsSubsequence("Warning:", "What to do: Use 16");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sortByKey", "sortBy"})
+    void anRddSortLeavesItsDirectionToFillIn(String operator) {
+        Remedy remedy = Verdicts.stage(
+                        oneLongTask().stage(0, operator, 1, 60_000).end(60_000))
+                .remedy()
+                .orElseThrow();
+
+        assertThat(remedy.code())
+                .contains("rdd." + operator, "yourAscending, 16)")
+                .doesNotContain("true");
+    }
+
+    @Test
+    void rddCodeNamesTheLineThatItChanges() {
+        LogBuilder log = oneLongTask()
+                .rddStage(
+                        0,
+                        "count at Job.scala:30",
+                        1,
+                        60_000,
+                        "HadoopRDD|textFile|textFile at Job.scala:10",
+                        "CoalescedRDD|coalesce|coalesce at Job.scala:20");
+
+        assertThat(Verdicts.stage(log.end(60_000)).remedy().orElseThrow().code())
+                .isEqualTo("// at Job.scala:20\nrdd.repartition(1)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "load at Job.scala:5, --conf spark.sql.sources.parallelPartitionDiscovery.parallelism=12",
+        "count at Job.scala:9, rdd.coalesce(12)"
+    })
+    void onlyTheProgramsOwnRddsAreCoalesced(String action, String code) {
+        LogBuilder log = new LogBuilder("job").executor("1", "host1", 4);
+        for (int i = 0; i < 400; i++) {
+            log.task(0, i).at(i / 4 * 50L).took(50).waited(45).add();
+        }
+        log.rddStage(
+                0,
+                action,
+                400,
+                5_000,
+                "ParallelCollectionRDD|parallelize|load at Job.scala:5",
+                "MapPartitionsRDD|mapPartitions|load at Job.scala:5");
+
+        assertThat(Verdicts.stage(log.end(5_000)).remedy().orElseThrow().code()).contains(code);
     }
 }

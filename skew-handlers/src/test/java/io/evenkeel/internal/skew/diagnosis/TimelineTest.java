@@ -100,4 +100,51 @@ class TimelineTest {
 
         assertThat(judge(wave(log, 0, -50_000).end(20_000)).findings()).isEmpty();
     }
+
+    @Test
+    void theBarShowsWhatAStragglerCostsEvenIfItCollectsGarbage() {
+        LogBuilder log = new LogBuilder("job").executor("1", "host1", 4);
+        for (int i = 0; i < 4; i++) {
+            log.task(0, i)
+                    .took(i == 0 ? 60_000 : 2_000)
+                    .collected(i == 0 ? 15_000 : 500)
+                    .add();
+        }
+        ApplicationVerdict verdict = judge(log.stage(0, "map", 4, 60_000).end(60_000));
+
+        assertThat(verdict.findings().get(0).savingMillis()).hasValue(58_000);
+        assertThat(verdict.timeline().millis(TimePart.STRAGGLERS)).isEqualTo(58_000);
+        assertThat(verdict.timeline().millis(TimePart.USEFUL_WORK)).isEqualTo(1_500);
+        assertThat(Run.of(log.bytes(), false, "-").out()).contains("overlap: together they save at least 58.0 s");
+    }
+
+    @Test
+    void aNestedLoopIsNotUsefulWork() {
+        PlanText plan =
+                PlanText.of("CartesianProduct", "CartesianProduct (a#1 < b#2)").with("number of output rows=3");
+        LogBuilder log = new LogBuilder("job").executor("1", "host1", 4).query(0, plan, 0);
+        for (int i = 0; i < 4; i++) {
+            log.task(0, i).took(20_000).add();
+        }
+        ApplicationVerdict verdict =
+                judge(log.sqlStage(0, 4, 0, 20_000, "[]", 3).end(20_000));
+
+        assertThat(verdict.timeline().millis(TimePart.NESTED_LOOPS))
+                .isEqualTo(verdict.recoverableMillis())
+                .isEqualTo(18_000);
+    }
+
+    @Test
+    void tasksThatStartPythonWorkersAreNotCountedAsStragglers() {
+        LogBuilder log = new LogBuilder("job").executor("1", "host1", 4);
+        for (int i = 0; i < 16; i++) {
+            log.task(0, i)
+                    .at(i < 4 ? 0 : 2_000 + i / 4 * 1_000L)
+                    .took(i < 4 ? 3_000 : i == 15 ? 12_000 : 1_000)
+                    .add();
+        }
+        log.rddStage(0, "count at job.py:3", 16, 17_000, "PythonRDD||count at job.py:3");
+
+        assertThat(judge(log.end(17_000)).findings().get(0).text()).startsWith("task 15 took 12.0 s");
+    }
 }

@@ -1,11 +1,15 @@
 package io.evenkeel.internal.skew.diagnosis.judge;
 
+import io.evenkeel.internal.skew.diagnosis.log.RddInfo;
 import io.evenkeel.internal.skew.diagnosis.plan.Language;
+import io.evenkeel.internal.skew.diagnosis.plan.StagePlans;
 import io.evenkeel.internal.skew.diagnosis.plan.WindowText;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -24,10 +28,12 @@ final class Advice {
 
     private final String name;
     private final Map<String, String> values = new HashMap<>();
+    private String callSite;
 
     /** Starts with the variables that every entry may use: key columns, hot key and number of partitions. */
     Advice(String name, StageFacts facts) {
         this.name = name;
+        this.callSite = facts.plan().callSite();
         List<String> keys = columns(facts.plan().partitioning().keys());
         with("k", keys.get(0)).with("keys", String.join(", ", keys));
         with("quotedKeys", keys.stream().map(key -> '"' + key + '"').collect(Collectors.joining(", ")));
@@ -98,6 +104,28 @@ final class Advice {
             default -> "repartition(" + number + ")";
         };
         return with("n", number).with("call", call);
+    }
+
+    /** Points the code at the line that created the newest such RDD of the stage, if the log has it. */
+    Advice at(StageFacts facts, Predicate<RddInfo> changed) {
+        if (!facts.plan().sql()) {
+            facts.stage().rdds().stream()
+                    .filter(changed)
+                    .max(Comparator.comparingInt(RddInfo::id))
+                    .map(rdd -> StagePlans.lineOf(rdd.callSite()))
+                    .filter(line -> !line.isEmpty())
+                    .ifPresent(line -> callSite = line);
+        }
+        return this;
+    }
+
+    /** Points the code at the line that reads the input of the stage. */
+    Advice atSource(StageFacts facts) {
+        return at(facts, rdd -> rdd.parents().isEmpty());
+    }
+
+    String callSite() {
+        return callSite;
     }
 
     String name() {

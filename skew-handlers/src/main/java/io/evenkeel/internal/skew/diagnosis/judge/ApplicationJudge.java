@@ -76,7 +76,7 @@ public final class ApplicationJudge {
         Replay replay = new Replay(judged.stream().map(JudgedStage::load).toList());
         long end = Math.max(
                 start, judged.stream().mapToLong(stage -> stage.load().end()).reduce(end(application), Math::max));
-        Timeline timeline = Timeline.of(application, replay, judged, cluster, start, end);
+        Timeline timeline = Timeline.of(application, replay, judged, cluster, start, end, Map.of());
         List<Repeat> repeats = Stream.concat(RepeatedWork.find(judged).stream(), RepeatedDatasets.find(judged).stream())
                 .toList();
         List<Observation> observations = Observations.of(application, judged, repeats, replay, cluster);
@@ -109,7 +109,9 @@ public final class ApplicationJudge {
                 warnings(application),
                 conclusion.outcome(),
                 conclusion.failure(),
-                timeline,
+                conclusion.repairs().isEmpty()
+                        ? timeline
+                        : Timeline.of(application, replay, judged, cluster, start, end, conclusion.repairs()),
                 conclusion.findings(),
                 conclusion.savingMillis());
     }

@@ -3,8 +3,11 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlans;
 import io.evenkeel.internal.skew.diagnosis.replay.Replay;
+import io.evenkeel.internal.skew.diagnosis.replay.StageLoad;
+import io.evenkeel.internal.skew.diagnosis.replay.TimePart;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -13,12 +16,14 @@ import java.util.OptionalLong;
  *
  * @param findings the failure first, then the largest saving first
  * @param savingMillis of all findings together
+ * @param repairs by part of the timeline, the stages as they would be without its findings
  */
 record Conclusion(
         Outcome outcome,
         Optional<Failure> failure,
         List<Finding> findings,
         long savingMillis,
+        Map<TimePart, Map<StageLoad, StageLoad>> repairs,
         String headline,
         Severity severity) {
 
@@ -65,7 +70,13 @@ record Conclusion(
                             remedies.of(found, facts)));
             Severity least = found.outcome() == Outcome.CONTINUED_AFTER_FAILURE ? Severity.MODERATE : Severity.SEVERE;
             return new Conclusion(
-                    found.outcome(), failure, findings, saving, found.headline(), severity.atLeast(least));
+                    found.outcome(),
+                    failure,
+                    findings,
+                    saving,
+                    collector.repairs(),
+                    found.headline(),
+                    severity.atLeast(least));
         }
         String headline = Headline.of(findings, verdicts, application.stages().size() - stages.size(), timeline);
         boolean isLive = application.quality().bytes() == 0;
@@ -81,6 +92,7 @@ record Conclusion(
                 failure,
                 findings,
                 saving,
+                collector.repairs(),
                 headline,
                 severity);
     }

@@ -9,6 +9,7 @@ import io.evenkeel.internal.skew.diagnosis.replay.TimePart;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,6 +50,8 @@ final class Findings {
 
     /** The stages without the causes that became findings. */
     private final Map<StageLoad, StageLoad> repaired = new HashMap<>();
+
+    private final Map<TimePart, Map<StageLoad, StageLoad>> repairs = new EnumMap<>(TimePart.class);
 
     private long outsideStages;
 
@@ -154,6 +157,23 @@ final class Findings {
         return replay.saving(repaired) + outsideStages;
     }
 
+    /** Returns the stages without the findings, by the part of the timeline that shows their saving. */
+    Map<TimePart, Map<StageLoad, StageLoad>> repairs() {
+        return repairs;
+    }
+
+    /** Returns the part for a kind of finding; empty if the timeline measures it without the finding. */
+    private static Optional<TimePart> part(FindingKind kind) {
+        return switch (kind) {
+            case RECOMPUTED -> Optional.of(TimePart.RECOMPUTED);
+            case NESTED_LOOP_JOIN -> Optional.of(TimePart.NESTED_LOOPS);
+            case STRAGGLER -> Optional.of(TimePart.STRAGGLERS);
+            case DATA_SKEW, TOO_FEW_TASKS, SINGLE_MERGE -> Optional.of(TimePart.IMBALANCE);
+            case TOO_MANY_TASKS, LOCALITY_WAIT -> Optional.of(TimePart.SCHEDULING);
+            default -> Optional.empty();
+        };
+    }
+
     private void add(String similar, Cause cause) {
         groups.computeIfAbsent(cause.kind() + similar, key -> new ArrayList<>()).add(cause);
     }
@@ -233,6 +253,10 @@ final class Findings {
             return;
         }
         changes.forEach((before, after) -> repaired.merge(before, after, Findings::shorter));
+        part(kind)
+                .map(part -> repairs.computeIfAbsent(part, key -> new HashMap<>()))
+                .ifPresent(
+                        stages -> changes.forEach((before, after) -> stages.merge(before, after, Findings::shorter)));
         StageVerdict stage = worst.stage().verdict();
         List<Integer> ids = group.stream()
                 .map(cause -> cause.stage().verdict().stageId())

@@ -54,7 +54,7 @@ final class PartitionAdvice {
             case JDBC -> "jdbc-partitions";
             case CACHE, SOURCE, UNKNOWN -> "few-input-partitions";
         };
-        return new Advice(name, facts)
+        return wherePartitioned(name, facts)
                 .with(window)
                 .with("old", Math.max(1, plan.partitioning().number()))
                 .with("kb", Math.max(1, Long.highestOneBit((part + part / 2) / 1024)));
@@ -74,14 +74,26 @@ final class PartitionAdvice {
         String name = by == PartitionedBy.SETTING
                 ? "fewer-shuffle-partitions"
                 : filtered ? "coalesce-after-filter" : by == PartitionedBy.PROGRAM ? "fewer-partitions" : "coalesce";
-        return new Advice(name, facts)
-                .withPartitions(facts, wanted)
+        if (facts.listsFiles()) {
+            return new Advice("file-listing", facts).with("n", wanted);
+        }
+        Advice advice = name.equals("coalesce-after-filter")
+                ? new Advice(name, facts).at(facts, rdd -> rdd.operator().contains("filter"))
+                : wherePartitioned(name, facts);
+        return advice.withPartitions(facts, wanted)
                 .with("partitions", Words.plural(wanted, "partition"))
                 .with(
                         "stream",
                         plan.streaming()
                                 ? "A stream stores this number in its checkpoint; changing it needs a new checkpoint."
                                 : "");
+    }
+
+    /** Returns advice for the line that decides the number of partitions. The plan already has that of a shuffle. */
+    private static Advice wherePartitioned(String name, StageFacts facts) {
+        return new Advice(name, facts)
+                .atSource(facts)
+                .at(facts, rdd -> rdd.name().equals("CoalescedRDD"));
     }
 
     Advice locality(StageFacts facts) {

@@ -3,6 +3,7 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
 import io.evenkeel.internal.skew.diagnosis.log.FailedTask;
 import io.evenkeel.internal.skew.diagnosis.log.PlanNode;
+import io.evenkeel.internal.skew.diagnosis.log.RddInfo;
 import io.evenkeel.internal.skew.diagnosis.plan.JoinText;
 import io.evenkeel.internal.skew.diagnosis.plan.Language;
 import io.evenkeel.internal.skew.diagnosis.plan.StagePlans;
@@ -45,7 +46,11 @@ final class Remedies {
             case SPILL -> Optional.of(partitions.spill(facts));
             case EMPTY_PARTITIONS, NONE -> Optional.empty();
         };
-        return advice.map(found -> fill(found, facts, finding.recoverableMillis()));
+        // The program cannot repartition the RDDs of Spark's own jobs.
+        return advice.map(found -> fill(found, facts, finding.recoverableMillis()))
+                .filter(remedy -> !facts.listsFiles()
+                        || remedy.code().startsWith("--conf")
+                        || remedy.kind() == RemedyKind.LOOK_INSIDE);
     }
 
     /** Returns the remedy for a cause that is not the class of its stage. */
@@ -81,8 +86,7 @@ final class Remedies {
     }
 
     private Remedy fill(Advice advice, StageFacts facts, long saving) {
-        return CATALOG.remedy(
-                advice.name(), language, facts.plan().sql(), facts.plan().callSite(), advice.values(), saving);
+        return CATALOG.remedy(advice.name(), language, facts.plan().sql(), advice.callSite(), advice.values(), saving);
     }
 
     private Optional<Advice> straggler(StragglerCause cause, StageFacts facts) {
@@ -91,7 +95,7 @@ final class Remedies {
             case FETCH_WAIT -> Optional.of(new Advice("fetch-wait", facts));
             case HOST -> Optional.of(new Advice("speculation", facts));
             case GARBAGE_COLLECTION -> Optional.of(partitions.memory("more-memory", facts, 2));
-            case LOCALITY -> Optional.of(new Advice("persist-on-disk", facts));
+            case LOCALITY -> Optional.of(new Advice("persist-on-disk", facts).at(facts, RddInfo::persisted));
             case EXPENSIVE_ROWS -> Optional.of(expensiveRows(facts));
             case UNKNOWN ->
                 Optional.of(

@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param kind what it changes
  * @param title the change in one line
- * @param warning how it changes the results; empty if it keeps them
+ * @param warning how it changes the results or their order; empty if it keeps both
+ * @param keepsRows whether the result has the same rows, in whatever order
  * @param language of the job
  * @param code in that language; empty if there is none
  * @param reason why it helps here
@@ -22,6 +23,7 @@ public record Remedy(
         RemedyKind kind,
         String title,
         String warning,
+        boolean keepsRows,
         Language language,
         String code,
         String reason,
@@ -43,6 +45,7 @@ public record Remedy(
     }
 
     Remedy withSaving(long millis) {
-        return new Remedy(kind, title, warning, language, code, reason, millis, engineCode, rddCode, sqlCode, limits);
+        return new Remedy(
+                kind, title, warning, keepsRows, language, code, reason, millis, engineCode, rddCode, sqlCode, limits);
     }
 }

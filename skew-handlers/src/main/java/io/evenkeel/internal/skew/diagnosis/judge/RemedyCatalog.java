@@ -16,6 +16,8 @@ final class RemedyCatalog {
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
     private static final Pattern SET = Pattern.compile("(?m)^SET (\\S+) = (\\S*);");
+    private static final String ORDER_WARNING =
+            "The advice below can change the order of rows, and so the result of a later limit, first or collect_list.";
     private static final String INDENT = "    ";
 
     private final Map<String, Map<String, String>> entries = new HashMap<>();
@@ -54,10 +56,12 @@ final class RemedyCatalog {
         UnaryOperator<String> field = key -> fill(entry.getOrDefault(key, ""), values);
         String code = code(field, language, sql);
         String settings = field.apply("conf");
+        String order = entry.getOrDefault("order", ORDER_WARNING);
         return new Remedy(
                 RemedyKind.valueOf(field.apply("kind")),
                 field.apply("title"),
-                field.apply("warning").replace('\n', ' '),
+                lines(field.apply("warning"), order.equals("kept") ? "" : order).replace('\n', ' '),
+                field.apply("warning").isEmpty(),
                 language,
                 code.isEmpty() || callSite.isEmpty() || code.equals(settings)
                         ? code

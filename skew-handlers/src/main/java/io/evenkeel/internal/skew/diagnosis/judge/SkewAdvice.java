@@ -30,7 +30,8 @@ final class SkewAdvice {
             Set.of("Inner", "Cross", "LeftOuter", "RightOuter", "LeftSemi", "LeftAnti");
 
     /** The joins of Evenkeel that split hot keys. */
-    private static final Set<String> SPLIT_BY_ENGINE = Set.of("join", "leftOuterJoin", "rightOuterJoin");
+    private static final Set<String> SPLIT_BY_ENGINE =
+            Set.of("join", "leftOuterJoin", "rightOuterJoin", "semiJoin", "antiJoin");
 
     private final ApplicationLog application;
 
@@ -55,7 +56,7 @@ final class SkewAdvice {
             return new Advice("after-filter", facts);
         }
         if (!facts.tasks().readsShuffle() && plan.parents().isEmpty()) {
-            return new Advice("skewed-input", facts);
+            return new Advice("skewed-input", facts).atSource(facts);
         }
         return switch (plan.kind()) {
             case JOIN -> join(facts);

@@ -50,6 +50,20 @@ record StageFacts(
                         .isPresent();
     }
 
+    /**
+     * Returns whether it is Spark's own job to list files or read their schemas. One call of the program, such as {@code load},
+     * then parallelizes the paths, maps them and collects the result.
+     */
+    boolean listsFiles() {
+        List<RddInfo> rdds = stage.rdds();
+        return !plan.streaming()
+                && rdds.stream().anyMatch(rdd -> rdd.operator().equals("parallelize"))
+                && rdds.stream().anyMatch(rdd -> rdd.operator().equals("mapPartitions"))
+                && rdds.stream()
+                        .allMatch(rdd -> rdd.callSite().equals(stage.name())
+                                && rdd.operator().matches("parallelize|mapPartitions|map"));
+    }
+
     /** Returns whether Python workers do part of its work; the log has no CPU time of these. */
     boolean runsPython() {
         return StagePlans.runsPython(stage)

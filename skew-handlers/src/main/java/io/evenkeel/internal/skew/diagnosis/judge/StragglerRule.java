@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** Finds tasks that took far longer than the others, and why. To be asked only where the data is level. */
 @SuppressWarnings("EnumOrdinal") // compact columns are kept by ordinal, within one run only
@@ -44,7 +46,8 @@ final class StragglerRule {
     /** Of all slow tasks together, above the median. */
     private final double extraMillis;
 
-    private StragglerRule(StageFacts facts) {
+    /** Takes the tasks whose extra time has a known, harmless cause. */
+    private StragglerRule(StageFacts facts, IntPredicate excused) {
         this.tasks = facts.tasks();
         this.cluster = facts.cluster();
         this.cores = facts.cores();
@@ -53,7 +56,7 @@ final class StragglerRule {
         this.slow = new boolean[tasks.count()];
         int count = 0;
         for (int i = 0; i < slow.length; i++) {
-            slow[i] = tasks.durations()[i] >= SLOW_RATIO * median && tasks.durations()[i] > median;
+            slow[i] = tasks.durations()[i] >= SLOW_RATIO * median && tasks.durations()[i] > median && !excused.test(i);
             count += slow[i] ? 1 : 0;
         }
         this.slowCount = count;
@@ -70,7 +73,10 @@ final class StragglerRule {
         if (tasks.count() < MIN_TASKS) {
             return Optional.empty();
         }
-        StragglerRule rule = new StragglerRule(facts);
+        StragglerRule rule = new StragglerRule(facts, task -> false);
+        if (facts.runsPython() && rule.slowCount > 0 && rule.cause() != StragglerCause.FIRST_WAVE) {
+            rule = new StragglerRule(facts, rule.startsWorker());
+        }
         double max = Arrays.stream(tasks.durations()).max().orElse(0);
         double extra = max - rule.median;
         long before = facts.scheduleMillis();
@@ -93,6 +99,20 @@ final class StragglerRule {
                         || cause == StragglerCause.OVERHEAD)
                 && (extra < WEAK_MILLIS || (!strong && before - after < UNKNOWN_RECOVERABLE_SHARE * before));
         return noise ? Optional.empty() : Optional.of(new Straggler(cause, rule.slowCount, rule.place(), work));
+    }
+
+    /**
+     * Returns the tasks that are slow from starting a Python worker: those of a mostly slow first wave that are far shorter than
+     * the longest task.
+     */
+    private IntPredicate startsWorker() {
+        long longest = Arrays.stream(tasks.durations()).max().orElse(0);
+        int wave = Math.min(cores, slow.length); // tasks are in launch order
+        IntPredicate starts = task -> task < wave
+                && slow[task]
+                && extra(task) <= WARM_UP_MILLIS
+                && SLOW_RATIO * tasks.durations()[task] <= longest;
+        return IntStream.range(0, wave).filter(starts).count() >= HALF * wave ? starts : task -> false;
     }
 
     private long[] withoutExtra() {

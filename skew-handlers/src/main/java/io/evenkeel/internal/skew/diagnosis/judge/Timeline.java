@@ -57,7 +57,8 @@ public record Timeline(Map<TimePart, Long> parts, List<Gap> gaps) {
             List<JudgedStage> stages,
             Cluster cluster,
             long start,
-            long end) {
+            long end,
+            Map<TimePart, Map<StageLoad, StageLoad>> repairs) {
         Map<TimePart, Long> parts = new EnumMap<>(TimePart.class);
         Arrays.stream(TimePart.values()).forEach(part -> parts.put(part, 0L));
         Map<StageLoad, StageVerdict> verdicts = new HashMap<>();
@@ -105,7 +106,9 @@ public record Timeline(Map<TimePart, Long> parts, List<Gap> gaps) {
                 from = phase.get().end();
                 long waiting = cluster.withoutExecutors(to, from);
                 parts.merge(TimePart.WAITING_FOR_EXECUTORS, waiting, Long::sum);
-                phase.get().parts(from - to - waiting).forEach((part, millis) -> parts.merge(part, millis, Long::sum));
+                phase.get()
+                        .parts(from - to - waiting, repairs)
+                        .forEach((part, millis) -> parts.merge(part, millis, Long::sum));
                 previous = phase.get().stages().stream()
                         .max(Comparator.comparingLong(StageLoad::end))
                         .map(verdicts::get);

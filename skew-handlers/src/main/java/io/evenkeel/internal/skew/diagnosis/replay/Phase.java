@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * Stages that overlap in time, and so compete for cores. No stage runs between two phases, which is why each can be replayed
@@ -13,9 +14,9 @@ import java.util.function.UnaryOperator;
  */
 public final class Phase {
 
-    /** The order in which parts are removed. Time that two causes share counts for the first. */
-    private static final List<TimePart> REMOVED =
-            List.of(TimePart.FAILED_ATTEMPTS, TimePart.GARBAGE_COLLECTION, TimePart.FETCH_WAIT, TimePart.SCHEDULING);
+    /** The parts that task metrics measure, in the order in which they are removed. */
+    private static final List<TimePart> MEASURED =
+            List.of(TimePart.GARBAGE_COLLECTION, TimePart.FETCH_WAIT, TimePart.SCHEDULING);
 
     private final List<StageLoad> stages;
     private final long end;
@@ -46,14 +47,33 @@ public final class Phase {
         return Math.round((replayed - after) * scale(end - start()));
     }
 
-    /** Divides the time of the phase in which there were executors into parts that add up to it. */
-    public Map<TimePart, Long> parts(long millis) {
+    /**
+     * Divides the time of the phase in which there were executors into parts that add up to it. Failed attempts are removed first,
+     * then the causes of findings, then the measured parts. Time that two causes share counts for the first.
+     *
+     * @param repairs by part, the stages as they would be without the findings that belong to it
+     */
+    public Map<TimePart, Long> parts(long millis, Map<TimePart, Map<StageLoad, StageLoad>> repairs) {
         Map<TimePart, Long> parts = new EnumMap<>(TimePart.class);
         double scale = scale(millis);
         long left = Math.min(millis, Math.round(replayed * scale));
         parts.put(TimePart.SCHEDULING, millis - left); // between tasks, where the replay has no delay
-        List<StageLoad> rest = stages;
-        for (TimePart part : REMOVED) {
+        List<StageLoad> rest = stages.stream()
+                .map(stage -> stage.without(TimePart.FAILED_ATTEMPTS))
+                .toList();
+        long succeeded = Math.min(left, Math.round(replay(rest) * scale));
+        parts.put(TimePart.FAILED_ATTEMPTS, left - succeeded);
+        left = succeeded;
+        for (TimePart part : TimePart.values()) {
+            Map<StageLoad, StageLoad> repaired = repairs.getOrDefault(part, Map.of());
+            if (stages.stream().anyMatch(repaired::containsKey)) {
+                rest = shortened(rest, repaired);
+                long after = Math.min(left, Math.round(replay(rest) * scale));
+                parts.merge(part, left - after, Long::sum);
+                left = after;
+            }
+        }
+        for (TimePart part : MEASURED) {
             rest = rest.stream().map(stage -> stage.without(part)).toList();
             long after = Math.min(left, Math.round(replay(rest) * scale));
             parts.merge(part, left - after, Long::sum);
@@ -62,9 +82,19 @@ public final class Phase {
         List<StageLoad> even =
                 rest.stream().map(stage -> stage.withWork(stage.evenWork())).toList();
         long useful = Math.min(left, Math.round(replay(even) * scale));
-        parts.put(TimePart.IMBALANCE, left - useful);
+        parts.merge(TimePart.IMBALANCE, left - useful, Long::sum);
         parts.put(TimePart.USEFUL_WORK, useful);
         return parts;
+    }
+
+    /** Takes what is left of each stage of the phase, in their order. */
+    private List<StageLoad> shortened(List<StageLoad> rest, Map<StageLoad, StageLoad> repaired) {
+        return IntStream.range(0, rest.size())
+                .mapToObj(i -> {
+                    StageLoad after = repaired.get(stages.get(i));
+                    return after == null ? rest.get(i) : rest.get(i).shortenedTo(after);
+                })
+                .toList();
     }
 
     /** A replay that takes longer than the real run, as it does if the log lacks executors, is scaled down to it. */

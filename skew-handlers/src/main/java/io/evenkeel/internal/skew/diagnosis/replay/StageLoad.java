@@ -1,6 +1,7 @@
 package io.evenkeel.internal.skew.diagnosis.replay;
 
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
@@ -63,6 +64,27 @@ public final class StageLoad {
             rest[i] = Math.max(0, rest[i] - removed[i]);
         }
         return new StageLoad(start, end, cores, rest, included, lost, part == TimePart.SCHEDULING ? 0 : localityWait);
+    }
+
+    /**
+     * Returns the stage with the tasks of a repaired one, if that is shorter. GC time, fetch wait and scheduler delay keep their
+     * share of each task, or of the stage if its tasks are other ones.
+     */
+    StageLoad shortenedTo(StageLoad repaired) {
+        Map<TimePart, long[]> shares = new EnumMap<>(TimePart.class);
+        double total = Math.max(1, Arrays.stream(work).sum());
+        included.forEach((part, millis) -> {
+            double usual = Arrays.stream(millis).sum() / total;
+            boolean sameTasks = repaired.work.length == millis.length;
+            long[] kept = new long[repaired.work.length];
+            Arrays.setAll(
+                    kept,
+                    i -> Math.round(
+                            repaired.work[i] * (sameTasks ? (double) millis[i] / Math.max(1, work[i]) : usual)));
+            shares.put(part, kept);
+        });
+        StageLoad after = new StageLoad(start, end, cores, repaired.work, shares, lost, repaired.localityWait);
+        return after.millisAlone() < millisAlone() ? after : this;
     }
 
     StageLoad withCores(double factor) {

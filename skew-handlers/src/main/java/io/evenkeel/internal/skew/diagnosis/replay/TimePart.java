@@ -10,6 +10,12 @@ public enum TimePart {
     IDLE("idle"),
     WAITING_FOR_EXECUTORS("waiting for executors"),
     USEFUL_WORK("useful work"),
+    /** Stages compute again what an earlier one has computed. */
+    RECOMPUTED("recomputation"),
+    /** Joins compare pairs of rows that do not match. */
+    NESTED_LOOPS("nested loop joins"),
+    /** Single tasks take far longer than others with as much data. */
+    STRAGGLERS("stragglers"),
     /** Cores are idle while the longest tasks finish, or because there are too few tasks. */
     IMBALANCE("imbalance"),
     FAILED_ATTEMPTS("failed attempts"),

@@ -3,6 +3,7 @@ package io.evenkeel.internal.skew.diagnosis.report;
 import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.Failure;
 import io.evenkeel.internal.skew.diagnosis.judge.Finding;
+import io.evenkeel.internal.skew.diagnosis.judge.Remedy;
 import io.evenkeel.internal.skew.diagnosis.judge.StageClass;
 import io.evenkeel.internal.skew.diagnosis.judge.StageVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.Words;
@@ -12,17 +13,37 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Sentences that the text report and the HTML report share. Stateless. */
 final class FindingText {
 
+    private static final double OVERLAP_SHARE = 0.05;
+
     private FindingText() {}
 
     /** Returns the title of a finding with its saving. */
     static String title(Finding finding) {
         return finding.title() + (finding.savingMillis().isPresent() ? ": " + Words.time(finding.millis()) : "");
+    }
+
+    /** Returns a remedy in a few words; empty if it can change more than the order of rows, which needs its whole warning. */
+    static Optional<String> summary(Remedy remedy) {
+        return remedy.keepsRows()
+                ? Optional.of((remedy.warning().isEmpty() ? "" : "(can change the row order) ") + remedy.title())
+                : Optional.empty();
+    }
+
+    /** Returns a sentence if the savings of the findings do not add up, and so exceed their parts of the bar. */
+    static Optional<String> overlap(ApplicationVerdict application) {
+        long sum = application.findings().stream().mapToLong(Finding::millis).sum();
+        long together = application.recoverableMillis();
+        return sum - together > OVERLAP_SHARE * sum
+                ? Optional.of("The findings overlap: together they save at least " + Words.time(together)
+                        + ". The bar counts shared time once.")
+                : Optional.empty();
     }
 
     /** Returns the operator with its arguments, and the call site; may be empty. */
@@ -61,8 +82,8 @@ final class FindingText {
                             .toList())
                     + (stages.size() > 1 ? "; in stage " + worst.label() + ", " : ": ") + worst.explanation() + "."
                     + worst.remedy()
-                            .filter(remedy -> remedy.warning().isEmpty())
-                            .map(remedy -> " If it grows: " + remedy.title() + ".")
+                            .flatMap(FindingText::summary)
+                            .map(summary -> " If it grows: " + summary + ".")
                             .orElse(""));
         });
         return lines;

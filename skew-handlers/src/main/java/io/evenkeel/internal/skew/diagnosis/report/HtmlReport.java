@@ -107,6 +107,7 @@ public final class HtmlReport {
         application.failure().ifPresent(failure -> failure(failure, findings.get(0)));
         if (!application.stages().isEmpty()) {
             TimeBar.html(html, application.timeline());
+            FindingText.overlap(application).ifPresent(text -> html.element("p", text));
             if (application.failure().isEmpty()) {
                 html.element("p", Estimates.of(application));
             }
@@ -213,10 +214,10 @@ public final class HtmlReport {
     }
 
     private void remedy(Remedy remedy) {
-        html.element("h3", "What to do: " + remedy.title());
         if (!remedy.warning().isEmpty()) {
             html.element("p class=\"warning\"", "Warning: " + remedy.warning());
         }
+        html.element("h3", "What to do: " + remedy.title());
         html.element("p", Words.sentence(remedy.reason()));
         html.code(remedy.codeLabel(), remedy.code());
         if (!remedy.limits().isEmpty()) {

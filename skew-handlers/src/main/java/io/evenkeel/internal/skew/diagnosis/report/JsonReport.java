@@ -283,6 +283,7 @@ public final class JsonReport {
         json.writeObjectPropertyStart("remedy");
         json.writeStringProperty("kind", remedy.kind().key());
         json.writeStringProperty("title", remedy.title());
+        json.writeBooleanProperty("keepsRows", remedy.keepsRows());
         json.writeStringProperty("reason", remedy.reason());
         json.writeNumberProperty("expectedMillis", remedy.expectedMillis());
         nullable("evenkeel", remedy.engineCode());

@@ -112,6 +112,7 @@ public final class TextReport {
             out.println();
             TimeBar.text(application.timeline(), Math.min(BAR_WIDTH, width - 20))
                     .forEach(line -> out.println(INDENT + line));
+            FindingText.overlap(application).ifPresent(text -> paragraph(INDENT, text));
             if (application.failure().isEmpty()) {
                 paragraph(INDENT, Estimates.of(application));
             }
@@ -129,8 +130,8 @@ public final class TextReport {
                         INDENT,
                         FindingText.title(finding)
                                 + finding.remedy()
-                                        .filter(remedy -> remedy.warning().isEmpty())
-                                        .map(remedy -> " > " + remedy.title())
+                                        .flatMap(FindingText::summary)
+                                        .map(summary -> " > " + summary)
                                         .orElse(""));
             }
         }
@@ -237,10 +238,10 @@ public final class TextReport {
     }
 
     private void remedy(Remedy remedy) {
-        out.println(DEEPER + ink.strong("> " + PlainText.line(remedy.title())));
         if (!remedy.warning().isEmpty()) {
-            paragraph(DEEPER + INDENT, "Warning: " + remedy.warning());
+            paragraph(DEEPER, "Warning: " + remedy.warning());
         }
+        out.println(DEEPER + ink.strong("> " + PlainText.line(remedy.title())));
         paragraph(DEEPER + INDENT, Words.sentence(remedy.reason()));
         if (!remedy.code().isEmpty()) {
             out.println(DEEPER + INDENT + remedy.codeLabel() + ":");

@@ -11,7 +11,7 @@ import java.util.List;
 final class TimeBar {
 
     /** The character of each part in text, in the order of the parts. */
-    private static final String SYMBOLS = ".d_e#ixgfs";
+    private static final String SYMBOLS = ".d_e#rntixgfs";
 
     private TimeBar() {}
 

@@ -58,4 +58,28 @@ class RemedyCatalogTest {
         assertThat(catalog.remedy("spill", Language.JAVA, false, "", values, 0).code())
                 .isEqualTo("rdd.distinct(8);\n// or: spark-submit --conf a=b");
     }
+
+    @Test
+    void warningsTellOtherRowsFromAnotherOrder() {
+        Remedy aggregate = catalog.remedy("work-before-merging", Language.SQL, true, "", Map.of(), 0);
+        Remedy broadcast = catalog.remedy("broadcast", Language.SQL, true, "", Map.of(), 0);
+
+        assertThat(aggregate.warning()).startsWith("The result is the same only if");
+        assertThat(aggregate.keepsRows()).isFalse();
+        assertThat(aggregate.code()).contains("yourAggregate(").doesNotContain("sum(");
+        assertThat(broadcast.warning()).contains("order of rows");
+        assertThat(broadcast.keepsRows()).isTrue();
+        assertThat(catalog.remedy("recomputed", Language.SQL, true, "", Map.of(), 0)
+                        .warning())
+                .isEmpty();
+    }
+
+    @Test
+    void noTieBreakerOfAnRddAssumesADirection() {
+        for (Language language : List.of(Language.SCALA, Language.PYTHON, Language.JAVA, Language.EVENKEEL)) {
+            assertThat(catalog.remedy("sort-by-more", language, false, "", Map.of(), 0)
+                            .code())
+                    .containsAnyOf("yourAscending", "yourPairComparator", "yourSort");
+        }
+    }
 }

@@ -59,7 +59,7 @@ class ReplayTest {
             Replay replay = new Replay(stages);
             for (Phase phase : replay.phases()) {
                 long millis = phase.end() - phase.start();
-                Collection<Long> parts = phase.parts(millis).values();
+                Collection<Long> parts = phase.parts(millis, Map.of()).values();
                 assertThat(parts).allMatch(part -> part >= 0);
                 assertThat(parts.stream().mapToLong(Long::longValue).sum()).isEqualTo(millis);
                 StageLoad first = phase.stages().get(0);
