@@ -147,4 +147,28 @@ class TimelineTest {
 
         assertThat(judge(log.end(17_000)).findings().get(0).text()).startsWith("task 15 took 12.0 s");
     }
+
+    @Test
+    void recomputationIsNotUsefulWorkAndIsPersistedWhereTheRddIsCreated() {
+        LogBuilder log = new LogBuilder("job").executor("1", "host1", 4);
+        for (int stage = 0; stage < 2; stage++) {
+            for (int i = 0; i < 4; i++) {
+                log.task(stage, i).at(stage * 10_000L).took(10_000).add();
+            }
+            log.rddStage(
+                    stage,
+                    "count at Job.scala:3" + stage,
+                    4,
+                    (stage + 1) * 10_000L,
+                    "ParallelCollectionRDD|parallelize|parallelize at Job.scala:10",
+                    "MapPartitionsRDD|map|map at Job.scala:20");
+        }
+        ApplicationVerdict verdict = judge(log.end(20_000));
+
+        assertThat(verdict.timeline().millis(TimePart.RECOMPUTED))
+                .isEqualTo(verdict.recoverableMillis())
+                .isEqualTo(10_000);
+        assertThat(verdict.findings().get(0).remedy().orElseThrow().code())
+                .startsWith("// at Job.scala:20\nrdd.persist(");
+    }
 }

@@ -106,6 +106,12 @@ final class Advice {
         return with("n", number).with("call", call);
     }
 
+    /** Points the code at a line, unless that is empty. */
+    Advice at(String line) {
+        callSite = line.isEmpty() ? callSite : line;
+        return this;
+    }
+
     /** Points the code at the line that created the newest such RDD of the stage, if the log has it. */
     Advice at(StageFacts facts, Predicate<RddInfo> changed) {
         if (!facts.plan().sql()) {
@@ -113,8 +119,7 @@ final class Advice {
                     .filter(changed)
                     .max(Comparator.comparingInt(RddInfo::id))
                     .map(rdd -> StagePlans.lineOf(rdd.callSite()))
-                    .filter(line -> !line.isEmpty())
-                    .ifPresent(line -> callSite = line);
+                    .ifPresent(this::at);
         }
         return this;
     }

@@ -56,7 +56,11 @@ final class Findings {
     private long outsideStages;
 
     /** A cause in one stage, with the stage as it would be without it. */
-    private record Cause(FindingKind kind, JudgedStage stage, StageLoad after, String text) {
+    private record Cause(FindingKind kind, JudgedStage stage, StageLoad after, String text, String callSite) {
+        Cause(FindingKind kind, JudgedStage stage, StageLoad after, String text) {
+            this(kind, stage, after, text, "");
+        }
+
         long millisAlone() {
             return stage.load().millisAlone() - after.millisAlone();
         }
@@ -112,7 +116,8 @@ final class Findings {
                                 FindingKind.RECOMPUTED,
                                 stage,
                                 repeat.cached().getOrDefault(stage.load(), stage.load()),
-                                repeat.text()));
+                                repeat.text(),
+                                repeat.callSite()));
             }
         }
     }
@@ -275,7 +280,7 @@ final class Findings {
                 isClass ? Optional.of(stage) : Optional.empty(),
                 isClass
                         ? stage.remedy().map(remedy -> remedy.withSaving(saving))
-                        : remedies.of(kind, worst.stage().facts(), saving)));
+                        : remedies.of(kind, worst.stage().facts(), worst.callSite(), saving)));
     }
 
     private Optional<Finding> waitingForExecutors() {

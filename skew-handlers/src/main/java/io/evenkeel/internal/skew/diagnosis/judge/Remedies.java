@@ -53,8 +53,8 @@ final class Remedies {
                         || remedy.kind() == RemedyKind.LOOK_INSIDE);
     }
 
-    /** Returns the remedy for a cause that is not the class of its stage. */
-    Optional<Remedy> of(FindingKind kind, StageFacts facts, long saving) {
+    /** Returns the remedy for a cause that is not the class of its stage, at a line of the program if that is not empty. */
+    Optional<Remedy> of(FindingKind kind, StageFacts facts, String callSite, long saving) {
         if (kind == FindingKind.STRAGGLER) {
             return Optional.empty(); // speculation has replaced the slow attempts already
         }
@@ -62,7 +62,9 @@ final class Remedies {
                 || (kind == FindingKind.FAILED_ATTEMPTS
                         && facts.stage().failures().stream().anyMatch(FailedTask::outOfMemory));
         return Optional.of(fill(
-                memory ? partitions.memory("more-memory", facts, 2) : new Advice(kind.key(), facts), facts, saving));
+                memory ? partitions.memory("more-memory", facts, 2) : new Advice(kind.key(), facts).at(callSite),
+                facts,
+                saving));
     }
 
     /** Returns the remedy for a failure, in a stage or on the driver. */

@@ -11,8 +11,9 @@ import java.util.Map;
  *
  * @param stages in the order in which they ran
  * @param cached the later stages as they would run with a cache; empty if the log does not show the cost of the shared work
+ * @param callSite the line that creates the shared result; empty if the log lacks it
  */
-record Repeat(List<JudgedStage> stages, String text, Map<StageLoad, StageLoad> cached) {
+record Repeat(List<JudgedStage> stages, String text, Map<StageLoad, StageLoad> cached, String callSite) {
 
     /** Returns a repeat in which the shared work is all of the cheapest stage. */
     static Repeat measured(List<JudgedStage> stages, String text) {
@@ -28,7 +29,11 @@ record Repeat(List<JudgedStage> stages, String text, Map<StageLoad, StageLoad> c
             Arrays.setAll(work, i -> Math.max(work[i], Math.round(own * tasks.durations()[i])));
             cached.put(stage.load(), stage.load().withWork(work));
         }
-        return new Repeat(stages, text, cached);
+        return new Repeat(stages, text, cached, "");
+    }
+
+    Repeat at(String line) {
+        return new Repeat(stages, text, cached, line);
     }
 
     List<Integer> stageIds() {

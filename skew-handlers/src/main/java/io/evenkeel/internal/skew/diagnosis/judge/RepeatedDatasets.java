@@ -90,18 +90,22 @@ final class RepeatedDatasets {
         String users = Words.stages(
                 stages.stream().map(stage -> stage.verdict().stageId()).toList());
         String text = users + " each compute the result of " + name;
+        String line = sharesFunction ? StagePlans.lineOf(rdd.callSite()) : "";
         if (sharesFunction && stages.stream().anyMatch(stage -> !runsAction(stage) && addsLittle(stage, id))) {
-            return Optional.of(Repeat.measured(stages, text));
+            return Optional.of(Repeat.measured(stages, text).at(line));
         }
         boolean alike = stages.stream().noneMatch(RepeatedDatasets::runsAction) && areAlike(stages, python);
         if (alike && (sharesFunction || python)) {
             // PySpark fuses its functions into one new RDD per action, so the log shows only their common source.
             return Optional.of(Repeat.measured(
-                    stages,
-                    users + " start from " + name + " and take equally long, so they probably repeat the same work"));
+                            stages,
+                            users + " start from " + name
+                                    + " and take equally long, so they probably repeat the same work")
+                    .at(line));
         }
         return sharesFunction
-                ? Optional.of(new Repeat(stages, text + "; the log does not show its part of their time", Map.of()))
+                ? Optional.of(
+                        new Repeat(stages, text + "; the log does not show its part of their time", Map.of(), line))
                 : Optional.empty();
     }
 
