@@ -24,12 +24,17 @@ final class MissingHeader {
 
     private static final int SHOWN = 60;
 
-    private static final Pattern NUMBER = Pattern.compile("[-+]?\\d{1,18}(?:[.,]\\d{1,18})?");
-    /** Values that no column above more of their kind is named after: dates, timestamps, times, UUIDs and booleans. */
+    private static final Pattern NUMBER = Pattern.compile("[-+]?\\d{1,18}(?:[.,]\\d{1,18})?(?:[eE][-+]?\\d{1,3})?");
+    private static final String MONTH = "(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\\p{L}{0,6}\\.?";
+    private static final Pattern MISSING = Pattern.compile("(?i)na|n/a|null|none|nan|\\\\N");
+
+    /** Values that no column above more of their kind is named after: dates, timestamps, times, UUIDs, amounts of money and booleans. */
     private static final List<Pattern> VALUES = Stream.of(
                     "\\d{4}([-/.])\\d{1,2}\\1\\d{1,2}(?:(?:\\b|T\\d).*)?|\\d{1,2}([-/.])\\d{1,2}\\2(?:\\d{4}|\\d{2})\\b.*",
                     "\\d{1,2}:\\d{2}:\\d{2}(?:\\.\\d+)?",
                     "\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}",
+                    "(?:\\d{1,2}[- ]" + MONTH + "[- ]|" + MONTH + " \\d{1,2},? )(?:\\d{4}|\\d{2})\\b.*",
+                    "-?\\p{Sc} ?-?\\d[\\d.,]*|-?\\d[\\d.,]*\\h?\\p{Sc}",
                     "(?i)true|false")
             .map(Pattern::compile)
             .toList();
@@ -108,7 +113,8 @@ final class MissingHeader {
         return rows.stream()
                 .skip(1)
                 .map(row -> column < row.count() ? row.fields().get(column) : "")
-                .filter(text -> !text.isBlank())
+                .filter(text ->
+                        !text.isBlank() && !MISSING.matcher(text.strip()).matches())
                 .toList();
     }
 

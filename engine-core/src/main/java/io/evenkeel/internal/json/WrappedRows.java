@@ -43,7 +43,7 @@ final class WrappedRows {
     /** The components that have a field in some object at that place. */
     private final Set<Integer> atBest = new HashSet<>();
 
-    /** Whether objects have unread lists that are empty, as in a response without rows, or contain objects. */
+    /** Whether objects have unread lists that are empty, as in a response without rows, or contain objects or lists. */
     private boolean hasLists;
 
     private int objectsWithComponents;
@@ -138,7 +138,7 @@ final class WrappedRows {
             }
         } else if (value == JsonToken.START_ARRAY) {
             JsonToken next = json.nextToken();
-            if (next == JsonToken.END_ARRAY || next == JsonToken.START_OBJECT) {
+            if (next == JsonToken.END_ARRAY || next == JsonToken.START_OBJECT || next == JsonToken.START_ARRAY) {
                 hasLists = true;
                 bestPlace = bestPlace.isEmpty() ? place : bestPlace;
             }

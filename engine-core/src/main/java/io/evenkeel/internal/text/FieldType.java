@@ -53,7 +53,7 @@ public record FieldType(String title, boolean primitive, Function<String, Object
             case ENUM -> enumeration(type);
             case BYTES ->
                 number("byte array in Base64", text -> Base64.getDecoder().decode(text));
-            case UUID -> number("UUID", UUID::fromString);
+            case UUID -> number("UUID", FieldType::uuid);
             case LOCAL_DATE -> number("date such as 2026-01-31", IsoText::date);
             case LOCAL_TIME -> number("time such as 23:59:59", LocalTime::parse);
             case LOCAL_DATE_TIME -> number("date and time such as 2026-01-31T23:59:59", IsoText::dateTime);
@@ -167,6 +167,15 @@ public record FieldType(String title, boolean primitive, Function<String, Object
             throw new NumberFormatException(text);
         }
         return text;
+    }
+
+    /** Rejects missing digits, for which {@link UUID#fromString} would insert zeros. */
+    private static UUID uuid(String text) {
+        UUID value = UUID.fromString(text);
+        if (!value.toString().equalsIgnoreCase(text)) {
+            throw new IllegalArgumentException(text);
+        }
+        return value;
     }
 
     private static boolean truth(String text) {
