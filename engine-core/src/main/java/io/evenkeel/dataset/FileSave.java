@@ -20,6 +20,7 @@ import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.SourceNode;
+import io.evenkeel.internal.text.PartitionValues;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -120,7 +121,10 @@ record FileSave<T>(
                             + " wrote to the same partitions, and they are not read again; use SaveMode.APPEND");
         }
         return replacesPartitions || mode == SaveMode.APPEND
-                ? JobOutput.prepare(directory, new TableUpdate(replacesPartitions, partitionColumns, format.suffix()))
+                ? JobOutput.prepare(
+                        directory,
+                        new TableUpdate(
+                                replacesPartitions, partitionColumns, format.suffix(), PartitionValues::normalize))
                 : JobOutput.prepare(directory, mode == SaveMode.OVERWRITE, inputs());
     }
 

@@ -3,27 +3,35 @@ package io.evenkeel.parquet;
 import static io.evenkeel.file.Condition.column;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.Condition;
 import io.evenkeel.file.SaveMode;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Append and dynamic partition overwrite in every format. */
@@ -44,7 +52,7 @@ class SaveModeTest {
 
     record Sale(int id, int dt, @Nullable String city) {}
 
-    record Event(int id, LocalDateTime at) {}
+    record Event(int id, Instant at) {}
 
     @AfterEach
     void close() {
@@ -152,39 +160,63 @@ class SaveModeTest {
     }
 
     @Test
-    void aTimestampPartitionOfSparkIsNotDoubled() throws IOException {
+    void aTimestampWithoutOffsetIsAmbiguousForAnInstant() throws IOException {
         file("at=2026-12-01 10%3A00%3A00/" + SPARK_FILE, "id\n1\n");
-        Dataset<Event> rows = session.of(List.of(new Event(1, LocalDateTime.of(2026, 12, 1, 10, 0))));
+        Dataset<Event> rows = session.of(List.of(new Event(2, Instant.parse("2026-12-01T09:00:00Z"))));
         assertThatThrownBy(() -> rows.writeCsv(table.toString())
                         .partitionBy("at")
                         .overwrite(true)
                         .saveRecords(Event.class))
-                .hasMessageContaining("timestamp in Spark's format");
-        assertThat(session.csv(table.toString()).maps().count()).isEqualTo(1);
+                .hasMessageContaining("write the column as a string");
+        assertThat(session.csv(table.toString()).rows("id").collect()).containsExactly(List.of("1"));
+    }
+
+    static Stream<Arguments> notations() {
+        return Stream.of(
+                arguments("inf", Double.POSITIVE_INFINITY, true),
+                arguments("-inf", Float.NEGATIVE_INFINITY, true),
+                arguments("nan", Double.NaN, true),
+                arguments("1e%2B20", 1e20, true),
+                arguments("3", 3.0, true),
+                arguments("01", 1, true),
+                arguments("1.50", new BigDecimal("1.5"), true),
+                arguments("True", true, true),
+                arguments("2026-12-01 00%3A00%3A00", LocalDate.of(2026, 12, 1), true),
+                arguments("2026-12-01 10%3A00%3A00", LocalDateTime.of(2026, 12, 1, 10, 0), true),
+                arguments("2026-12-01 11%3A00%3A00%2B01", Instant.parse("2026-12-01T10:00:00Z"), true),
+                arguments("10%3A00%3A00", LocalTime.of(10, 0), true),
+                arguments("10%3A00%3A01", LocalTime.of(10, 0), false),
+                arguments("-inf", Double.POSITIVE_INFINITY, false),
+                arguments("9007199254740993", 9007199254740992L, false),
+                arguments("unknown", LocalDate.of(2026, 12, 1), false),
+                arguments("inf", "Infinity", false),
+                arguments("01", "1", false));
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "2026-12-01 10%3A00%3A00%2B00, 2026-12-01T10:00:00Z, true",
-        "2026-12-01T10%3A00%3A00, 2026-12-01T10:00, true",
-        "10%3A00%3A00, 10:00, true",
-        "00%3A00%3A01.25, 00:00:01.250, true",
-        "1e%2B20, 1.0E20, true",
-        "0.0001, 1.0E-4, true",
-        "10%3A00%3A01, 10:00, false",
-        "01, 1, false"
-    })
-    void theSameValueInAnotherNotationIsNotDoubled(String existing, String written, boolean isSame) throws IOException {
-        file("city=" + existing + "/data_0.csv", "id,dt\n1,1\n");
-        Runnable job = () -> write("csv", sales(new Sale(2, 1, written)), table, SaveMode.OVERWRITE_PARTITIONS, "city");
-        if (isSame) {
-            assertThatThrownBy(job::run).hasMessageContaining("write the column as a string");
-        } else {
-            job.run();
-        }
-        assertThat(session.csv(table.toString()).rows("id").collect())
-                .containsExactlyInAnyOrderElementsOf(
-                        isSame ? List.of(List.of("1")) : List.of(List.of("1"), List.of("2")));
+    @MethodSource("notations")
+    void theSameValueInAnotherNotationIsReplaced(String existing, Object written, boolean isSame) throws IOException {
+        file("k=" + existing + "/city=a/data_0.json", "{\"id\":1}");
+        file("k=" + existing + "/city=b/data_0.json", "{\"id\":2}");
+        session.of(List.of(Map.of("id", 3, "k", written, "city", "a")))
+                .writeJson(table.toString())
+                .partitionBy("k", "city")
+                .overwrite(true)
+                .save();
+        assertThat(session.json(table.toString()).maps().collect())
+                .<Object>extracting(row -> row.get("id"))
+                .containsExactlyInAnyOrderElementsOf(isSame ? List.of(2L, 3L) : List.of(1L, 2L, 3L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"json", "jsonl", "ndjson"})
+    void allExtensionsOfJsonAreOneFormat(String extension) throws IOException {
+        file("dt=1/data_0." + extension, "{\"id\":1}");
+        Dataset<Sale> rows = sales(new Sale(2, 1, "a"));
+        assertThatThrownBy(() -> write("csv", rows, table, SaveMode.APPEND, "dt"))
+                .hasMessageContaining("another format");
+        write("json", rows, table, SaveMode.APPEND, "dt");
+        assertThat(read("json")).containsExactlyInAnyOrder(new Sale(1, 1, null), new Sale(2, 1, "a"));
     }
 
     @Test

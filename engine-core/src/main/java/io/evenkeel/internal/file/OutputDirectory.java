@@ -164,7 +164,7 @@ public final class OutputDirectory implements JobOutput {
             if (update == null) {
                 staging.publish();
             } else {
-                publish(update);
+                publish(update, PartitionTypes.of(parts));
             }
         } catch (IOException e) {
             throw new EngineException(
@@ -183,7 +183,7 @@ public final class OutputDirectory implements JobOutput {
         }
     }
 
-    private void publish(TableUpdate changes) throws IOException {
+    private void publish(TableUpdate changes, PartitionTypes types) throws IOException {
         String mark = PartNames.uniqueMark();
         List<RenameJournal.Move> added = new ArrayList<>();
         List<FilePath> dataFiles = new ArrayList<>();
@@ -198,7 +198,7 @@ public final class OutputDirectory implements JobOutput {
                 added.add(new RenameJournal.Move(file, target));
             }
         }
-        List<Path> replaced = changes.replacedBy(location(), dataFiles).stream()
+        List<Path> replaced = changes.replacedBy(location(), dataFiles, types).stream()
                 .map(file -> ((LocalPath) file).path())
                 .toList();
         staging.publish(added, replaced);

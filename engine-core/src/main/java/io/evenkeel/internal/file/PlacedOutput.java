@@ -46,7 +46,12 @@ record PlacedOutput<T>(
             context.counters().addWritten(open.records, open.bytes);
             context.requireCommit();
             return new WrittenPart(
-                    context.partition(), name, open.records, open.bytes, PartFileOutput.publish(attempt, name));
+                    context.partition(),
+                    name,
+                    open.records,
+                    open.bytes,
+                    PartFileOutput.publish(attempt, name),
+                    open.types);
         } catch (Exception | Error e) {
             attempt.remove(e);
             throw e;
@@ -70,6 +75,7 @@ record PlacedOutput<T>(
         private @Nullable RowWriter<T> writer;
         private long records;
         private long bytes;
+        private PartitionTypes types = PartitionTypes.NONE;
 
         OpenPlace(AttemptOutput attempt, String name, TaskContext context) {
             this.attempt = attempt;
@@ -84,6 +90,9 @@ record PlacedOutput<T>(
             if (open == null || !next.equals(path)) {
                 end();
                 path = next;
+                if (place instanceof RowPath<? super T> typed) {
+                    types = types.merge(typed.types(row));
+                }
                 open = open();
             }
             try {

@@ -6,6 +6,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.internal.record.TypeMapping;
 import java.time.Duration;
 import java.time.temporal.TemporalAccessor;
@@ -57,6 +58,18 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
             }
         }
         return path.toString();
+    }
+
+    /** Returns the types of a row's partition values, except for those that go to the null directory. */
+    PartitionTypes types(T row) {
+        Map<String, ScalarType> types = new HashMap<>();
+        for (int i = 0; i < columns.size(); i++) {
+            Object value = TypeMapping.storedForm(value(row, i));
+            if (value != null && !"".equals(value)) {
+                types.put(columns.get(i), ScalarType.of(value.getClass()).orElse(ScalarType.STRING));
+            }
+        }
+        return new PartitionTypes(types);
     }
 
     private @Nullable Object value(T row, int place) {

@@ -186,7 +186,8 @@ final class StoreOutput implements JobOutput {
                 ? replacedByOverwrite()
                 : update.replacedBy(
                         output,
-                        files.stream().map(file -> FilePath.of(file.place())).toList());
+                        files.stream().map(file -> FilePath.of(file.place())).toList(),
+                        PartitionTypes.of(parts));
         for (String run : runs) {
             NewFile name = output.store().create(output, JobOutput.markOf(run));
             name.close();

@@ -20,19 +20,26 @@ import java.util.stream.Stream;
 
 /**
  * An append or a dynamic partition overwrite: checks that the new files fit the table, and finds the files that they replace.
- * Partitions are compared by their unescaped values, since programs escape different characters. Immutable.
+ * Partitions are compared by their parsed values, since programs differ in escapes and notations. Immutable.
  *
  * @param replacesPartitions false for an append
  * @param columns the partition columns, outermost first
  * @param suffix of the format, such as {@code .csv}
+ * @param parser normalizes partition values
  */
-public record TableUpdate(boolean replacesPartitions, List<String> columns, String suffix) {
+public record TableUpdate(boolean replacesPartitions, List<String> columns, String suffix, PartitionParser parser) {
 
     private static final Set<String> FORMATS = Set.of("csv", "json", "parquet", "orc", "avro");
+    private static final Set<String> JSON_LINES = Set.of("jsonl", "ndjson");
 
     /** Copies the list. */
     public TableUpdate {
         columns = List.copyOf(columns);
+    }
+
+    /** Creates an update that compares partition values as text. */
+    public TableUpdate(boolean replacesPartitions, List<String> columns, String suffix) {
+        this(replacesPartitions, columns, suffix, PartitionParser.TEXT);
     }
 
     /** Rejects a table of another layout or format before the job starts. Lists directories until it finds a data file. */
@@ -54,11 +61,12 @@ public record TableUpdate(boolean replacesPartitions, List<String> columns, Stri
      * The files that the commit removes; none for an append. Lists only the directories on the way to the new files.
      *
      * @param added the new files, at their final paths
+     * @param types those of the job's partition values
      */
-    List<FilePath> replacedBy(FilePath table, Collection<FilePath> added) throws IOException {
-        Written written = new Written(new HashSet<>(), new HashMap<>());
+    List<FilePath> replacedBy(FilePath table, Collection<FilePath> added, PartitionTypes types) throws IOException {
+        Written written = new Written(new HashSet<>(), new HashMap<>(), types);
         for (FilePath file : added) {
-            List<PathColumn> directory = directoryOf(file);
+            List<PathColumn> directory = directoryOf(file, types);
             written.partitions().add(EmptyPartitionValues.restored(directory, file.name()));
             for (int level = 0; level < directory.size(); level++) {
                 written.children()
@@ -76,15 +84,18 @@ public record TableUpdate(boolean replacesPartitions, List<String> columns, Stri
      *
      * @param partitions their values as a reader gets them
      * @param children the directories that they use in each directory; an empty string is in that of null
+     * @param types by which the values are normalized
      */
-    private record Written(Set<List<PathColumn>> partitions, Map<List<PathColumn>, Set<PathColumn>> children) {}
+    private record Written(
+            Set<List<PathColumn>> partitions, Map<List<PathColumn>, Set<PathColumn>> children, PartitionTypes types) {}
 
-    private List<PathColumn> directoryOf(FilePath file) {
+    private List<PathColumn> directoryOf(FilePath file, PartitionTypes types) {
         List<PathColumn> values = new ArrayList<>();
         FilePath directory = file;
         while (values.size() < columns.size()) {
             directory = directory.parent().orElseThrow();
-            values.add(0, PathColumn.of(directory.name()).orElseThrow());
+            PathColumn spelled = PathColumn.of(directory.name()).orElseThrow();
+            values.add(0, normalized(spelled, types).orElse(spelled));
         }
         return values;
     }
@@ -101,19 +112,33 @@ public record TableUpdate(boolean replacesPartitions, List<String> columns, Stri
         }
         Set<PathColumn> wanted = written.children()
                 .getOrDefault(values.stream().map(TableUpdate::emptyAsNull).toList(), Set.of());
-        PartitionNotations notations = new PartitionNotations(replacesPartitions ? wanted : Set.of());
         for (FileStatus entry : entries.stream().filter(InputListing::isData).toList()) {
-            PathColumn value = PathColumn.of(entry.path().name()).orElseThrow();
-            Optional<String> conflict = notations.conflict(value);
-            if (conflict.isPresent()) {
-                throw mismatch(entry, conflict.get() + "; write the column as a string of that format");
-            }
+            PathColumn spelled = PathColumn.of(entry.path().name()).orElseThrow();
+            PathColumn value = normalized(spelled, written.types())
+                    .orElseThrow(() -> mismatch(
+                            entry,
+                            "may hold one of the job's values, but is ambiguous as a "
+                                    + written.types()
+                                            .typeOf(spelled.name())
+                                            .classes()
+                                            .get(0)
+                                            .getSimpleName()
+                                    + "; write the column as a string of that format"));
             if (wanted.contains(emptyAsNull(value))) {
                 List<PathColumn> below =
                         Stream.concat(values.stream(), Stream.of(value)).toList();
                 collect(entry.path(), below, written, replaced);
             }
         }
+    }
+
+    /** Returns the column with the normal notation of its value; empty if the value is ambiguous. */
+    private Optional<PathColumn> normalized(PathColumn column, PartitionTypes types) {
+        String text = column.value();
+        return text == null || !replacesPartitions
+                ? Optional.of(column)
+                : parser.normalize(types.typeOf(column.name()), text)
+                        .map(value -> new PathColumn(column.name(), value));
     }
 
     private static PathColumn emptyAsNull(PathColumn column) {
@@ -168,14 +193,20 @@ public record TableUpdate(boolean replacesPartitions, List<String> columns, Stri
                             + (columns.isEmpty() ? "an output without partitionBy" : "the partition columns " + columns)
                             + "; name the table's partition columns in partitionBy, in their order");
         }
-        String format = Stream.of(name.split("\\.", -1))
+        String format = formatOf(name);
+        if (!entry.isDirectory() && !format.isEmpty() && !format.equals(formatOf(suffix))) {
+            throw mismatch(entry, "has another format than the " + suffix + " files of the job");
+        }
+    }
+
+    /** Returns the format that a file name's extensions show; empty if they show none. */
+    private static String formatOf(String name) {
+        return Stream.of(name.split("\\.", -1))
                 .skip(1)
+                .map(extension -> JSON_LINES.contains(extension) ? "json" : extension)
                 .filter(FORMATS::contains)
                 .reduce((first, last) -> last)
                 .orElse("");
-        if (!entry.isDirectory() && !format.isEmpty() && !suffix.endsWith("." + format)) {
-            throw mismatch(entry, "has another format than the " + suffix + " files of the job");
-        }
     }
 
     private EngineException mismatch(FileStatus entry, String problem) {

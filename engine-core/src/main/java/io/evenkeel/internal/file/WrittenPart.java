@@ -17,14 +17,25 @@ import java.util.List;
  * @param records how many rows it holds
  * @param bytes how long it is
  * @param pending the files that the driver has to publish; none on the local disk
+ * @param partitionTypes the types of the values in its partition directories
  */
 public record WrittenPart(
-        PartitionIndex partition, String fileName, long records, long bytes, List<PendingFile> pending)
+        PartitionIndex partition,
+        String fileName,
+        long records,
+        long bytes,
+        List<PendingFile> pending,
+        PartitionTypes partitionTypes)
         implements Serializable {
 
     /** Copies the list. */
     public WrittenPart {
         pending = List.copyOf(pending);
+    }
+
+    /** Creates a part without partition directories. */
+    public WrittenPart(PartitionIndex partition, String fileName, long records, long bytes, List<PendingFile> pending) {
+        this(partition, fileName, records, bytes, pending, PartitionTypes.NONE);
     }
 
     /** One that is in its place. */
