@@ -3,6 +3,8 @@ package io.evenkeel.dataset;
 import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.dataset.Materializations.Lifetime;
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.combine.Combiner;
 import io.evenkeel.internal.dataset.SkewRewriting;
@@ -114,8 +116,15 @@ final class PlanRewriting implements SkewRewriting {
     }
 
     @Override
-    public <T> Broadcast<T> broadcast(T value) {
-        return session.broadcast(value);
+    public <T> Optional<Broadcast<T>> broadcast(T value) {
+        try {
+            return Optional.of(session.broadcast(value));
+        } catch (EngineException e) {
+            if (e.code() != ErrorCode.OUT_OF_MEMORY) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -54,8 +55,8 @@ public interface SkewRewriting {
     /** Into how many partitions a shuffle of these goes when nobody says. */
     int shufflePartitions(KeyedDataset<?, ?> left, KeyedDataset<?, ?> right);
 
-    /** Gives a value to all tasks. */
-    <T> Broadcast<T> broadcast(T value);
+    /** Gives a value to all tasks; empty if it is too large to be broadcast. */
+    <T> Optional<Broadcast<T>> broadcast(T value);
 
     /** A counter with a name that tells what for. */
     LongAccumulator counter(String name);

@@ -295,6 +295,43 @@ class CallCountsTest {
     }
 
     @Test
+    void aBroadcastThatExceedsAnotherLimitFallsBackAndCountsOnce() throws IOException {
+        SoftAssertions softly = new SoftAssertions();
+        CALLS.set(0);
+        for (String limit : List.of("evenkeel.broadcast.maxSize", "evenkeel.driver.maxResultSize")) {
+            try (TestCluster own = cluster("evenkeel.join.broadcast.minOtherFiles", "1k", limit, "2k")) {
+                LongAccumulator seen = own.session().longAccumulator("seen");
+                KeyedDataset<Long, String> small = csv(own.session(), 100)
+                        .keyBy(Row::id)
+                        .mapValues(row -> counted(seen, "x".repeat(200) + row.id()));
+                assertThat(csv(own.session(), ROWS)
+                                .keyBy(Row::id)
+                                .join(small)
+                                .filter(row -> row.value().right().endsWith("x" + row.key()))
+                                .count())
+                        .isEqualTo(100);
+                assertCalls(softly, limit, seen, 100);
+                assertThat(own.events(EngineEvent.WriterChosen.class)).as(limit).hasSize(2);
+                assertThat(own.session().storage()).as("temporary caches").isEmpty();
+            }
+        }
+        softly.assertAll();
+    }
+
+    @Test
+    void aRuntimeFilterThatIsTooLargeToBroadcastIsOmitted() throws IOException {
+        for (String limit : List.of("1k", "1m")) {
+            try (TestCluster own =
+                    cluster("evenkeel.join.keyFilter.minOtherFiles", "0b", "evenkeel.broadcast.maxSize", limit)) {
+                Dataset<Row> some = csv(own.session(), ROWS).filter(row -> row.id() >= 100);
+                Dataset<?> joined = csv(own.session(), 2 * ROWS).keyBy(Row::id).join(some.keyBy(Row::id));
+                assertThat(joined.explain().contains("AddRuntimeFilter")).isEqualTo(limit.equals("1m"));
+                assertThat(joined.collect()).hasSize(ROWS - 100);
+            }
+        }
+    }
+
+    @Test
     void aJoinBeforeAMaterializedSortIsStillBroadcast() throws IOException {
         SoftAssertions softly = new SoftAssertions();
         CALLS.set(0);

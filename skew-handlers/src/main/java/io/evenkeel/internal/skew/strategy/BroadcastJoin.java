@@ -35,11 +35,14 @@ final class BroadcastJoin {
             KeyedDataset<K, ?> build,
             KeyedDataset<K, ?> stream,
             long limit) {
-        Optional<HashedRows> small = SmallSide.fetch(rewriting, build, limit, type.matchesNull(), type.givesPairs());
+        Optional<Broadcast<HashedRows>> small = SmallSide.fetch(
+                        rewriting, build, limit, type.matchesNull(), type.givesPairs())
+                .flatMap(rewriting::broadcast);
         if (small.isEmpty()) {
             LoggerFactory.getLogger(BroadcastJoin.class)
                     .info(
-                            "{}: the {} side takes more than {} bytes, or too much of the heap, and is not broadcast",
+                            "{}: the {} side takes more than {} bytes or evenkeel.broadcast.maxSize, or too much of the heap,"
+                                    + " and is not broadcast",
                             rewriting.callSite(),
                             side,
                             limit);
@@ -50,9 +53,8 @@ final class BroadcastJoin {
     }
 
     private static <K, S> KeyedDataset<K, Object> joined(
-            SkewRewriting rewriting, JoinType type, Side side, KeyedDataset<K, S> stream, HashedRows small) {
-        Broadcast<HashedRows> everywhere = rewriting.broadcast(small);
-        return rewriting.pipe(stream, new Matching<>(type, side, everywhere));
+            SkewRewriting rewriting, JoinType type, Side side, KeyedDataset<K, S> stream, Broadcast<HashedRows> small) {
+        return rewriting.pipe(stream, new Matching<>(type, side, small));
     }
 
     /**

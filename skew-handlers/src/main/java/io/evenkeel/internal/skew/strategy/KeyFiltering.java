@@ -47,7 +47,9 @@ final class KeyFiltering {
         rewriting.runAsPlanned(hashes, gathering(most), "look at keys", (partition, some) -> all.addAll(some));
         return all.areTooMany()
                 ? Optional.empty()
-                : Optional.of(rewriting.pipe(rows, new Passing<>(rewriting.broadcast(KeyFilter.of(all.hashes)))));
+                : rewriting
+                        .broadcast(KeyFilter.of(all.hashes))
+                        .map(filter -> rewriting.pipe(rows, new Passing<>(filter)));
     }
 
     /** What a task tells: how many keys it has seen, and their hashes unless they are too many. */
