@@ -171,6 +171,28 @@ class SaveModeTest {
         assertThat(session.csv(table.toString()).rows("id").collect()).containsExactly(List.of("1"));
     }
 
+    static Stream<Arguments> roundedNumbers() {
+        return Stream.of(
+                arguments("16777217", 16777216f),
+                arguments("52.5200095", 52.520008f),
+                arguments("9007199254740993", 9007199254740992d),
+                arguments("1e-400", 0.0),
+                arguments("1e40", Float.POSITIVE_INFINITY));
+    }
+
+    @ParameterizedTest
+    @MethodSource("roundedNumbers")
+    void aNumberThatOnlyRoundsToTheWrittenOneIsNotReplaced(String existing, Object written) throws IOException {
+        file("k=" + existing + "/data_0.json", "{\"id\":1}");
+        assertThatThrownBy(() -> session.of(List.of(Map.of("id", 2, "k", written)))
+                        .writeJson(table.toString())
+                        .partitionBy("k")
+                        .overwrite(true)
+                        .save())
+                .hasMessageContaining("is ambiguous");
+        assertThat(session.json(table.toString()).maps().collect()).containsExactly(Map.of("id", 1L, "k", existing));
+    }
+
     static Stream<Arguments> notations() {
         return Stream.of(
                 arguments("inf", Double.POSITIVE_INFINITY, true),
@@ -178,6 +200,10 @@ class SaveModeTest {
                 arguments("nan", Double.NaN, true),
                 arguments("1e%2B20", 1e20, true),
                 arguments("3", 3.0, true),
+                arguments("2e%2B23", Double.valueOf("2e23"), true),
+                arguments("0.10000000000000001", 0.1, true),
+                arguments("0.10000000149011612", 0.1f, true),
+                arguments("0", 0.0, true),
                 arguments("01", 1, true),
                 arguments("1.50", new BigDecimal("1.5"), true),
                 arguments("True", true, true),

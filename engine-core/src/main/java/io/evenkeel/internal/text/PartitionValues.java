@@ -2,10 +2,13 @@ package io.evenkeel.internal.text;
 
 import io.evenkeel.internal.record.ScalarType;
 import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Normalizes partition values by parsing them as the readers do. Stateless. */
 public final class PartitionValues {
@@ -39,7 +42,34 @@ public final class PartitionValues {
             // Spark, for example, writes instants in its session's time zone, without an offset.
             return TIMES.contains(type) && TIME.matcher(text).find() ? Optional.empty() : Optional.of(text);
         }
+        if ((type == ScalarType.FLOAT || type == ScalarType.DOUBLE) && isRounded(text, (Number) value.get())) {
+            return Optional.empty();
+        }
         return value.map(parsed -> parsed instanceof BigDecimal decimal ? decimal.stripTrailingZeros() : parsed)
                 .map(Object::toString);
+    }
+
+    /**
+     * Returns whether a text is another number than the floating-point value that it was parsed to, as 16777217 is for a
+     * float. Programs print a value with more or fewer of its digits, and all of these texts stand for it.
+     */
+    private static boolean isRounded(String text, Number parsed) {
+        Optional<Object> decimal;
+        try {
+            decimal = ValueSpelling.USUAL.read(BigDecimal.class, text);
+        } catch (UnclearValueException e) {
+            return true;
+        }
+        if (decimal.isEmpty() || text.equals(parsed.toString())) {
+            return false;
+        }
+        if (!Double.isFinite(parsed.doubleValue())) {
+            return true;
+        }
+        BigDecimal spelled = ((BigDecimal) decimal.get()).stripTrailingZeros();
+        BigDecimal exact = new BigDecimal(parsed.doubleValue());
+        return Stream.of(RoundingMode.FLOOR, RoundingMode.CEILING)
+                .map(mode -> exact.round(new MathContext(spelled.precision(), mode)))
+                .noneMatch(printed -> printed.compareTo(spelled) == 0);
     }
 }
