@@ -70,7 +70,12 @@ public final class InputListing {
             if (!PathPattern.hasWildcards(element) || exists(element)) {
                 FilePath path = path(element);
                 commits.completeAbove(path);
-                addNamed(path.store().look(path).orElseThrow(() -> notFound("no such file or directory:", element)));
+                FileStatus named =
+                        path.store().look(path).orElseThrow(() -> notFound("no such file or directory:", element));
+                if (named.isDirectory()) {
+                    requireNoLogAbove(path);
+                }
+                addNamed(named);
                 return;
             }
             Collection<FileStatus> matches = new PathPattern(withoutFileScheme(element), commits).matches();
@@ -252,6 +257,28 @@ public final class InputListing {
                             + ", which keeps files with rows that were replaced or deleted; only its log, in " + name
                             + ", tells them apart. Save the table as plain files with a program that reads " + table
                             + ", or, if no row was ever replaced, name its files with " + directory + "/*");
+        }
+    }
+
+    /** Rejects a partition directory of a Delta Lake or Hudi table. */
+    private static void requireNoLogAbove(FilePath directory) throws IOException {
+        Optional<FilePath> above = Optional.of(
+                directory instanceof LocalPath local
+                        ? new LocalPath(local.path().toAbsolutePath().normalize())
+                        : directory);
+        if (PathColumn.of(above.get().name()).isEmpty()) {
+            return;
+        }
+        while (above.flatMap(path -> PathColumn.of(path.name())).isPresent()) {
+            above = above.flatMap(FilePath::parent);
+        }
+        if (above.isPresent()) {
+            FilePath table = above.get();
+            for (String log : TABLE_LOGS.keySet()) {
+                if (StreamSinkOutputs.hasLog(table, log)) {
+                    requireNoLog(table, log);
+                }
+            }
         }
     }
 

@@ -44,16 +44,17 @@ final class StreamSinkOutputs {
         while (above.isPresent() && PathColumn.of(above.get().name()).isPresent()) {
             partition.add(0, above.get().name());
             above = above.get().parent();
-            if (above.isPresent() && hasLog(above.get())) {
+            if (above.isPresent() && hasLog(above.get(), StreamSinkLog.NAME)) {
                 return Optional.of(files(above.get(), directory, partition));
             }
         }
         return Optional.empty();
     }
 
-    private static boolean hasLog(FilePath directory) throws IOException {
+    /** Returns whether a directory above an input has a log of that name. */
+    static boolean hasLog(FilePath directory, String name) throws IOException {
         try {
-            return directory.store().look(directory.resolve(StreamSinkLog.NAME)).isPresent();
+            return directory.store().look(directory.resolve(name)).isPresent();
         } catch (AccessDeniedException e) {
             return false; // reading an input must not need permissions outside of it
         }

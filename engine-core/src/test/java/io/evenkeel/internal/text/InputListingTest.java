@@ -166,6 +166,21 @@ class InputListingTest {
     }
 
     @Test
+    void aPartitionOfATableWithALogIsRejected() throws Exception {
+        for (String log : List.of("_delta_log", ".hoodie")) {
+            String table = "t" + log;
+            Path partition = Files.createDirectories(directory.resolve(table + "/dt=1/city=a"));
+            Files.writeString(partition.resolve("a.txt"), "row");
+            assertThat(readBelow(table + "/dt=1")).containsExactly("row");
+
+            Files.createDirectory(directory.resolve(table).resolve(log));
+            assertFails(partition.toString(), ErrorCode.INPUT_UNREADABLE, table + " is a table of", log);
+            assertFails(directory + "/" + table + "/dt=1", ErrorCode.INPUT_UNREADABLE, table + " is a table of", log);
+            assertThat(readBelow(table + "/*")).containsExactly("row");
+        }
+    }
+
+    @Test
     void filesThatAreBeingCopiedAreSkipped() throws Exception {
         Files.writeString(directory.resolve("y/b.txt._COPYING_"), "half");
         assertThat(readBelow("y")).containsExactly("y/a.txt");
