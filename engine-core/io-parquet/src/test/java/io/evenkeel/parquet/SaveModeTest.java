@@ -245,6 +245,39 @@ class SaveModeTest {
         assertThat(read("json")).containsExactlyInAnyOrder(new Sale(1, 1, null), new Sale(2, 1, "a"));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "_delta_log/0.json",
+                ".hoodie/hoodie.properties",
+                "_spark_metadata/0",
+                "metadata/v1.metadata.json"
+            })
+    void partitionsOfTablesWithALogAreRejectedInEveryMode(String log) throws IOException {
+        Path data = log.startsWith("metadata") ? table.resolve("data") : table;
+        Dataset<Sale> rows = sales(new Sale(1, 1, "a"));
+        write("csv", rows, data.resolve("year=1/month=1"), SaveMode.APPEND, "dt");
+        file(log, "{}");
+        List<Path> before = tree();
+        for (SaveMode mode : SaveMode.values()) {
+            for (String partition : List.of("year=1/month=1", "year=1", "year=2/month=1")) {
+                assertThatThrownBy(() -> write("csv", rows, data.resolve(partition), mode, "dt"))
+                        .hasMessageContaining(data.equals(table) ? "only its own writer" : "Apache Iceberg");
+            }
+        }
+        assertThatThrownBy(() -> rows.writeCsv(data.resolve("year=1").toString())
+                        .overwrite(true)
+                        .saveRecords(Sale.class))
+                .hasMessageContaining(data.equals(table) ? "only its own writer" : "Apache Iceberg");
+        assertThat(tree()).isEqualTo(before);
+    }
+
+    private List<Path> tree() throws IOException {
+        try (Stream<Path> paths = Files.walk(table)) {
+            return paths.sorted().toList();
+        }
+    }
+
     @Test
     void updatesThatDoNotFitAreRejectedBeforeTheJob() throws IOException {
         write("csv", sales(new Sale(1, 1, "a")), table, SaveMode.APPEND, "dt");

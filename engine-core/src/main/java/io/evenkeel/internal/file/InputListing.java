@@ -30,6 +30,11 @@ public final class InputListing {
     /** Directories that tell which files of a table hold its rows, and who writes them. */
     private static final Map<String, String> TABLE_LOGS = Map.of("_delta_log", "Delta Lake", ".hoodie", "Apache Hudi");
 
+    /** The names of all logs that list the valid files of a table. */
+    static final List<String> LOG_NAMES = Stream.concat(TABLE_LOGS.keySet().stream(), Stream.of(StreamSinkLog.NAME))
+            .sorted()
+            .toList();
+
     private final List<FilePiece> files = new ArrayList<>();
     private final StreamSinkOutputs streams = new StreamSinkOutputs();
     private final UnfinishedCommits commits;
@@ -209,7 +214,7 @@ public final class InputListing {
 
     /** Whether a name is that of a log that lists the valid files of its table. */
     static boolean isTableLog(String name) {
-        return TABLE_LOGS.containsKey(name) || name.equals(StreamSinkLog.NAME);
+        return LOG_NAMES.contains(name);
     }
 
     /** Hadoop's shell gives a file this suffix until it is copied completely. */

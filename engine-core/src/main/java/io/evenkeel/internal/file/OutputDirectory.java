@@ -80,6 +80,7 @@ public final class OutputDirectory implements JobOutput {
         Path output = OutputPlace.resolve(path);
         List<Path> created = new ArrayList<>();
         try {
+            EnclosingTables.rejectOutput(new LocalPath(output));
             new UnfinishedCommits().completeAbove(new LocalPath(output));
             OutputStaging.settle(output);
             boolean isThere = Files.isDirectory(output);

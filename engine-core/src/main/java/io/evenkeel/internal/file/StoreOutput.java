@@ -53,6 +53,7 @@ final class StoreOutput implements JobOutput {
     static StoreOutput prepare(StorePath output, boolean overwrite, Collection<StoredFile> inputs) {
         CommitProtocol protocol = new CommitProtocol(output);
         try {
+            EnclosingTables.rejectOutput(output);
             boolean exists = exists(output);
             if (exists && overwrite) {
                 protocol.recoverOrAbandon();
@@ -79,6 +80,7 @@ final class StoreOutput implements JobOutput {
     static StoreOutput prepare(StorePath output, TableUpdate update) {
         CommitProtocol protocol = new CommitProtocol(output);
         try {
+            EnclosingTables.rejectOutput(output);
             boolean exists = exists(output);
             if (exists) {
                 protocol.recover();

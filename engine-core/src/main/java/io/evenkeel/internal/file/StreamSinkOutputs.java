@@ -51,7 +51,7 @@ final class StreamSinkOutputs {
         return Optional.empty();
     }
 
-    /** Returns whether a directory above an input has a log of that name. */
+    /** Returns whether a directory above an input or output has a log of that name. */
     static boolean hasLog(FilePath directory, String name) throws IOException {
         try {
             return directory.store().look(directory.resolve(name)).isPresent();

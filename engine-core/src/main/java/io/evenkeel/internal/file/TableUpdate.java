@@ -44,7 +44,6 @@ public record TableUpdate(boolean replacesPartitions, List<String> columns, Stri
 
     /** Rejects a table of another layout or format before the job starts. Lists directories until it finds a data file. */
     void requireCompatible(FilePath table) throws IOException {
-        IcebergTables.rejectData(table);
         hasDataFile(table, 0);
     }
 
