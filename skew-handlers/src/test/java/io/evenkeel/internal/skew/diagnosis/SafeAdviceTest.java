@@ -61,6 +61,17 @@ class SafeAdviceTest {
     }
 
     @Test
+    void theWindowWarningCoversMovingFrames() {
+        Remedy remedy = remedy(
+                "Window [sum(v#2) windowspecdefinition(k#1, ts#3 ASC NULLS FIRST, "
+                        + "specifiedwindowframe(RowFrame, -3, 2)) AS r#9]",
+                false);
+
+        assertThat(remedy.code()).contains("ROWS BETWEEN 3 PRECEDING AND 2 FOLLOWING");
+        assertThat(remedy.warning()).contains("changes the result", "moving frames", "Only a running sum or count");
+    }
+
+    @Test
     void aTieBreakerKeepsTheDirections() {
         Remedy remedy = remedy("Sort [k#1 DESC NULLS LAST, d#2 ASC NULLS LAST], true, 0", false);
 

@@ -62,6 +62,22 @@ class SqlPlansTest {
         assertThat(stage.remedy().orElseThrow().sqlCode()).contains(code);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        hashpartitioning(substring(k#1, 1, 3), 2), ENSURE_REQUIREMENTS            | substring(k, 1, 3)
+        hashpartitioning(k#1, coalesce(v#2L, 0), isnull(v#2L), 2), [plan_id=3]    | k; v
+        hashpartitioning(coalesce(v#2, 0), isnull(k#1), 2), [plan_id=3]           | coalesce(v, 0); isnull(k)
+        rangepartitioning(round(v#2, 1) DESC NULLS LAST, 2), ENSURE_REQUIREMENTS  | round(v, 1)
+        hashpartitioning(k#1, 2), ENSURE_REQUIREMENTS, [hash(k#1, 42) AS h#7]     | k
+        hashpartitioning(substring_index(k#1, (, 1), 2), ENSURE_REQUIREMENTS      | substring_index(k, (, 1)
+        """)
+    void aNumberInAKeyIsNotTheNumberOfPartitions(String exchange, String keys) {
+        StageVerdict stage = fewTasks(plan("Exchange " + exchange, PlanText.of("HashAggregate", "HashAggregate()")));
+
+        assertThat(stage.plan().partitioning().number()).isEqualTo(2);
+        assertThat(String.join("; ", stage.plan().partitioning().keys())).isEqualTo(keys);
+    }
+
     @Test
     void aWindowOverAllRowsIsNotHelpedByASetting() {
         StageVerdict stage = fewTasks(plan(

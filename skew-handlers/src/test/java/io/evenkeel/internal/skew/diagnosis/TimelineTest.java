@@ -30,7 +30,8 @@ class TimelineTest {
                 judge(wave(wave(new LogBuilder("Spark shell").executor("1", "host1", 4), 0, 2_000), 1, 19_000)
                         .end(20_000));
 
-        assertThat(job.headline()).isEqualTo("Driver time: no stage ran for 18.0 s of 20.0 s.");
+        assertThat(job.headline())
+                .isEqualTo("Driver time: no stage ran for 18.0 s of 20.0 s, of which 16.0 s could be saved.");
         assertThat(job.findings().get(0).text()).contains("16.0 s between stage 0 (Job.scala:12) and stage 1");
         assertThat(shell.findings()).isEmpty();
         assertThat(shell.timeline().millis(TimePart.IDLE)).isEqualTo(16_000);

@@ -21,7 +21,8 @@ final class Headline {
         Finding first = findings.get(0);
         String of = " of " + Words.time(timeline.millis());
         if (first.kind() == FindingKind.DRIVER_TIME) {
-            return "Driver time: no stage ran for " + Words.time(timeline.withoutStages()) + of + ".";
+            return "Driver time: no stage ran for " + Words.time(timeline.withoutStages()) + of + ", of which "
+                    + Words.time(first.millis()) + " could be saved.";
         }
         return first.title()
                 + (first.savingMillis().isEmpty()

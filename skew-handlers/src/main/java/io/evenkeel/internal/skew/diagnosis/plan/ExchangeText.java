@@ -17,8 +17,12 @@ import java.util.regex.Pattern;
  */
 record ExchangeText(String text) {
 
-    private static final Pattern PARTITIONING =
-            Pattern.compile("(?:hash|range|RoundRobin)[pP]artitioning\\((?:(.*?), )?(\\d{1,9})\\)");
+    private static final Pattern PARTITIONING = Pattern.compile("(?:hash|range|RoundRobin)[pP]artitioning\\(");
+    private static final Pattern LAST_NUMBER = Pattern.compile("(?:^|, )(\\d{1,9})\\)");
+
+    /** Spark shuffles by two expressions for the key of a null-safe join. */
+    private static final Pattern NULL_SAFE_KEY = Pattern.compile("coalesce\\(([^,()]+), [^,()]*\\), isnull\\(\\1\\)");
+
     private static final Pattern EXPRESSION_ID = Pattern.compile("#\\d+L?");
 
     /** Whether the program gave the number of partitions. */
@@ -51,11 +55,26 @@ record ExchangeText(String text) {
         if (!matcher.find()) {
             return Partitioning.UNKNOWN;
         }
-        String keys = matcher.group(1) == null ? "" : matcher.group(1);
-        return new Partitioning(
-                isProgram() ? PartitionedBy.PROGRAM : PartitionedBy.SETTING,
-                Integer.parseInt(matcher.group(2)),
-                columns(keys));
+        String arguments = text.substring(matcher.end());
+        Matcher number = LAST_NUMBER.matcher(arguments);
+        Partitioning found = Partitioning.UNKNOWN;
+        // A key can end with a number, too: substring(k, 1, 3). If a string literal leaves a parenthesis open, the
+        // last number counts.
+        while (number.find()) {
+            String keys = arguments.substring(0, number.start());
+            found = new Partitioning(
+                    isProgram() ? PartitionedBy.PROGRAM : PartitionedBy.SETTING,
+                    Integer.parseInt(number.group(1)),
+                    columns(NULL_SAFE_KEY.matcher(keys).replaceAll("$1")));
+            if (count(keys, '(') <= count(keys, ')')) {
+                break;
+            }
+        }
+        return found;
+    }
+
+    private static long count(String text, char wanted) {
+        return text.chars().filter(c -> c == wanted).count();
     }
 
     /** Returns the expressions of a list without their sort directions. */
