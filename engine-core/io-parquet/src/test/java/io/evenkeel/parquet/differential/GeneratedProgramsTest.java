@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +51,7 @@ class GeneratedProgramsTest {
             List<Future<List<Mismatch>>> batches = new ArrayList<>();
             for (int from = 0; from < seeds.size(); from += BATCH) {
                 List<Long> batch = seeds.subList(from, Math.min(seeds.size(), from + BATCH));
-                batches.add(pool.submit(() -> new Batch(tables, coverage).run(batch)));
+                batches.add(pool.submit(() -> onNewThread(() -> new Batch(tables, coverage).run(batch))));
             }
             for (Future<List<Mismatch>> batch : batches) {
                 mismatches.addAll(batch.get());
@@ -66,6 +68,13 @@ class GeneratedProgramsTest {
         if (!Seeds.isReplay()) {
             coverage.assertMinimumShares();
         }
+    }
+
+    /** The thread-local values of generated programs would otherwise keep their classes loaded as long as the pool runs. */
+    private static <T> T onNewThread(Callable<T> work) throws Exception {
+        FutureTask<T> task = new FutureTask<>(work);
+        new Thread(task).start();
+        return task.get();
     }
 
     /** Lists the smallest programs first, with the source of the smallest. */
