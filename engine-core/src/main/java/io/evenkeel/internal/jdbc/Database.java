@@ -9,6 +9,7 @@ import static io.evenkeel.internal.jdbc.Database.Trait.EMPTY_TEXT_IS_NULL;
 import static io.evenkeel.internal.jdbc.Database.Trait.EXACT_RESULT_TYPES;
 import static io.evenkeel.internal.jdbc.Database.Trait.KEEPS_SENDING;
 import static io.evenkeel.internal.jdbc.Database.Trait.QUESTION_MARK_OPERATORS;
+import static io.evenkeel.internal.jdbc.Database.Trait.RENAMES_DUPLICATES;
 import static io.evenkeel.internal.jdbc.Database.Trait.SHIFTS_SKIPPED_TIMES;
 import static io.evenkeel.internal.jdbc.Database.Trait.TABLES_WITHOUT_TRANSACTIONS;
 import static io.evenkeel.internal.jdbc.Database.Trait.TABLE_NAMES_ARE_FILES;
@@ -33,7 +34,7 @@ enum Database {
     H2("H2", 1_000, DIGITS_IN_SCALE),
     HSQLDB("HSQL", 1_000, DIGITS_IN_SCALE, TIMES_AS_TEXT),
     DERBY("Apache Derby", 1_000, DIGITS_IN_SCALE, BATCHES_CHANGE_TIMES),
-    SQLITE("SQLite", 1_000, TYPES_OF_VALUES),
+    SQLITE("SQLite", 1_000, TYPES_OF_VALUES, RENAMES_DUPLICATES),
     POSTGRESQL("PostgreSQL", 4, DIGITS_IN_SCALE, TEXT_FOR_ANY_TYPE, QUESTION_MARK_OPERATORS, ADAPTIVE_FETCH),
     /** The server streams rows unasked, so a small fetch size costs no round trips. */
     MARIADB(
@@ -60,7 +61,7 @@ enum Database {
             BOOLEAN_IS_INTEGER),
     SQL_SERVER("Microsoft", 1_000, DIGITS_IN_SCALE, KEEPS_SENDING),
     ORACLE("Oracle", 1_000, DIGITS_IN_SCALE, EMPTY_TEXT_IS_NULL),
-    DUCKDB("DuckDB", 1_000, EXACT_RESULT_TYPES),
+    DUCKDB("DuckDB", 1_000, EXACT_RESULT_TYPES, RENAMES_DUPLICATES),
     OTHER("", 1_000);
 
     /** Something that not all databases do. */
@@ -81,6 +82,8 @@ enum Database {
         BATCHES_CHANGE_TIMES,
         /** Values have types, columns only a preference: times are texts, and numbers 64 bits at most. */
         TYPES_OF_VALUES,
+        /** A subquery's duplicate labels get a suffix, as in {@code id:1} or {@code id_1}. */
+        RENAMES_DUPLICATES,
         /** A server may be set up to make tables that keep what is rolled back, unless their engine is said. */
         TABLES_WITHOUT_TRANSACTIONS,
         /** Whether the case of a table's name matters depends on the server's file system, not on quotes. */

@@ -66,9 +66,14 @@ record KeyRange(
         return ranges;
     }
 
+    /** Whether {@link #restrict} makes a subquery of the query. */
+    boolean isRestricted() {
+        return column != null && (from != null || to != null);
+    }
+
     /** The query for these rows only; {@link #times} stand for its question marks. */
     String restrict(String query, Database database) {
-        if (column == null || (from == null && to == null)) {
+        if (!isRestricted()) {
             // PostgreSQL takes a comment after the semicolon for a second statement.
             return database == Database.POSTGRESQL ? TERMINATOR.matcher(query).replaceFirst("") : query;
         }

@@ -9,8 +9,11 @@ import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -54,13 +57,34 @@ final class QueryRows<R> implements Records<R> {
         Database database = Database.of(connection);
         DriverTimes times = new DriverTimes(database);
         times.prepareReading(connection);
+        // Duplicate labels must be rejected as they are without a range.
+        List<String> labels =
+                range.isRestricted() && database.has(Trait.RENAMES_DUPLICATES) ? labels(connection, query) : List.of();
         RunningQuery running = RunningQuery.start(connection, database, query, range, times, context);
         try {
-            List<SqlColumn> columns = SqlColumn.of(running.result().getMetaData(), database);
+            List<SqlColumn> columns =
+                    new ArrayList<>(SqlColumn.of(running.result().getMetaData(), database));
+            if (labels.size() == columns.size()) {
+                for (int i = 0; i < labels.size(); i++) {
+                    columns.set(i, columns.get(i).withName(labels.get(i)));
+                }
+            }
             return new QueryRows<>(running, columns, maker.bind(columns, times), context);
         } catch (SQLException | RuntimeException e) {
             Closing.after(e, () -> running.close(false));
             throw e;
+        }
+    }
+
+    /** Returns the labels of a query without running it; none if the driver cannot tell. */
+    private static List<String> labels(Connection connection, String query) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(query)) {
+            ResultSetMetaData described = statement.getMetaData();
+            List<String> labels = new ArrayList<>();
+            for (int i = 1; described != null && i <= described.getColumnCount(); i++) {
+                labels.add(described.getColumnLabel(i));
+            }
+            return labels;
         }
     }
 

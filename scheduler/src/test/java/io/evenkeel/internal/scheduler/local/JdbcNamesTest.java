@@ -58,6 +58,20 @@ class JdbcNamesTest {
     }
 
     @Test
+    void duplicateLabelsAreRejectedWhereASubqueryRenamesThem() {
+        var connections =
+                TestDatabase.embedded("SQLite", "jdbc:sqlite::memory:").connections();
+        var twice = session.jdbc(connections, "SELECT 1 AS n, 2 AS n, 3 AS k").cut("k", 0, 9, 3);
+        assertThatThrownBy(() -> twice.records(Row.class).collect()).hasMessageContaining("several columns named 'n'");
+        assertThatThrownBy(() -> twice.maps().collect()).hasMessageContaining("several columns named 'n'");
+        assertThat(session.jdbc(connections, "SELECT 1 AS k, 2 AS k, 3 AS n; -- done")
+                        .cut("n", 0, 9, 3)
+                        .records(Row.class)
+                        .collect())
+                .containsExactly(new Row(3));
+    }
+
+    @Test
     void tablesThatDifferInCaseHaveRunsOfTheirOwn() throws SQLException {
         database.execute(
                 "CREATE TABLE \"Orders\" (n BIGINT)",
