@@ -53,6 +53,17 @@ class CommitProtocolTest {
     }
 
     @Test
+    void aPartitionOfATableWithALogIsNoOutput() throws Exception {
+        OLD.write(TABLE + "/_delta_log").commit();
+        var before = List.copyOf(store.paths());
+        for (SaveMode mode : MODES) {
+            assertThatThrownBy(() -> new TableJob("new", mode, List.of(1)).write(TABLE + "/dt=1"))
+                    .hasMessageContaining("only its own writer");
+        }
+        assertThat(store.paths()).containsExactlyInAnyOrderElementsOf(before);
+    }
+
+    @Test
     void randomSchedulesAreSerializable() throws Exception {
         runSchedules(80);
     }
