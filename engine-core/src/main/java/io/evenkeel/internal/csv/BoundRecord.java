@@ -248,7 +248,8 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
 
     private @Nullable Object value(int component, @Nullable String text, CsvParser parser) throws BadFieldException {
         FieldType type = types[component];
-        if (text == null) {
+        if (text == null
+                || (parser.isPaddedNullWord(places[component], text) && !FieldType.keepsPadding(classes[component]))) {
             return nothing(component);
         }
         if (areUsual[component]) {

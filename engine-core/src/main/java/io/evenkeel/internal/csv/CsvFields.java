@@ -194,6 +194,16 @@ final class CsvFields {
         return false;
     }
 
+    /** Whether a field with this text is unquoted, and a word for null once white space around it is removed. */
+    boolean isPaddedNullWord(int field, String text) {
+        return nullWords.length > 0
+                && field >= 0
+                && field < count
+                && !isFixed(field)
+                && !isQuoted(field)
+                && isNullWord(text.strip());
+    }
+
     private boolean mayBeNullWord(byte first, int length) {
         for (String word : nullWords) {
             if (length == word.length() && first == word.charAt(0)) {

@@ -306,6 +306,11 @@ final class CsvParser implements AutoCloseable {
         return fields.isNullWord(text);
     }
 
+    /** See {@link CsvFields#isPaddedNullWord}. */
+    boolean isPaddedNullWord(int field, String text) {
+        return fields.isPaddedNullWord(field, text);
+    }
+
     /** Whether a field stands in quotes. */
     boolean isQuoted(int field) {
         return fields.isQuoted(field);

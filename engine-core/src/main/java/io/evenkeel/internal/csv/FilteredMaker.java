@@ -79,6 +79,9 @@ public record FilteredMaker<R>(RowMaker<R> maker, Condition where) implements Ro
                 String field = Columns.text(parser, places[i], column);
                 Values.Stored value =
                         new Values.Stored(column, field, (type, text) -> read(parser, spelling, column, type, text));
+                if (field != null && parser.isPaddedNullWord(places[i], field)) {
+                    value.markPaddedNullWord();
+                }
                 row.put(column, field != null && parser.isNullWord(field) ? value.nullIfInvalid() : value);
             }
             return isWanted(row) ? rows.make(parser) : null;

@@ -72,7 +72,8 @@ record ValueEvidence(
                     .map(row -> row.fields().get(index))
                     .filter(value -> !value.isBlank()
                             && !value.equals("\\N")
-                            && !options.nullWords().contains(value))
+                            && !options.nullWords().contains(value)
+                            && !options.nullWords().contains(value.strip()))
                     .toList());
             if (!evidence.equals(ColumnEvidence.NONE)) {
                 columns.put(column, evidence);

@@ -142,6 +142,11 @@ public record FieldType(String title, boolean primitive, Function<String, Object
         return text.isBlank() && parse(text).isEmpty();
     }
 
+    /** Whether white space in a field belongs to a value of a class. */
+    public static boolean keepsPadding(Class<?> type) {
+        return type == String.class || type == char.class || type == Character.class;
+    }
+
     /**
      * A floating-point number in Java's notation. Accepts the words of C, Python and R for infinity and NaN, and rejects the suffixes
      * and hexadecimal digits of Java's literals.

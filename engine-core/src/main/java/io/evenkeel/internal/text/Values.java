@@ -103,6 +103,7 @@ public sealed interface Values {
         private @Nullable Class<?> convertedTo;
         private Values converted = this;
         private boolean isNullIfInvalid;
+        private boolean isPaddedNullWord;
 
         /**
          * A value of a column.
@@ -144,8 +145,16 @@ public sealed interface Values {
             return this;
         }
 
+        /** Makes it null for each class that ignores white space around its values. */
+        public void markPaddedNullWord() {
+            isPaddedNullWord = true;
+        }
+
         /** A string that is no value of the class stays as it is: the row is rejected if it is selected. */
         private Values parsed(String text, Class<?> type) {
+            if (isPaddedNullWord && !FieldType.keepsPadding(type)) {
+                return NONE;
+            }
             Optional<Object> parsed = reading.read(type, text);
             if (parsed.isEmpty()) {
                 return isNullIfInvalid || text.isBlank() ? NONE : this;

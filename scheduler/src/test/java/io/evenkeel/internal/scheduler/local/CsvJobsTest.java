@@ -1,8 +1,10 @@
 package io.evenkeel.internal.scheduler.local;
 
+import static io.evenkeel.file.Condition.column;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.dataset.CsvReader;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.error.EngineException;
@@ -52,6 +54,46 @@ class CsvJobsTest {
             sales.add(new Sale(i, "shop " + i % 4, price, LocalDate.ofEpochDay(i), note));
         }
         return sales;
+    }
+
+    record Reading(
+            @Nullable Long count,
+            @Nullable Double depth,
+            @Nullable LocalDate day,
+            @Nullable String note) {}
+
+    @Test
+    void paddedNullWordsAreNullExceptInStrings() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("padded.csv"),
+                "count,depth,day,note\n"
+                        + "   1, 2.5,2026-01-02,a\n -999,-999 , 9999-12-31, NA\n NA, NA,NA ,NA\n".repeat(50));
+        try (EngineSession session = EngineSession.builder().build()) {
+            CsvReader reader =
+                    session.csv(file.toString()).nullWord("NA").nullWord("-999").nullWord("9999-12-31");
+            Dataset<Reading> rows = reader.records(Reading.class);
+            assertThat(rows.collect())
+                    .hasSize(150)
+                    .containsOnly(
+                            new Reading(1L, 2.5, LocalDate.of(2026, 1, 2), "a"),
+                            new Reading(null, null, null, " NA"),
+                            new Reading(null, null, null, null));
+            assertThat(rows.filter(row -> row.depth() == null && row.day() == null)
+                            .count())
+                    .isEqualTo(100);
+            assertThat(reader.where(column("count").isNull())
+                            .records(Reading.class)
+                            .count())
+                    .isEqualTo(100);
+            assertThat(reader.where(column("depth").atMost(3))
+                            .records(Reading.class)
+                            .count())
+                    .isEqualTo(50);
+            assertThat(reader.where(column("note").isNull())
+                            .records(Reading.class)
+                            .count())
+                    .isEqualTo(50);
+        }
     }
 
     private static List<String> names(Path output) throws IOException {
