@@ -32,7 +32,8 @@ record KeyRange(
             Pattern.compile(";(?:[\\s;]++|--[^\\n'\"`$]*+(?=\\n|\\z)|/\\*[^*'\"`$]*+\\*/)*+\\z");
 
     /**
-     * Ranges of equal width between two values; the first and the last have no outer end, so that no row is left out.
+     * Ranges of equal width between two values; the first and the last have no outer end, so that no row is left out. Ranges
+     * are merged where a change of clocks could make them overlap.
      *
      * @param lower the least value that is expected
      * @param upper the greatest one
@@ -55,8 +56,8 @@ record KeyRange(
             long next = BigInteger.valueOf(lower)
                     .add(width.multiply(BigInteger.valueOf(i)).divide(BigInteger.valueOf(partitions)))
                     .longValueExact();
-            if (next != last) {
-                Serializable to = bound.apply(next);
+            Serializable to = bound.apply(next);
+            if (next != last && (from == null || !BoundOrder.mayReverse(from, to))) {
                 ranges.add(new KeyRange(column, from, to));
                 from = to;
                 last = next;
