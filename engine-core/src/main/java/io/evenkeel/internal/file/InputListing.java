@@ -217,9 +217,11 @@ public final class InputListing {
         return LOG_NAMES.contains(name);
     }
 
-    /** Hadoop's shell gives a file this suffix until it is copied completely. */
+    /** Hadoop's shell gives a file this suffix until it is copied completely. In a partition directory it is part of the value. */
     private static boolean isBeingCopied(FileStatus entry) {
-        return entry.path().name().endsWith("._COPYING_");
+        String name = entry.path().name();
+        return name.endsWith("._COPYING_")
+                && !(entry.isDirectory() && PathColumn.of(name).isPresent());
     }
 
     private static boolean isMark(String name) {

@@ -124,7 +124,7 @@ public sealed interface Values {
 
         @Override
         public int sides(Object other) {
-            if (value == null) {
+            if (value == null || (isPaddedNullWord && !FieldType.keepsPadding(other.getClass()))) {
                 return NULL;
             }
             return known == null ? side(value, other) : known.computeIfAbsent(other, same -> side(value, same));

@@ -96,6 +96,36 @@ class CsvJobsTest {
         }
     }
 
+    record Station(String name) {}
+
+    @Test
+    void paddedNullWordsAreNullInColumnsThatOnlyThePredicateReads() throws IOException {
+        Path file = Files.writeString(directory.resolve("depths.csv"), "name,depth\na, 1\nb, -999\nc, NA\nd, 7\n");
+        try (EngineSession session = EngineSession.builder().build()) {
+            CsvReader reader = session.csv(file.toString()).nullWord("NA").nullWord("-999");
+            assertThat(reader.where(column("depth").atMost(3))
+                            .records(Station.class)
+                            .collect())
+                    .containsExactly(new Station("a"));
+            assertThat(reader.where(column("depth").equalTo(" NA"))
+                            .records(Station.class)
+                            .collect())
+                    .containsExactly(new Station("c"));
+        }
+    }
+
+    record Upload(long id, String file) {}
+
+    @Test
+    void aPartitionValueMayEndLikeAnUnfinishedCopy() {
+        List<Upload> uploads = List.of(new Upload(1, "a.csv"), new Upload(2, "b.csv._COPYING_"));
+        String table = directory.resolve("uploads").toString();
+        try (EngineSession session = EngineSession.builder().build()) {
+            session.of(uploads).writeCsv(table).partitionBy("file").saveRecords(Upload.class);
+            assertThat(session.csv(table).records(Upload.class).collect()).containsExactlyInAnyOrderElementsOf(uploads);
+        }
+    }
+
     private static List<String> names(Path output) throws IOException {
         try (Stream<Path> files = Files.list(output)) {
             return files.map(file -> String.valueOf(file.getFileName()))
