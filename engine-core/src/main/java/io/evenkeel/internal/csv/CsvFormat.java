@@ -119,7 +119,9 @@ public final class CsvFormat<T> implements RowFormat<T> {
                         : TypeMapping.storedForm(values[i]);
                 if (value != null) {
                     String text = text(value, i);
-                    quoting.append(line, text, isFirstValue && !(value instanceof Number) && couldBeMisread(text, i));
+                    boolean needsQuotes = (!isData && MissingHeader.looksLikeValue(text))
+                            || (isFirstValue && !(value instanceof Number) && couldBeMisread(text, i));
+                    quoting.append(line, text, needsQuotes);
                     isFirstValue &= text.isBlank();
                 }
             }

@@ -64,12 +64,28 @@ final class MissingHeader {
         }
     }
 
+    /** Whether a column name could be taken for a value, unless it is quoted. */
+    static boolean looksLikeValue(String name) {
+        return Stream.concat(VALUES.stream(), Stream.of(NUMBER))
+                .anyMatch(kind -> kind.matcher(name.strip()).matches());
+    }
+
+    /** Whether a cell like a value has quotes that it does not need, and that no cell below it has. */
+    private static boolean isQuotedName(List<CsvHead.Row> rows, int column) {
+        String name = rows.get(0).fields().get(column);
+        return rows.get(0).quoted().contains(column)
+                && looksLikeValue(name)
+                && !name.contains(",")
+                && rows.stream().skip(1).noneMatch(row -> row.quoted().contains(column));
+    }
+
     private static boolean isRow(List<CsvHead.Row> rows) {
         if (rows.get(0).fields().get(0).isBlank()) {
             return false; // data frames have no name for the numbers of their rows
         }
         List<String> names = rows.get(0).fields();
-        if (IntStream.range(0, names.size()).anyMatch(i -> differsInKind(names.get(i), below(rows, i)))) {
+        if (IntStream.range(0, names.size())
+                .anyMatch(i -> differsInKind(names.get(i), below(rows, i)) || isQuotedName(rows, i))) {
             return false;
         }
         boolean hasTimeSlots = hasTimeSlots(names);

@@ -114,6 +114,22 @@ class CsvJobsTest {
         }
     }
 
+    @Test
+    void writtenColumnNamesThatLookLikeValuesAreReadAsNames() {
+        try (EngineSession session = EngineSession.builder().build()) {
+            for (List<String> column : List.of(
+                    List.of("1", "0", "7"),
+                    List.of("0.5", "0.2", "3"),
+                    List.of("2020", "2019", "2021"),
+                    List.of("2026-01-31", "2026-02-01", "2026-02-02"))) {
+                List<List<String>> rows = List.of(List.of("a", column.get(1)), List.of("b", column.get(2)));
+                String output = directory.resolve(column.get(0)).toString();
+                session.of(rows).coalesce(1).writeCsv(output).saveRows(List.of("key", column.get(0)));
+                assertThat(session.csv(output).rows().collect()).isEqualTo(rows);
+            }
+        }
+    }
+
     record Upload(long id, String file) {}
 
     @Test
