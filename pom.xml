@@ -81,8 +81,6 @@
     <!-- Test groups left out of the ordinary build; each has a profile that runs it. -->
     <test.excludedGroups>slow,faults,fuzz,shared-logs,labelled,screenshots,hdfs,kafka,databases,installed,spark-versions,cluster,spark-speed</test.excludedGroups>
     <test.groups/>
-    <!-- Test JVMs that run at the same time. The two largest modules use two. -->
-    <test.forks>1</test.forks>
     <test.argLine>-Xmx1g -XX:+UseParallelGC -XX:-OmitStackTraceInFastThrow</test.argLine>
   </properties>
 
@@ -458,7 +456,6 @@
         <version>3.6.1</version>
         <configuration>
           <jvm>${test.jvm}</jvm>
-          <forkCount>${test.forks}</forkCount>
           <argLine>${test.argLine}</argLine>
           <groups>${test.groups}</groups>
           <excludedGroups>${test.excludedGroups}</excludedGroups>

@@ -12,10 +12,6 @@
   <artifactId>evenkeel-engine-core</artifactId>
   <name>Evenkeel: engine core</name>
 
-  <properties>
-    <test.forks>2</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.roaringbitmap</groupId>

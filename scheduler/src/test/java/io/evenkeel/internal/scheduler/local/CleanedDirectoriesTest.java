@@ -7,8 +7,10 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.storage.StorageLevel;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +35,11 @@ class CleanedDirectoriesTest {
             all = below.filter(path -> !path.equals(root))
                     .sorted(Comparator.reverseOrder())
                     .toList();
+        } catch (UncheckedIOException e) {
+            if (e.getCause() instanceof NoSuchFileException) {
+                return clean(root); // a running task renamed a file during the walk
+            }
+            throw e;
         }
         int removed = 0;
         for (Path path : all) {

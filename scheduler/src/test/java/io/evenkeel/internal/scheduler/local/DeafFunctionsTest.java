@@ -103,7 +103,7 @@ class DeafFunctionsTest {
                     .hasMessageContaining("still ran")
                     .hasMessageContaining("(DeafFunctionsTest.java:")
                     .hasMessageContaining("evenkeel.task.cancelTimeout");
-            assertThat(started.count()).as("interrupts").isPositive();
+            Awaitility.await("an interrupt").until(() -> started.count() > 0);
             assertThat(session.range(0, 100).keyBy(n -> n % 10).groupByKey().count())
                     .as("a later job, in the slots of both")
                     .isEqualTo(10);
