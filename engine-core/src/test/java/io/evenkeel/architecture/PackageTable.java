@@ -39,13 +39,15 @@ final class PackageTable {
         "memory: config " + BASE,
         "storage: memory config stats " + BASE,
         "lambda: codec " + BASE,
-        "flat: sort codec " + BASE,
-        "column: lambda rule flat codec memory config " + BASE,
-        "storage.block: lambda column flat storage memory codec config stats " + BASE,
+        "vector: codec " + BASE,
+        "hash: sort vector codec " + BASE,
+        "spill: sort vector codec " + BASE,
+        "column: lambda rule spill hash vector codec memory config " + BASE,
+        "storage.block: lambda column spill hash vector storage memory codec config stats " + BASE,
         "broadcast: compression memory codec config " + BASE,
         // structures that grow with data
         "sort: compression storage memory codec config stats " + BASE,
-        "combine: lambda rule flat column sort storage memory codec config stats " + BASE,
+        "combine: lambda rule spill hash vector column sort storage memory codec config stats " + BASE,
         "aggregate: lambda codec combine column " + BASE,
         // between two stages
         "shuffle: sketch combine sort storage memory codec config stats " + BASE,
@@ -68,7 +70,7 @@ final class PackageTable {
         // what is to be done, and the part of it that an executor does
         "plan: lambda rule operator combine shuffle storage event codec config stats " + BASE,
         "plan.adapt: plan operator sketch combine shuffle storage event codec config stats " + BASE,
-        "task: lambda rule flat column broadcast plan.adapt plan operator sketch combine read shuffle.format shuffle sort storage.block"
+        "task: lambda rule spill hash vector column broadcast plan.adapt plan operator sketch combine read shuffle.format shuffle sort storage.block"
                 + " storage memory codec config event stats "
                 + BASE,
         "optimizer: rule lambda plan checkpoint file packing operator combine column storage " + BASE,
@@ -117,7 +119,7 @@ final class PackageTable {
         "packages: command",
         // programs
         "perf.**: perf.** column aggregate command examples.** parquet skew.** scheduler.task scheduler.dag dataset task"
-                + " plan.adapt plan jdbc csv json text file operator combine flat read shuffle.format shuffle sort sketch"
+                + " plan.adapt plan jdbc csv json text file operator combine spill hash vector read shuffle.format shuffle sort sketch"
                 + " broadcast storage.block storage memory codec config event stats "
                 + BASE,
         "examples.demo: skew.diagnosis aggregate command dataset event stats " + BASE,

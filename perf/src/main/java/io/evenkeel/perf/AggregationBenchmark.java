@@ -15,10 +15,10 @@ import io.evenkeel.internal.combine.ByteAggregationMap;
 import io.evenkeel.internal.combine.Combiners;
 import io.evenkeel.internal.combine.GroupTable;
 import io.evenkeel.internal.combine.LongCombiner;
-import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.sort.SortSettings;
+import io.evenkeel.internal.vector.Batch;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -93,10 +93,10 @@ public class AggregationBenchmark {
     @Benchmark
     @OperationsPerInvocation(ROWS)
     public int flat() {
-        FlatRows pairs = FlatRows.ofPairs(longs, longs);
+        Batch pairs = Batch.ofPairs(longs, longs);
         GroupTable table = new GroupTable(Combiners.untyped(Combiners.counting()), pairs.keys());
         pairs.column(1).fill(1);
-        pairs.size(FlatRows.MOST_ROWS);
+        pairs.size(Batch.MOST_ROWS);
         for (int from = 0; from < ROWS; from += pairs.size()) {
             System.arraycopy(rows, from, pairs.column(0).open(pairs.size()), 0, pairs.size());
             table.merge(pairs);

@@ -6,7 +6,7 @@ public final class EncodedTexts {
     private EncodedTexts() {}
 
     /** Whether a part is nothing but such texts, and others. */
-    public static boolean isOf(Shredding part) {
+    public static boolean isOf(RowType part) {
         return (Codec<?>) part.codec() instanceof StringCodec;
     }
 

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.column;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.flat.KeyTable;
+import io.evenkeel.internal.hash.GroupByHash;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ public final class ChosenPlaces {
     /** Puts the places of the rows that are left into an array; gives how many they are. */
     public int find(ColumnRows rows, int start, int count, int[] into) throws FailedRowException {
         if (work == null || chosen == null) {
-            KeyTable.ascend(rows.place(start), count, into);
+            GroupByHash.ascend(rows.place(start), count, into);
             return count;
         }
         work.run(rows, start, count, chosen);

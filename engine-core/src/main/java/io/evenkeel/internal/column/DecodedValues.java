@@ -2,12 +2,12 @@ package io.evenkeel.internal.column;
 
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.EncodedTexts;
-import io.evenkeel.internal.codec.Shredding;
-import io.evenkeel.internal.flat.DistinctValues;
-import io.evenkeel.internal.flat.FlatColumn;
-import io.evenkeel.internal.flat.ValuePool;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.RowSizes;
+import io.evenkeel.internal.vector.DistinctValues;
+import io.evenkeel.internal.vector.ValuePool;
+import io.evenkeel.internal.vector.Vector;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,7 @@ final class DecodedValues {
     /** What an object takes beside its content, with its place in the dictionary. */
     private static final int OBJECT_BYTES = 48;
 
-    private final Shredding part;
+    private final RowType part;
     private final ByteReader in = new ByteReader();
     private final RowSizes sizes = new RowSizes(new ObjectSizes());
 
@@ -37,7 +37,7 @@ final class DecodedValues {
     private @Nullable Dictionary dictionary;
     private long rows;
 
-    DecodedValues(Shredding part) {
+    DecodedValues(RowType part) {
         this.part = part;
         if (part.isImmutable()) {
             distinct = new DistinctValues();
@@ -59,7 +59,7 @@ final class DecodedValues {
     }
 
     /** The values of so many rows, in a column that is never written again. */
-    ValueColumn of(FlatColumn column, int count) {
+    ValueColumn of(Vector column, int count) {
         DistinctValues known = distinct;
         Dictionary decoded = dictionary;
         if (known == null || decoded == null) {

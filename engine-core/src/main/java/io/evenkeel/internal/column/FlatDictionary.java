@@ -1,22 +1,22 @@
 package io.evenkeel.internal.column;
 
 import io.evenkeel.internal.codec.ByteWriter;
-import io.evenkeel.internal.codec.Shredding;
-import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.vector.Batch;
 
 /** The values of a dictionary as flat rows, by their numbers: each is encoded once. Confined to the task's thread. */
 final class FlatDictionary {
     private final Dictionary dictionary;
-    private final FlatRows values;
+    private final Batch values;
     private final boolean takesNull;
     private final boolean isEncoded;
     private final ByteWriter scratch = new ByteWriter(64);
 
-    FlatDictionary(Dictionary dictionary, Shredding shredding) {
+    FlatDictionary(Dictionary dictionary, RowType rowType) {
         this.dictionary = dictionary;
-        this.values = new FlatRows(shredding);
+        this.values = new Batch(rowType);
         this.takesNull = values.codec().accepts(null);
-        this.isEncoded = shredding.withoutNull().kind() == Shredding.Kind.ENCODED;
+        this.isEncoded = rowType.withoutNull().kind() == RowType.Kind.ENCODED;
         if (!takesNull) {
             values.addBlank();
         }
@@ -27,8 +27,8 @@ final class FlatDictionary {
     }
 
     /** Gives the values that have the numbers at some places; false if the codec does not take all of the dictionary. */
-    boolean pick(int[] codes, int[] places, int count, FlatRows into) {
-        if (dictionary.size() == 1 && into.shredding().kind() == Shredding.Kind.NULLABLE) {
+    boolean pick(int[] codes, int[] places, int count, Batch into) {
+        if (dictionary.size() == 1 && into.rowType().kind() == RowType.Kind.NULLABLE) {
             into.blank();
             return true;
         }

@@ -2,13 +2,13 @@ package io.evenkeel.internal.column;
 
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.EncodedTexts;
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.column.RowForm.Column;
 import io.evenkeel.internal.column.RowForm.Made;
 import io.evenkeel.internal.column.RowForm.Perhaps;
 import io.evenkeel.internal.column.RowForm.Unread;
-import io.evenkeel.internal.flat.FlatColumn;
-import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Flattening {
     private final RecordLoops records;
     private final RowForm form;
-    private final FlatRows into;
+    private final Batch into;
 
     /** Those of the parts that form and codec both have. */
     private final List<Flattening> parts = new ArrayList<>();
@@ -28,18 +28,18 @@ final class Flattening {
     private final ByteWriter scratch = new ByteWriter(0);
     private @Nullable FlatDictionary dictionary;
 
-    Flattening(RecordLoops records, RowForm form, FlatRows into) {
+    Flattening(RecordLoops records, RowForm form, Batch into) {
         this.records = records;
         this.form = form;
         this.into = into;
-        Shredding shredding = into.shredding();
+        RowType rowType = into.rowType();
         if (form instanceof Perhaps perhaps) {
             parts.add(new Flattening(records, perhaps.form(), isNullable() ? into.part(0) : into));
         } else if (isNullable() && (form instanceof Made || isNumber())) {
             parts.add(new Flattening(records, form, into.part(0)));
         } else if (form instanceof Made made
-                && shredding.kind() == Shredding.Kind.PARTS
-                && shredding.type() == made.shape().type()) {
+                && rowType.kind() == RowType.Kind.PARTS
+                && rowType.type() == made.shape().type()) {
             for (int i = 0; i < made.parts().size(); i++) {
                 parts.add(new Flattening(records, made.parts().get(i), into.part(i)));
             }
@@ -47,7 +47,7 @@ final class Flattening {
     }
 
     private boolean isNullable() {
-        return into.shredding().kind() == Shredding.Kind.NULLABLE;
+        return into.rowType().kind() == RowType.Kind.NULLABLE;
     }
 
     private boolean isNumber() {
@@ -57,7 +57,7 @@ final class Flattening {
     /** Takes the rows at some places, one at least; false if the codec does not take all, or they are too large together. */
     boolean take(Object[] columns, int[] places, int count) {
         into.size(count);
-        boolean isPrimitive = into.shredding().codec() == null;
+        boolean isPrimitive = into.rowType().codec() == null;
         if (form instanceof Perhaps perhaps) {
             return takePresent((boolean[]) columns[perhaps.number()], columns, places, count);
         } else if (!parts.isEmpty()) {
@@ -67,7 +67,7 @@ final class Flattening {
             return isPrimitive || isNullable() || encode(columns, places, 1);
         } else if (form instanceof Column column) {
             Object values = columns[column.number()];
-            if (isNumber() && (isPrimitive || into.shredding().type() == column.type())) {
+            if (isNumber() && (isPrimitive || into.rowType().type() == column.type())) {
                 PickedRows.words(values, places, count, into.column(0).open(count));
                 return true;
             } else if (values instanceof ValueColumn objects
@@ -104,7 +104,7 @@ final class Flattening {
         } else if (found == 0 || !isNullable() || !takeParts(columns, present, found)) {
             return encode(columns, places, count);
         }
-        FlatRows taken = new FlatRows(into.shredding().withoutNull());
+        Batch taken = new Batch(into.rowType().withoutNull());
         into.size(found);
         taken.append(into.part(0));
         into.pickPresent(taken, among, count);
@@ -117,16 +117,16 @@ final class Flattening {
             return false;
         }
         if (dictionary == null || !dictionary.isOf(values.dictionary())) {
-            dictionary = new FlatDictionary(values.dictionary(), into.shredding());
+            dictionary = new FlatDictionary(values.dictionary(), into.rowType());
         }
         return dictionary.pick(codes, places, count, into);
     }
 
     private boolean takePacked(@Nullable PackedTexts texts, int[] places, int count) {
-        if (texts == null || !EncodedTexts.isOf(into.shredding().withoutNull())) {
+        if (texts == null || !EncodedTexts.isOf(into.rowType().withoutNull())) {
             return false;
         }
-        FlatColumn column = into.column(into.columns() - 1);
+        Vector column = into.column(into.columns() - 1);
         long[] numbers = column.open(count);
         if (!texts.encode(places, count, column.renewPool(), numbers)) {
             return false;
@@ -147,7 +147,7 @@ final class Flattening {
         into.size(0);
         for (int row = 0; row < count; row++) {
             Object value = maker.make(columns, places[row]);
-            if (bytes > FlatRows.MOST_BYTES || !into.codec().accepts(value)) {
+            if (bytes > Batch.MOST_BYTES || !into.codec().accepts(value)) {
                 return false;
             }
             into.add(value, scratch);

@@ -1,6 +1,6 @@
 package io.evenkeel.internal.column;
 
-import io.evenkeel.internal.flat.KeyTable;
+import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.RowSizes;
 import java.util.BitSet;
@@ -21,7 +21,7 @@ final class KeptColumns {
     /** A batch with the columns that rows without steps are made of. */
     ColumnBatch copy(ColumnRows rows) {
         int[] places = new int[rows.size()];
-        KeyTable.ascend(rows.place(0), places.length, places);
+        GroupByHash.ascend(rows.place(0), places.length, places);
         Object[] columns = new Object[rows.columns().length];
         BitSet used = rows.records().form().columns();
         long bytes = -sizes.bytes();

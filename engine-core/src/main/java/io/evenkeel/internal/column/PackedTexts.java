@@ -2,8 +2,8 @@ package io.evenkeel.internal.column;
 
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.EncodedTexts;
-import io.evenkeel.internal.flat.FlatRows;
-import io.evenkeel.internal.flat.ValuePool;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.ValuePool;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +97,7 @@ final class PackedTexts {
             int end = ends[places[i]];
             int start = start(places[i]);
             length += Math.max(0, end - start);
-            if (wide != null || length > FlatRows.MOST_BYTES) {
+            if (wide != null || length > Batch.MOST_BYTES) {
                 return false;
             }
             numbers[i] = end < 0 ? 0 : pool.addText(narrow, start, end - start);

@@ -1,6 +1,6 @@
 package io.evenkeel.internal.column;
 
-import io.evenkeel.internal.flat.WordKind;
+import io.evenkeel.internal.vector.PrimitiveKind;
 import java.lang.reflect.Array;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -23,7 +23,7 @@ final class PickedRows {
         } else if (column instanceof double[] numbers) {
             return doubles(numbers, places, count, new double[count]);
         }
-        WordKind kind = WordKind.of(column.getClass().getComponentType());
+        PrimitiveKind kind = PrimitiveKind.of(column.getClass().getComponentType());
         Object picked = Array.newInstance(column.getClass().getComponentType(), count);
         for (int i = 0; i < count; i++) {
             kind.put(kind.word(column, places[i]), picked, i);
@@ -40,7 +40,7 @@ final class PickedRows {
         } else if (column instanceof double[] numbers) {
             bits(numbers, places, count, into);
         } else {
-            WordKind kind = WordKind.of(column.getClass().getComponentType());
+            PrimitiveKind kind = PrimitiveKind.of(column.getClass().getComponentType());
             for (int i = 0; i < count; i++) {
                 into[i] = kind.word(column, places[i]);
             }
@@ -58,7 +58,7 @@ final class PickedRows {
                 into[i] = numbers[places[i]];
             }
         } else {
-            WordKind kind = WordKind.of(column.getClass().getComponentType());
+            PrimitiveKind kind = PrimitiveKind.of(column.getClass().getComponentType());
             for (int i = 0; i < count; i++) {
                 into[i] = (double) kind.word(column, places[i]);
             }

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.column;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.vector.Batch;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ public final class RowPart {
     private final SerializableFunction<Object, Object> function;
     private final @Nullable ComputedColumns computed;
     private @Nullable Flattening flattening;
-    private @Nullable FlatRows target;
+    private @Nullable Batch target;
 
     private RowPart(
             RecordLoops records,
@@ -52,7 +52,7 @@ public final class RowPart {
     }
 
     /** Makes flat rows of those at some places, one at least; false if they have to be made one by one. */
-    public boolean flatten(ColumnRows rows, int[] places, int count, FlatRows into) {
+    public boolean flatten(ColumnRows rows, int[] places, int count, Batch into) {
         if (flattening == null || into != target) {
             flattening = new Flattening(records, form, into);
             target = into;

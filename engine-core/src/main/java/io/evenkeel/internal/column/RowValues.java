@@ -1,9 +1,9 @@
 package io.evenkeel.internal.column;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.flat.FlatRows;
-import io.evenkeel.internal.flat.KeyTable;
+import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.lambda.Primitives;
+import io.evenkeel.internal.vector.Batch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -91,7 +91,7 @@ public final class RowValues {
 
     /** All rows from a place on are there. */
     void takeAll(int from, int count) {
-        KeyTable.ascend(from, count, places);
+        GroupByHash.ascend(from, count, places);
         size = count;
     }
 
@@ -179,9 +179,9 @@ public final class RowValues {
     }
 
     /** Makes flat rows of the keys; false unless all are numbers such as these have. */
-    public boolean flattenKeys(FlatRows into) {
+    public boolean flattenKeys(Batch into) {
         Class<?> type = numberKeys();
-        if (type == null || into.shredding().type() != Primitives.unbox(type)) {
+        if (type == null || into.rowType().type() != Primitives.unbox(type)) {
             return false;
         }
         System.arraycopy(keyNumbers, 0, into.column(0).open(size), 0, size);

@@ -1,14 +1,14 @@
 package io.evenkeel.internal.column;
 
 import io.evenkeel.internal.codec.RecordShape;
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.column.RowForm.Column;
 import io.evenkeel.internal.column.RowForm.Elements;
 import io.evenkeel.internal.column.RowForm.Made;
 import io.evenkeel.internal.column.RowForm.Perhaps;
-import io.evenkeel.internal.flat.FlatColumn;
-import io.evenkeel.internal.flat.FlatRows;
-import io.evenkeel.internal.flat.WordKind;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.PrimitiveKind;
+import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.record.Pair;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ final class TypedColumns {
     private static final long MOST_DECODED_BYTES =
             Math.min(1 << 25, Runtime.getRuntime().maxMemory() / 32);
 
-    private final Shredding shredding;
+    private final RowType rowType;
     private final Source[] sources;
 
     private @Nullable RecordLoops loops;
@@ -41,7 +41,7 @@ final class TypedColumns {
     private static final class Source {
         /** What is in it; null where no typed column is made of it. */
         @Nullable
-        Shredding part;
+        RowType part;
 
         /** Whether it tells of a part, which was always there so far. */
         boolean isWatched;
@@ -56,9 +56,9 @@ final class TypedColumns {
         Object blank;
     }
 
-    TypedColumns(Shredding shredding) {
-        this.shredding = shredding;
-        this.sources = new Source[shredding.columns()];
+    TypedColumns(RowType rowType) {
+        this.rowType = rowType;
+        this.sources = new Source[rowType.columns()];
         Arrays.setAll(sources, column -> new Source());
     }
 
@@ -67,7 +67,7 @@ final class TypedColumns {
      *
      * @param reader what it does not look at is blank, of rows that are records; null for nothing
      */
-    ColumnBatch of(FlatRows rows, @Nullable ColumnSink reader) {
+    ColumnBatch of(Batch rows, @Nullable ColumnSink reader) {
         RecordLoops before = loops;
         RecordLoops known = loops(rows);
         if (known != before || reader != lastReader) {
@@ -77,13 +77,10 @@ final class TypedColumns {
         }
         Object[] columns = new Object[sources.length];
         for (int i = 0; i < columns.length; i++) {
-            Shredding part = sources[i].part;
+            RowType part = sources[i].part;
             if (part != null) {
                 columns[i] = column(
-                        sources[i],
-                        part,
-                        looked == null || looked.get(i) ? rows.column(i) : new FlatColumn(),
-                        rows.size());
+                        sources[i], part, looked == null || looked.get(i) ? rows.column(i) : new Vector(), rows.size());
             }
         }
         return new ColumnBatch(known, columns, rows.size(), 0, components);
@@ -98,9 +95,9 @@ final class TypedColumns {
         return whole;
     }
 
-    private RecordLoops loops(FlatRows rows) {
+    private RecordLoops loops(Batch rows) {
         if (loops == null) {
-            form(shredding, 0);
+            form(rowType, 0);
         }
         for (int i = 0; i < sources.length; i++) {
             if (sources[i].isWatched) {
@@ -112,7 +109,7 @@ final class TypedColumns {
             }
         }
         if (loops == null) {
-            RowForm form = form(shredding, 0);
+            RowForm form = form(rowType, 0);
             loops = RecordLoops.of(form instanceof Made made ? made.shape().type() : Pair.class)
                     .orElseThrow()
                     .on(form);
@@ -121,39 +118,39 @@ final class TypedColumns {
     }
 
     /** The form of a part whose columns begin there; tells the sources what is made of them. */
-    private RowForm form(Shredding part, int first) {
+    private RowForm form(RowType part, int first) {
         Source source = sources[first];
         if (part.parts().isEmpty()) {
             source.part = part;
             return new Column(first, part.type());
-        } else if (part.kind() == Shredding.Kind.NULLABLE) {
+        } else if (part.kind() == RowType.Kind.NULLABLE) {
             RowForm value = form(part.withoutNull(), first + 1);
-            source.isWatched = !source.hadGaps && part.withoutNull().kind() != Shredding.Kind.ENCODED;
+            source.isWatched = !source.hadGaps && part.withoutNull().kind() != RowType.Kind.ENCODED;
             source.part = source.hadGaps ? part : null;
             return source.hadGaps ? new Perhaps(first, value) : value;
         }
         List<RowForm> forms = new ArrayList<>();
         int next = first;
-        for (Shredding inner : part.parts()) {
+        for (RowType inner : part.parts()) {
             forms.add(form(inner, next));
             next += inner.columns();
         }
         return part.type().isArray() ? new Elements(part.type(), forms) : new Made(RecordShape.of(part.type()), forms);
     }
 
-    private Object column(Source source, Shredding part, FlatColumn column, int rows) {
-        boolean isEncoded = part.kind() == Shredding.Kind.ENCODED;
-        Class<?> type = part.kind() == Shredding.Kind.NULLABLE ? boolean.class : part.type();
+    private Object column(Source source, RowType part, Vector column, int rows) {
+        boolean isEncoded = part.kind() == RowType.Kind.ENCODED;
+        Class<?> type = part.kind() == RowType.Kind.NULLABLE ? boolean.class : part.type();
         if (!column.isConstant() || column.get(0) != 0) {
             return isEncoded ? values(source, part, column, rows) : numbers(type, column.words(rows), rows);
         } else if (source.blank == null) {
-            source.blank = PickedRows.blank(type, FlatRows.MOST_ROWS);
+            source.blank = PickedRows.blank(type, Batch.MOST_ROWS);
         }
         return source.blank;
     }
 
     /** The column that holds most gives up where all hold too much. */
-    private ValueColumn values(Source source, Shredding part, FlatColumn column, int rows) {
+    private ValueColumn values(Source source, RowType part, Vector column, int rows) {
         DecodedValues decoded = source.decoded == null ? new DecodedValues(part) : source.decoded;
         source.decoded = decoded;
         ValueColumn values = decoded.of(column, rows);
@@ -179,7 +176,7 @@ final class TypedColumns {
         } else if (type == double.class) {
             return doubles(words, rows);
         }
-        WordKind kind = WordKind.of(type);
+        PrimitiveKind kind = PrimitiveKind.of(type);
         Object numbers = Array.newInstance(type, rows);
         for (int row = 0; row < rows; row++) {
             kind.put(words[row], numbers, row);

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.combine;
 
 import io.evenkeel.internal.column.RowValues;
-import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.vector.Batch;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -44,12 +44,12 @@ abstract class CombinedColumn<V, C> {
     }
 
     /** Puts groups, from one on, into the rows of that codec; false if one has something else than numbers. */
-    boolean store(int first, FlatRows into) {
+    boolean store(int first, Batch into) {
         return false;
     }
 
     /** Merges rows of that codec, one for each group that is named, as by {@link #addAll}. */
-    void mergeAll(int[] groups, FlatRows rows) {
+    void mergeAll(int[] groups, Batch rows) {
         throw new IllegalStateException("groups are no numbers");
     }
 

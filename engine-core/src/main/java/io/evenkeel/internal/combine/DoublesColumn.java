@@ -1,7 +1,7 @@
 package io.evenkeel.internal.combine;
 
 import io.evenkeel.internal.codec.TupleCodec;
-import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.vector.Batch;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Objects;
@@ -36,7 +36,7 @@ abstract class DoublesColumn<V> extends CombinedColumn<V, double[]> {
     }
 
     @Override
-    final boolean store(int first, FlatRows into) {
+    final boolean store(int first, Batch into) {
         for (int i = 0; i < width; i++) {
             store(first * width + i, into.size(), into.column(i).open(into.size()));
         }
@@ -50,7 +50,7 @@ abstract class DoublesColumn<V> extends CombinedColumn<V, double[]> {
     }
 
     @Override
-    void mergeAll(int[] groups, FlatRows rows) {
+    void mergeAll(int[] groups, Batch rows) {
         double[] more = new double[width];
         for (int row = 0; row < rows.size(); row++) {
             for (int i = 0; i < more.length; i++) {

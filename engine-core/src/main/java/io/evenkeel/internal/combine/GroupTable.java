@@ -2,10 +2,10 @@ package io.evenkeel.internal.combine;
 
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.column.RowValues;
-import io.evenkeel.internal.flat.FlatRows;
-import io.evenkeel.internal.flat.KeyTable;
+import io.evenkeel.internal.hash.GroupByHash;
+import io.evenkeel.internal.vector.Batch;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -19,14 +19,14 @@ public final class GroupTable {
     public static final long MOST_BYTES = 1L << 30;
 
     private final CombinedColumn<Object, Object> combined;
-    private KeyTable table;
+    private GroupByHash table;
     private int[] groups = {};
     private int capacity;
 
     /** One for keys such as these. */
-    public GroupTable(Combiner<Object, Object> combiner, FlatRows keys) {
+    public GroupTable(Combiner<Object, Object> combiner, Batch keys) {
         this.combined = combiner.column();
-        this.table = new KeyTable(keys);
+        this.table = new GroupByHash(keys);
     }
 
     /** The codec of what a combiner keeps of a group, if that is so many numbers. */
@@ -53,7 +53,7 @@ public final class GroupTable {
         return groups;
     }
 
-    private int[] find(FlatRows keys) {
+    private int[] find(Batch keys) {
         table.add(keys, groups(keys.size()));
         if (capacity < table.size()) {
             capacity = table.capacity(0);
@@ -63,17 +63,17 @@ public final class GroupTable {
     }
 
     /** Combines what was taken from the values of rows with these keys. Throws what the combiner throws. */
-    public void add(FlatRows keys, RowValues values) throws Exception {
+    public void add(Batch keys, RowValues values) throws Exception {
         combined.addAll(find(keys), values, 0);
     }
 
     /** Merges pairs of a key and what was combined for it. */
-    public void merge(FlatRows pairs) {
+    public void merge(Batch pairs) {
         combined.mergeAll(find(pairs.keys()), pairs.values());
     }
 
     /** The same where that is an object for each key. Throws what the combiner throws. */
-    public void merge(FlatRows keys, List<Object> more) throws Exception {
+    public void merge(Batch keys, List<Object> more) throws Exception {
         int[] found = find(keys);
         for (int row = 0; row < keys.size(); row++) {
             if (found[row] < 0) {
@@ -85,14 +85,14 @@ public final class GroupTable {
     }
 
     /** Gives some groups, from one on, as pairs; false if only their keys are there, since some are no numbers. */
-    public boolean store(int first, FlatRows pairs) {
+    public boolean store(int first, Batch pairs) {
         pairs.size(keys(first, pairs.keys()));
         return combined.store(first, pairs.values());
     }
 
-    private int keys(int first, FlatRows into) {
+    private int keys(int first, Batch into) {
         int count = Math.min(table.rowsAtATime(), size() - first);
-        KeyTable.ascend(first, count, groups(count));
+        GroupByHash.ascend(first, count, groups(count));
         table.keys(groups, count, into);
         return count;
     }
@@ -107,10 +107,10 @@ public final class GroupTable {
      *
      * @return false if that takes some of them for equal; nothing has changed then
      */
-    public boolean widen(Shredding before, Shredding wider) {
-        FlatRows keys = new FlatRows(before);
-        FlatRows written = new FlatRows(wider);
-        KeyTable widened = new KeyTable(written);
+    public boolean widen(RowType before, RowType wider) {
+        Batch keys = new Batch(before);
+        Batch written = new Batch(wider);
+        GroupByHash widened = new GroupByHash(written);
         for (int first = 0; first < size(); first += keys.size()) {
             keys(first, keys);
             written.recode(keys);

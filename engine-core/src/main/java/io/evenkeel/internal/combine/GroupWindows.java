@@ -1,8 +1,8 @@
 package io.evenkeel.internal.combine;
 
 import io.evenkeel.internal.column.FlatObjects;
-import io.evenkeel.internal.flat.FlatRows;
-import io.evenkeel.internal.flat.RowsByKey;
+import io.evenkeel.internal.hash.RowsByKey;
+import io.evenkeel.internal.vector.Batch;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.function.IntFunction;
@@ -17,7 +17,7 @@ final class GroupWindows {
     private final RowsByKey held;
     private final int[] order;
     private final FlatObjects objects;
-    private final FlatRows picked;
+    private final Batch picked;
     private final int[] places;
     private Window window = new Window(0, 0, place -> null);
 
@@ -28,7 +28,7 @@ final class GroupWindows {
         this.held = held;
         this.order = order;
         this.objects = objects;
-        this.picked = new FlatRows(held.values().shredding());
+        this.picked = new Batch(held.values().rowType());
         this.places = new int[held.values().rowsAtATime()];
     }
 

@@ -4,11 +4,11 @@ import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.column.FlatObjects;
-import io.evenkeel.internal.flat.FlatRows;
-import io.evenkeel.internal.flat.KeyTable;
-import io.evenkeel.internal.flat.RowsByKey;
+import io.evenkeel.internal.hash.GroupByHash;
+import io.evenkeel.internal.hash.RowsByKey;
 import io.evenkeel.internal.sort.RecordCursor;
 import io.evenkeel.internal.sort.RecordList;
+import io.evenkeel.internal.vector.Batch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Iterator;
@@ -27,7 +27,7 @@ public final class HeldGroups implements KeyGroups<Object> {
     private final ByteWriter key = new ByteWriter(0);
 
     /** The groups that were looked for last: their keys, and where their rows begin and end. */
-    private final FlatRows keys;
+    private final Batch keys;
 
     private final int[] groups = new int[MOST_FETCHED];
     private final int[] starts = new int[MOST_FETCHED];
@@ -43,13 +43,13 @@ public final class HeldGroups implements KeyGroups<Object> {
     private HeldGroups(RowsByKey held, Closeable memory) {
         this.held = held;
         this.memory = memory;
-        this.keys = new FlatRows(held.shredding()).keys();
+        this.keys = new Batch(held.rowType()).keys();
         this.hashes = new long[held.keys().size()];
         for (int first = 0; first < hashes.length; first += MOST_FETCHED) {
             hashKeys(first, Math.min(MOST_FETCHED, hashes.length - first));
         }
         this.order = HashOrder.of(hashes, hashes.length);
-        this.windows = FlatObjects.of(held.values().shredding(), held.values().size())
+        this.windows = FlatObjects.of(held.values().rowType(), held.values().size())
                 .map(objects -> new GroupWindows(held, order, objects))
                 .orElse(null);
     }
@@ -70,7 +70,7 @@ public final class HeldGroups implements KeyGroups<Object> {
     }
 
     private void hashKeys(int first, int count) {
-        KeyTable.ascend(first, count, groups);
+        GroupByHash.ascend(first, count, groups);
         held.keys().keys(groups, count, keys);
         for (int row = 0; row < count; row++) {
             key.reset();
@@ -141,7 +141,7 @@ public final class HeldGroups implements KeyGroups<Object> {
         memory.close();
     }
 
-    private record Values(FlatRows rows, int start, int end) implements RecordList {
+    private record Values(Batch rows, int start, int end) implements RecordList {
         @Override
         public long count() {
             return (long) end - start;

@@ -2,7 +2,7 @@ package io.evenkeel.internal.combine;
 
 import io.evenkeel.internal.codec.EncodedLongs;
 import io.evenkeel.internal.column.RowValues;
-import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.vector.Batch;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Optional;
@@ -128,13 +128,13 @@ final class LongColumn<V> extends CombinedColumn<V, Long> {
     }
 
     @Override
-    boolean store(int first, FlatRows into) {
+    boolean store(int first, Batch into) {
         System.arraycopy(combined, first, into.column(0).open(into.size()), 0, into.size());
         return nulls.isEmpty();
     }
 
     @Override
-    void mergeAll(int[] groups, FlatRows rows) {
+    void mergeAll(int[] groups, Batch rows) {
         addLongs(groups, rows.size(), rows.column(0).words(rows.size()));
     }
 }

@@ -1,12 +1,12 @@
 package io.evenkeel.internal.combine;
 
-import io.evenkeel.internal.codec.Shredding;
-import io.evenkeel.internal.flat.FlatInput;
-import io.evenkeel.internal.flat.FlatRows;
-import io.evenkeel.internal.flat.PartitionedSpill;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.memory.MemoryConsumer;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.spill.PartitionedSpill;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * that memory does not hold are spilled by partition, and each of these is merged by itself; nothing is sorted. It can be asked
  * to spill at any time, also while it is read. Keys are equal if their bytes are. Confined to the task's thread.
  */
-public final class MergedGroups implements FlatInput, MemoryConsumer {
+public final class MergedGroups implements BatchSource, MemoryConsumer {
     /** So few groups are never spilled, unless their keys are long: partitions must get smaller. */
     private static final int FEWEST_SPILLED = 16;
 
@@ -29,7 +29,7 @@ public final class MergedGroups implements FlatInput, MemoryConsumer {
     private final SpillContext context;
     private final Combiner<Object, Object> combiner;
     private final MemoryLease held;
-    private final FlatRows given;
+    private final Batch given;
     private final Runnable checkCancelled;
     private GroupTable table;
 
@@ -43,12 +43,12 @@ public final class MergedGroups implements FlatInput, MemoryConsumer {
     private final Deque<PartitionedSpill> due = new ArrayDeque<>();
 
     public MergedGroups(
-            SpillContext context, Combiner<Object, Object> combiner, Shredding pairs, Runnable checkCancelled) {
+            SpillContext context, Combiner<Object, Object> combiner, RowType pairs, Runnable checkCancelled) {
         this.context = context;
         this.combiner = combiner;
         this.checkCancelled = checkCancelled;
         this.held = context.memory().lease(this);
-        this.given = new FlatRows(pairs);
+        this.given = new Batch(pairs);
         this.table = new GroupTable(combiner, given.keys());
     }
 
@@ -58,8 +58,8 @@ public final class MergedGroups implements FlatInput, MemoryConsumer {
     }
 
     /** Takes all that an input has; before any group is asked for. */
-    public void merge(FlatInput input) throws IOException {
-        for (FlatRows pairs = input.next(); pairs != null; pairs = input.next()) {
+    public void merge(BatchSource input) throws IOException {
+        for (Batch pairs = input.next(); pairs != null; pairs = input.next()) {
             checkCancelled.run();
             reserve(pairs.size());
             table.merge(pairs);
@@ -90,9 +90,9 @@ public final class MergedGroups implements FlatInput, MemoryConsumer {
 
     private PartitionedSpill spillTable() throws IOException {
         PartitionedSpill spill =
-                overflow == null ? new PartitionedSpill(context, given.shredding(), due.size()) : overflow;
+                overflow == null ? new PartitionedSpill(context, given.rowType(), due.size()) : overflow;
         overflow = spill;
-        for (FlatRows pairs = new FlatRows(given.shredding()); next < table.size(); next += pairs.size()) {
+        for (Batch pairs = new Batch(given.rowType()); next < table.size(); next += pairs.size()) {
             table.store(next, pairs);
             spill.add(pairs);
         }
@@ -108,7 +108,7 @@ public final class MergedGroups implements FlatInput, MemoryConsumer {
     }
 
     @Override
-    public @Nullable FlatRows next() throws IOException {
+    public @Nullable Batch next() throws IOException {
         while (overflow != null || next == table.size()) {
             if (overflow != null) {
                 due.push(spillTable());

@@ -2,7 +2,7 @@ package io.evenkeel.internal.combine;
 
 import io.evenkeel.function.SerializableToDoubleFunction;
 import io.evenkeel.internal.column.RowValues;
-import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.vector.Batch;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +83,7 @@ final class MomentsColumn<V> extends DoublesColumn<V> {
     }
 
     @Override
-    void mergeAll(int[] groups, FlatRows rows) {
+    void mergeAll(int[] groups, Batch rows) {
         if (moments != Moments.SUM) {
             super.mergeAll(groups, rows);
             return;

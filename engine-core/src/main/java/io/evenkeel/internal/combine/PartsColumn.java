@@ -3,7 +3,7 @@ package io.evenkeel.internal.combine;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.TupleCodec;
 import io.evenkeel.internal.column.RowValues;
-import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.vector.Batch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -99,7 +99,7 @@ final class PartsColumn<V> extends CombinedColumn<V, Object[]> {
     }
 
     @Override
-    boolean store(int first, FlatRows into) {
+    boolean store(int first, Batch into) {
         boolean areNumbers = true;
         for (int i = 0; i < parts.length; i++) {
             areNumbers &= parts[i].column().store(first, into.part(i));
@@ -108,7 +108,7 @@ final class PartsColumn<V> extends CombinedColumn<V, Object[]> {
     }
 
     @Override
-    void mergeAll(int[] groups, FlatRows rows) {
+    void mergeAll(int[] groups, Batch rows) {
         for (int i = 0; i < parts.length; i++) {
             parts[i].column().mergeAll(groups, rows.part(i));
         }

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.combine;
 
 import io.evenkeel.internal.column.RowValues;
-import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.vector.Batch;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +37,7 @@ public final class SeparateRows<V, C> {
     }
 
     /** Gives what the rows are combined to; false if some are no numbers. */
-    public boolean store(FlatRows into) {
+    public boolean store(Batch into) {
         return combined.store(0, into);
     }
 

@@ -3,18 +3,18 @@ package io.evenkeel.internal.task;
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.column.FlatRecords;
+import io.evenkeel.internal.column.BatchReader;
 import io.evenkeel.internal.combine.Combiner;
 import io.evenkeel.internal.combine.GroupTable;
 import io.evenkeel.internal.combine.MergedGroups;
 import io.evenkeel.internal.combine.SpillingObjectAggregator;
-import io.evenkeel.internal.flat.FlatInput;
 import io.evenkeel.internal.plan.MergeOperator.KeyedSide;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
 import java.util.List;
@@ -30,11 +30,11 @@ final class Aggregation {
 
     /** Reads the whole share of the reducer and combines it. */
     static Records<Object> of(ReduceInputs inputs, Combiner<Object, Object> combiner) throws Exception {
-        Optional<Shredding> key = inputs.flatKeys();
+        Optional<RowType> key = inputs.flatKeys();
         Optional<Codec<Object>> numbers =
                 GroupTable.codecOf(combiner, inputs.codecs()).filter(inputs::hasOnlyValuesOf);
         if (key.isPresent() && numbers.isPresent()) {
-            return inColumns(inputs, combiner, Shredding.pair(key.get(), Shredding.of(numbers.get())));
+            return inColumns(inputs, combiner, RowType.pair(key.get(), RowType.of(numbers.get())));
         } else if (key.isPresent() && inputs.count() == 1) {
             return HashPartitions.open(
                     inputs, List.of(inputs.flatPairs(key.get(), 0)), new ObjectMerging(inputs, combiner));
@@ -46,16 +46,16 @@ final class Aggregation {
         });
     }
 
-    private static Records<Object> inColumns(ReduceInputs inputs, Combiner<Object, Object> combiner, Shredding pairs)
+    private static Records<Object> inColumns(ReduceInputs inputs, Combiner<Object, Object> combiner, RowType pairs)
             throws IOException {
         MergedGroups groups = new MergedGroups(inputs.spills(), combiner, pairs, inputs.context()::checkCancelled);
         try {
             for (int input = 0; input < inputs.count(); input++) {
-                try (FlatInput combined = inputs.openFlat(input, pairs)) {
+                try (BatchSource combined = inputs.openFlat(input, pairs)) {
                     groups.merge(combined);
                 }
             }
-            return new FlatRecords(groups);
+            return new BatchReader(groups);
         } catch (Throwable e) {
             Closing.after(e, groups);
             throw e;

@@ -8,10 +8,10 @@ import io.evenkeel.internal.column.ColumnSink;
 import io.evenkeel.internal.column.ComponentReads;
 import io.evenkeel.internal.column.RowPart;
 import io.evenkeel.internal.column.SomeComponents;
-import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.shuffle.ShuffleRecords;
+import io.evenkeel.internal.vector.Batch;
 import java.io.IOException;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ final class ColumnOutput implements RowOutput, ColumnSink {
     @SuppressWarnings("ArrayRecordComponent") // filled again and again
     private record Way(ChosenPlaces conditions, RowPart key, RowPart value, int[] places) {}
 
-    private record Pairs(FlatRows both, FlatRows keys, FlatRows values) {}
+    private record Pairs(Batch both, Batch keys, Batch values) {}
 
     ColumnOutput(
             SerializableFunction<Object, Object> key,
@@ -63,7 +63,7 @@ final class ColumnOutput implements RowOutput, ColumnSink {
         if (hasGathered) {
             finish();
         }
-        if (way != null && valueOf instanceof SomeComponents some && ++behindColumns <= FlatRows.MOST_ROWS) {
+        if (way != null && valueOf instanceof SomeComponents some && ++behindColumns <= Batch.MOST_ROWS) {
             // one whole record would make the reducer hold all columns for all rows
             Object key = keyOf.apply(row);
             single.write(key, some.emptied(row));
@@ -88,8 +88,8 @@ final class ColumnOutput implements RowOutput, ColumnSink {
             last = rows;
             way = RowPart.of(rows, keyOf)
                     .flatMap(key -> RowPart.of(rows, valueOf)
-                            .flatMap(value -> ChosenPlaces.of(rows, FlatRows.MOST_ROWS)
-                                    .map(conditions -> new Way(conditions, key, value, new int[FlatRows.MOST_ROWS]))))
+                            .flatMap(value -> ChosenPlaces.of(rows, Batch.MOST_ROWS)
+                                    .map(conditions -> new Way(conditions, key, value, new int[Batch.MOST_ROWS]))))
                     .orElse(null);
         }
         Way known = way;
@@ -97,9 +97,8 @@ final class ColumnOutput implements RowOutput, ColumnSink {
             finish();
             return single.acceptAll(rows);
         }
-        for (int at = 0; at < rows.size(); at += FlatRows.MOST_ROWS) {
-            int count =
-                    known.conditions().find(rows, at, Math.min(FlatRows.MOST_ROWS, rows.size() - at), known.places());
+        for (int at = 0; at < rows.size(); at += Batch.MOST_ROWS) {
+            int count = known.conditions().find(rows, at, Math.min(Batch.MOST_ROWS, rows.size() - at), known.places());
             if (count > 0 && !writeAll(rows, known, count)) {
                 writeEach(rows, known, count);
             }
@@ -121,7 +120,7 @@ final class ColumnOutput implements RowOutput, ColumnSink {
         if (into == null
                 || !isWrittenBy(into.keys(), encoder.keyCodec())
                 || !isWrittenBy(into.values(), encoder.valueCodec())) {
-            FlatRows both = FlatRows.ofPairs(encoder.keyCodec(), encoder.valueCodec());
+            Batch both = Batch.ofPairs(encoder.keyCodec(), encoder.valueCodec());
             into = new Pairs(both, both.keys(), both.values());
             pairs = into;
         }
@@ -135,7 +134,7 @@ final class ColumnOutput implements RowOutput, ColumnSink {
         return true;
     }
 
-    private static boolean isWrittenBy(FlatRows rows, Codec<Object> codec) {
+    private static boolean isWrittenBy(Batch rows, Codec<Object> codec) {
         return rows.codec().descriptor().equals(codec.descriptor());
     }
 

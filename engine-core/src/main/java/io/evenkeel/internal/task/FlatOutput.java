@@ -2,14 +2,14 @@ package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.RecordLayout;
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.combine.Unspillable;
-import io.evenkeel.internal.flat.BlockScatter;
-import io.evenkeel.internal.flat.FlatHashes;
-import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.shuffle.ShuffleRecords;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchHasher;
+import io.evenkeel.internal.vector.BlockScatter;
 import java.io.Closeable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -31,13 +31,13 @@ final class FlatOutput implements Closeable {
     private final KeyWatch watch;
     private final MemoryLease memory;
     private final long wantedBytes;
-    private final FlatHashes hashes = new FlatHashes();
+    private final BatchHasher hashes = new BatchHasher();
     private final ByteWriter encoded = new ByteWriter(0);
     private int[] reducersOfRows = {};
     private int[] lengths = {};
 
     /** The form of the rows that came since the last flush; null if there are none. */
-    private @Nullable Shredding form;
+    private @Nullable RowType form;
 
     private @Nullable BlockScatter scatter;
 
@@ -59,15 +59,15 @@ final class FlatOutput implements Closeable {
 
     /** Takes pairs; nobody else gives the writer anything before {@link #flush}. */
     @SuppressWarnings("ReferenceEquality") // who goes on with one form goes on with one object
-    void write(FlatRows pairs) throws Exception {
-        if (pairs.shredding() != form) {
+    void write(Batch pairs) throws Exception {
+        if (pairs.rowType() != form) {
             begin(pairs);
         }
         if (lengths.length < pairs.size()) {
             lengths = new int[pairs.size()];
             reducersOfRows = new int[pairs.size()];
         }
-        FlatRows keys = pairs.keys();
+        Batch keys = pairs.keys();
         long[] ofKeys = partitioner.usesHash() ? hashes.of(keys) : watch.hashes(keys, hashes);
         partitioner.place(keys, ofKeys, reducersOfRows);
         pairs.lengths(lengths);
@@ -79,7 +79,7 @@ final class FlatOutput implements Closeable {
         }
     }
 
-    private void begin(FlatRows pairs) throws IOException {
+    private void begin(Batch pairs) throws IOException {
         flush();
         RecordLayout layout = new RecordLayout(
                 pairs.keys().codec().descriptor(), pairs.values().codec().descriptor());
@@ -89,17 +89,17 @@ final class FlatOutput implements Closeable {
                 && memory.growWithin(wantedBytes, wantedBytes)) {
             RecordLayout inColumns = layout.inColumns();
             scatter = new BlockScatter(
-                    pairs.shredding(),
+                    pairs.rowType(),
                     reducers,
                     wantedBytes,
                     (reducer, block, rows) -> blocks.write(reducer, inColumns, block, rows));
         } else {
             writer.layout(layout);
         }
-        form = pairs.shredding();
+        form = pairs.rowType();
     }
 
-    private void writeEach(FlatRows pairs) throws IOException {
+    private void writeEach(Batch pairs) throws IOException {
         for (int row = 0; row < pairs.size(); row++) {
             if (reducersOfRows[row] != RowPartitioner.NOWHERE) {
                 encoded.reset();

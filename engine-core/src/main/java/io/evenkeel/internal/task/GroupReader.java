@@ -4,15 +4,15 @@ import io.evenkeel.error.Closing;
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.combine.HeldGroups;
 import io.evenkeel.internal.combine.HotKeys;
 import io.evenkeel.internal.combine.KeyGroups;
 import io.evenkeel.internal.combine.RecordGrouper;
 import io.evenkeel.internal.combine.WordGroups;
-import io.evenkeel.internal.flat.FlatInput;
-import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,7 @@ final class GroupReader {
                 && reading.valueCodecs.get(0).isOneWord()) {
             return reading.readWords();
         }
-        Optional<Shredding> keys = sides == 1 ? inputs.flatKeys() : Optional.empty();
+        Optional<RowType> keys = sides == 1 ? inputs.flatKeys() : Optional.empty();
         if (keys.isPresent()) {
             return readFlat(inputs, inputs.flatPairs(keys.get(), 0));
         }
@@ -71,7 +71,7 @@ final class GroupReader {
     }
 
     /** Groups sides of flat pairs, of which one is read first. */
-    static GroupedSides read(ReduceInputs inputs, List<FlatInput> all, List<Shredding> sides, int first)
+    static GroupedSides read(ReduceInputs inputs, List<BatchSource> all, List<RowType> sides, int first)
             throws IOException {
         List<Codec<Object>> values =
                 sides.stream().map(pairs -> pairs.parts().get(1).ownCodec()).toList();
@@ -83,11 +83,11 @@ final class GroupReader {
         });
     }
 
-    private void addFlat(FlatInput input, RecordGrouper<Object> grouper, int side) throws IOException {
-        for (FlatRows pairs = input.next(); pairs != null; pairs = input.next()) {
+    private void addFlat(BatchSource input, RecordGrouper<Object> grouper, int side) throws IOException {
+        for (Batch pairs = input.next(); pairs != null; pairs = input.next()) {
             inputs.context().checkCancelled();
-            FlatRows keys = pairs.keys();
-            FlatRows values = pairs.values();
+            Batch keys = pairs.keys();
+            Batch values = pairs.values();
             for (int row = 0; row < pairs.size(); row++) {
                 encoded.reset();
                 keys.write(row, encoded);
@@ -106,8 +106,8 @@ final class GroupReader {
     }
 
     /** Groups one side in memory, and by the grouper where that does not hold it. */
-    private static GroupedSides readFlat(ReduceInputs inputs, Shredding pairs) throws IOException {
-        try (FlatInput shuffle = inputs.openFlat(0, pairs)) {
+    private static GroupedSides readFlat(ReduceInputs inputs, RowType pairs) throws IOException {
+        try (BatchSource shuffle = inputs.openFlat(0, pairs)) {
             HeldInput held = inputs.hold(shuffle, pairs);
             try {
                 Optional<HeldGroups> groups = held.fill() ? HeldGroups.of(held.rows(), held) : Optional.empty();

@@ -2,12 +2,12 @@ package io.evenkeel.internal.task;
 
 import io.evenkeel.error.Cleanup;
 import io.evenkeel.error.Closing;
-import io.evenkeel.internal.codec.Shredding;
-import io.evenkeel.internal.flat.FlatInput;
-import io.evenkeel.internal.flat.PartitionedSpill;
-import io.evenkeel.internal.flat.RowsByKey;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.hash.RowsByKey;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
+import io.evenkeel.internal.spill.PartitionedSpill;
+import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,16 +30,16 @@ final class HashPartitions implements Records<Object> {
     /** What is made of a partition. */
     interface Work {
         /** With one side in memory; the others are still to be read. */
-        Records<Object> inMemory(RowsByKey held, int heldSide, List<FlatInput> sides);
+        Records<Object> inMemory(RowsByKey held, int heldSide, List<BatchSource> sides);
 
         /** Of what neither fits nor can be parted, since it is all of a few keys; reading one side first frees memory. */
-        Records<Object> ofFewKeys(List<FlatInput> sides, int first) throws Exception;
+        Records<Object> ofFewKeys(List<BatchSource> sides, int first) throws Exception;
     }
 
     private final ReduceInputs inputs;
-    private final List<Shredding> sides;
+    private final List<RowType> sides;
     private final Work work;
-    private final List<FlatInput> shuffles = new ArrayList<>();
+    private final List<BatchSource> shuffles = new ArrayList<>();
 
     /** A spill of each side for each level that has partitions due. */
     private final List<PartitionedSpill> due = new ArrayList<>();
@@ -47,14 +47,14 @@ final class HashPartitions implements Records<Object> {
     private @Nullable HeldInput held;
     private @Nullable Records<Object> part;
 
-    private HashPartitions(ReduceInputs inputs, List<Shredding> sides, Work work) {
+    private HashPartitions(ReduceInputs inputs, List<RowType> sides, Work work) {
         this.inputs = inputs;
         this.sides = sides;
         this.work = work;
     }
 
     /** @param sides the pairs of each input */
-    static HashPartitions open(ReduceInputs inputs, List<Shredding> sides, Work work) throws Exception {
+    static HashPartitions open(ReduceInputs inputs, List<RowType> sides, Work work) throws Exception {
         HashPartitions opened = new HashPartitions(inputs, sides, work);
         try {
             for (int side = 0; side < sides.size(); side++) {
@@ -70,10 +70,10 @@ final class HashPartitions implements Records<Object> {
     }
 
     /** Opens the rows that these give, or spills them. */
-    private void begin(List<FlatInput> all, int heldSide) throws Exception {
+    private void begin(List<BatchSource> all, int heldSide) throws Exception {
         HeldInput smaller = inputs.hold(all.get(heldSide), sides.get(heldSide));
         held = smaller;
-        List<FlatInput> again = new ArrayList<>(all);
+        List<BatchSource> again = new ArrayList<>(all);
         again.set(heldSide, smaller);
         if (smaller.fill()) {
             part = work.inMemory(smaller.rows(), heldSide, all);
@@ -84,7 +84,7 @@ final class HashPartitions implements Records<Object> {
         }
     }
 
-    private void spill(List<FlatInput> all, int level) throws IOException {
+    private void spill(List<BatchSource> all, int level) throws IOException {
         for (int side = 0; side < all.size(); side++) {
             PartitionedSpill spill = new PartitionedSpill(inputs.spills(), sides.get(side), level);
             due.add(spill);

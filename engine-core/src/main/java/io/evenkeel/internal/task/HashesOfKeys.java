@@ -1,16 +1,16 @@
 package io.evenkeel.internal.task;
 
-import io.evenkeel.internal.flat.FlatHashes;
-import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchHasher;
 import java.util.Arrays;
 
 /** The structural hashes of a shuffle's keys: each row is an array with those of some records. Confined to the task's thread. */
 final class HashesOfKeys implements Records<Object> {
 
     private final ShuffleCursor cursor;
-    private final FlatHashes hashes = new FlatHashes();
+    private final BatchHasher hashes = new BatchHasher();
 
     /** Closing these closes the cursor. */
     HashesOfKeys(ShuffleCursor cursor) {
@@ -19,7 +19,7 @@ final class HashesOfKeys implements Records<Object> {
 
     @Override
     public boolean tryAdvance(Sink<? super Object> sink) throws Exception {
-        FlatRows pairs = cursor.nextFlat();
+        Batch pairs = cursor.nextFlat();
         if (pairs != null) {
             sink.accept(hashes(pairs));
         }
@@ -28,7 +28,7 @@ final class HashesOfKeys implements Records<Object> {
 
     @Override
     public boolean forEachRemaining(Sink<? super Object> sink) throws Exception {
-        for (FlatRows pairs = cursor.nextFlat(); pairs != null; pairs = cursor.nextFlat()) {
+        for (Batch pairs = cursor.nextFlat(); pairs != null; pairs = cursor.nextFlat()) {
             if (!sink.accept(hashes(pairs))) {
                 return false;
             }
@@ -36,7 +36,7 @@ final class HashesOfKeys implements Records<Object> {
         return true;
     }
 
-    private long[] hashes(FlatRows pairs) {
+    private long[] hashes(Batch pairs) {
         return Arrays.copyOf(hashes.of(pairs.keys()), pairs.size());
     }
 

@@ -1,12 +1,12 @@
 package io.evenkeel.internal.task;
 
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.combine.Unspillable;
-import io.evenkeel.internal.flat.FlatInput;
-import io.evenkeel.internal.flat.FlatRows;
-import io.evenkeel.internal.flat.RowsByKey;
+import io.evenkeel.internal.hash.RowsByKey;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.memory.TaskMemory;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
  * Takes flat pairs into memory, by their keys, as far as there is room. Where there was not for all, it gives them again, and
  * the rest behind them; those of a key keep their order. Nothing is spilled from here. Confined to the task's thread.
  */
-final class HeldInput implements FlatInput {
+final class HeldInput implements BatchSource {
     private final MemoryLease memory;
     private final long mostBytes;
-    private final FlatInput input;
+    private final BatchSource input;
     private @Nullable RowsByKey held;
-    private @Nullable FlatInput again;
-    private @Nullable FlatRows refused;
+    private @Nullable BatchSource again;
+    private @Nullable Batch refused;
 
     /** Closing it gives the memory back, and leaves the input open. */
-    HeldInput(FlatInput input, Shredding pairs, TaskMemory memory, long mostBytes) {
+    HeldInput(BatchSource input, RowType pairs, TaskMemory memory, long mostBytes) {
         this.input = input;
         this.held = new RowsByKey(pairs);
         this.memory = memory.lease(new Unspillable("rows by their keys"));
@@ -50,12 +50,12 @@ final class HeldInput implements FlatInput {
     }
 
     @Override
-    public @Nullable FlatRows next() throws IOException {
+    public @Nullable Batch next() throws IOException {
         if (held == null) {
             return input.next();
         }
         again = again == null ? held.pairs(group -> true) : again;
-        FlatRows rows = again.next();
+        Batch rows = again.next();
         if (rows != null) {
             return rows;
         }

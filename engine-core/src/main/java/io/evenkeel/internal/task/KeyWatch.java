@@ -5,11 +5,11 @@ import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.flat.FlatHashes;
-import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.sketch.KeySample;
 import io.evenkeel.internal.sketch.KeySketch;
 import io.evenkeel.internal.sketch.KeySketcher;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchHasher;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +46,7 @@ final class KeyWatch {
     }
 
     /** The same for flat rows, with the hashes of their keys and their lengths; not those that go to no reducer. */
-    void sawAll(FlatRows keys, long[] hashes, int[] lengths, int[] reducers) {
+    void sawAll(Batch keys, long[] hashes, int[] lengths, int[] reducers) {
         KeySketcher counting = sketcher;
         for (int row = 0; counting != null && row < keys.size(); row++) {
             if (reducers[row] != RowPartitioner.NOWHERE && counting.add(hashes[row], lengths[row])) {
@@ -56,7 +56,7 @@ final class KeyWatch {
     }
 
     /** The hashes of keys that are sorted by, and that may have none; there are none where keys are not watched. */
-    long[] hashes(FlatRows keys, FlatHashes hashes) {
+    long[] hashes(Batch keys, BatchHasher hashes) {
         try {
             return sketcher == null ? new long[0] : hashes.of(keys);
         } catch (EngineException e) {
@@ -65,7 +65,7 @@ final class KeyWatch {
         }
     }
 
-    private static KeySample sample(FlatRows keys, int row) {
+    private static KeySample sample(Batch keys, int row) {
         ByteWriter key = new ByteWriter(0);
         keys.write(row, key);
         return sample(keys.codec(), key.array(), 0, key.position());

@@ -1,12 +1,12 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.column.FlatRecords;
+import io.evenkeel.internal.column.BatchReader;
 import io.evenkeel.internal.combine.Combiner;
-import io.evenkeel.internal.flat.FlatInput;
-import io.evenkeel.internal.flat.RowsByKey;
+import io.evenkeel.internal.hash.RowsByKey;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
+import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.record.Pair;
 import java.util.List;
 
@@ -16,18 +16,18 @@ import java.util.List;
  */
 record ObjectMerging(ReduceInputs inputs, Combiner<Object, Object> combiner) implements HashPartitions.Work {
     @Override
-    public Records<Object> inMemory(RowsByKey held, int heldSide, List<FlatInput> sides) {
-        FlatRecords pairs = new FlatRecords(held.pairs(group -> true));
+    public Records<Object> inMemory(RowsByKey held, int heldSide, List<BatchSource> sides) {
+        BatchReader pairs = new BatchReader(held.pairs(group -> true));
         return held.isUnique() ? pairs : new Merged(held, pairs, combiner);
     }
 
     @Override
-    public Records<Object> ofFewKeys(List<FlatInput> sides, int first) throws Exception {
+    public Records<Object> ofFewKeys(List<BatchSource> sides, int first) throws Exception {
         return Aggregation.onObjects(
                 inputs.spills(),
                 inputs.codecs(),
                 combiner,
-                aggregator -> new FlatRecords(sides.get(0)).forEachRemaining(row -> {
+                aggregator -> new BatchReader(sides.get(0)).forEachRemaining(row -> {
                     Pair<?, ?> pair = (Pair<?, ?>) row;
                     aggregator.merge(pair.key(), StructuralHash.hash(pair.key()), pair.value());
                     return true;
@@ -36,11 +36,11 @@ record ObjectMerging(ReduceInputs inputs, Combiner<Object, Object> combiner) imp
 
     private static final class Merged implements Records<Object> {
         private final RowsByKey held;
-        private final FlatRecords pairs;
+        private final BatchReader pairs;
         private final Combiner<Object, Object> combiner;
         private int group;
 
-        Merged(RowsByKey held, FlatRecords pairs, Combiner<Object, Object> combiner) {
+        Merged(RowsByKey held, BatchReader pairs, Combiner<Object, Object> combiner) {
             this.held = held;
             this.pairs = pairs;
             this.combiner = combiner;

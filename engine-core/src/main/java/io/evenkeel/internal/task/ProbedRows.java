@@ -1,11 +1,11 @@
 package io.evenkeel.internal.task;
 
-import io.evenkeel.internal.codec.Shredding;
-import io.evenkeel.internal.flat.FlatInput;
-import io.evenkeel.internal.flat.FlatRows;
-import io.evenkeel.internal.flat.KeyTable;
-import io.evenkeel.internal.flat.RowsByKey;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.hash.GroupByHash;
+import io.evenkeel.internal.hash.RowsByKey;
 import io.evenkeel.internal.plan.JoinType;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  * The rows of a join of which one side is in memory: the other one is looked up there as it is read, and is neither kept nor
  * sorted. What only the side in memory has comes at the end. Confined to the task's thread.
  */
-final class ProbedRows implements FlatInput {
-    private static final int NONE = KeyTable.NONE;
+final class ProbedRows implements BatchSource {
+    private static final int NONE = GroupByHash.NONE;
 
     private final RowsByKey held;
-    private final FlatInput other;
+    private final BatchSource other;
     private final JoinType type;
     private final int heldSide;
-    private final FlatRows joined;
+    private final Batch joined;
 
     /** Whether rows of the other side are given that match nothing. */
     private final boolean keepsOther;
@@ -30,22 +30,22 @@ final class ProbedRows implements FlatInput {
     private final boolean @Nullable [] matched;
 
     /** The rows of the other side that are at hand, their groups, the next one, and how many of its matches were given. */
-    private @Nullable FlatRows probes;
+    private @Nullable Batch probes;
 
     private int[] groups = {};
     private int next;
     private int given;
 
     /** Which row meets which. */
-    private final int[] places = new int[FlatRows.MOST_ROWS];
+    private final int[] places = new int[Batch.MOST_ROWS];
 
-    private final int[] met = new int[FlatRows.MOST_ROWS];
+    private final int[] met = new int[Batch.MOST_ROWS];
 
     /** What is due of the rows in memory, once the other side is read. */
-    private @Nullable FlatInput rest;
+    private @Nullable BatchSource rest;
 
     /** @param sides the pairs of the left side, and of the right one */
-    ProbedRows(RowsByKey held, int heldSide, FlatInput other, JoinType type, List<Shredding> sides) {
+    ProbedRows(RowsByKey held, int heldSide, BatchSource other, JoinType type, List<RowType> sides) {
         this.held = held;
         this.heldSide = heldSide;
         this.other = other;
@@ -54,14 +54,14 @@ final class ProbedRows implements FlatInput {
         this.matched = (type.givesPairs() ? keeps(heldSide) : heldSide == 0)
                 ? new boolean[held.keys().size() + 1]
                 : null;
-        Shredding left = sides.get(0);
-        this.joined = new FlatRows(
+        RowType left = sides.get(0);
+        this.joined = new Batch(
                 type.givesPairs()
-                        ? Shredding.pair(
+                        ? RowType.pair(
                                 left.parts().get(0),
-                                Shredding.pair(
-                                        Shredding.nullable(left.parts().get(1)),
-                                        Shredding.nullable(sides.get(1).parts().get(1))))
+                                RowType.pair(
+                                        RowType.nullable(left.parts().get(1)),
+                                        RowType.nullable(sides.get(1).parts().get(1))))
                         : left);
     }
 
@@ -70,9 +70,9 @@ final class ProbedRows implements FlatInput {
     }
 
     @Override
-    public @Nullable FlatRows next() throws IOException {
+    public @Nullable Batch next() throws IOException {
         while (rest == null) {
-            FlatRows rows = probes;
+            Batch rows = probes;
             if (rows == null || next == rows.size()) {
                 readOn();
                 continue;
@@ -85,28 +85,28 @@ final class ProbedRows implements FlatInput {
                 return joined(rows, count);
             }
         }
-        FlatRows alone = rest.next();
+        Batch alone = rest.next();
         if (alone == null || !type.givesPairs()) {
             return alone;
         }
-        KeyTable.ascend(0, alone.size(), places);
+        GroupByHash.ascend(0, alone.size(), places);
         put(alone, heldSide, alone.size());
         joined.values().part(1 - heldSide).blank();
         return joined;
     }
 
     private void readOn() throws IOException {
-        FlatRows rows = other.next();
+        Batch rows = other.next();
         boolean[] marks = matched;
         probes = rows;
         if (rows == null) {
             rest = marks == null ? () -> null : held.pairs(group -> marks[group + 1] != keeps(heldSide));
             return;
         }
-        FlatRows keys = rows.keys();
+        Batch keys = rows.keys();
         groups = groups.length < rows.size() ? new int[rows.size()] : groups;
         held.keys().find(keys, groups);
-        if (keys.shredding().kind() == Shredding.Kind.NULLABLE && !type.matchesNull()) {
+        if (keys.rowType().kind() == RowType.Kind.NULLABLE && !type.matchesNull()) {
             for (int row = 0; row < rows.size(); row++) {
                 groups[row] = keys.column(0).get(row) == 0 ? NONE : groups[row];
             }
@@ -153,13 +153,13 @@ final class ProbedRows implements FlatInput {
         return count;
     }
 
-    private FlatRows joined(FlatRows rows, int count) {
+    private Batch joined(Batch rows, int count) {
         if (!type.givesPairs()) {
             joined.pick(rows, places, 0, count);
             return joined;
         }
         put(rows, 1 - heldSide, count);
-        FlatRows side = joined.values().part(heldSide);
+        Batch side = joined.values().part(heldSide);
         if (keepsOther) {
             side.pickPresent(held.values(), met, count);
         } else {
@@ -170,10 +170,10 @@ final class ProbedRows implements FlatInput {
     }
 
     /** Takes keys and values of a side. */
-    private void put(FlatRows pairs, int side, int count) {
+    private void put(Batch pairs, int side, int count) {
         joined.size(count);
         joined.keys().pick(pairs.keys(), places, 0, count);
-        FlatRows values = joined.values().part(side);
+        Batch values = joined.values().part(side);
         values.column(0).fill(1);
         values.part(0).pick(pairs.values(), places, 0, count);
     }

@@ -4,9 +4,8 @@ import io.evenkeel.id.ShuffleId;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RecordLayout;
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.combine.GroupTable;
-import io.evenkeel.internal.flat.FlatInput;
 import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.plan.adapt.KeyChoice;
 import io.evenkeel.internal.read.ChunkReader;
@@ -14,6 +13,7 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
 import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.operator.TaskContext;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -104,12 +104,12 @@ final class ReduceInputs {
     }
 
     /** The same as flat pairs, of the keys that are taken. */
-    FlatInput openFlat(int number, Shredding pairs) {
+    BatchSource openFlat(int number, RowType pairs) {
         return new FlatShuffle(open(number), pairs, chosen(pairs.parts().get(0).ownCodec()));
     }
 
     /** What takes pairs into memory, and leaves room for other structures of the task. */
-    HeldInput hold(FlatInput input, Shredding pairs) {
+    HeldInput hold(BatchSource input, RowType pairs) {
         return new HeldInput(input, pairs, spills.memory(), heldBytes());
     }
 
@@ -119,13 +119,13 @@ final class ReduceInputs {
     }
 
     /** The pairs of one input, with such keys. */
-    Shredding flatPairs(Shredding keys, int number) {
-        return Shredding.pair(keys, Shredding.of(covering(valueCodecs(number)).orElse(codecs().tagged())));
+    RowType flatPairs(RowType keys, int number) {
+        return RowType.pair(keys, RowType.of(covering(valueCodecs(number)).orElse(codecs().tagged())));
     }
 
     /** The columns that take all keys of all inputs, if keys are equal where these are. */
-    Optional<Shredding> flatKeys() {
-        return covering(keyCodecs()).filter(Codec::canonical).map(Shredding::of);
+    Optional<RowType> flatKeys() {
+        return covering(keyCodecs()).filter(Codec::canonical).map(RowType::of);
     }
 
     /** Whether some records of an input lie column by column. */

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.task;
 
-import io.evenkeel.internal.codec.Shredding;
-import io.evenkeel.internal.column.FlatRecords;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.column.BatchReader;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.ReduceVisitor;
 import io.evenkeel.internal.record.Records;
@@ -21,9 +21,9 @@ record ReduceOpener(ReduceInputs inputs) implements ReduceVisitor<Records<Object
 
     @Override
     public Records<Object> pairs(ReduceOperator.Pairs operator) throws Exception {
-        Optional<Shredding> keys = inputs.hasBlocks(0) ? inputs.flatKeys() : Optional.empty();
+        Optional<RowType> keys = inputs.hasBlocks(0) ? inputs.flatKeys() : Optional.empty();
         return keys.isPresent()
-                ? new FlatRecords(inputs.openFlat(0, inputs.flatPairs(keys.get(), 0)))
+                ? new BatchReader(inputs.openFlat(0, inputs.flatPairs(keys.get(), 0)))
                 : new RowsOfShuffle(inputs.open(0), true);
     }
 

@@ -6,13 +6,13 @@ import io.evenkeel.function.Partitioner;
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.NaturalOrder;
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.flat.BlockScatter;
-import io.evenkeel.internal.flat.FlatColumn;
-import io.evenkeel.internal.flat.FlatRows;
-import io.evenkeel.internal.flat.ValuePool;
-import io.evenkeel.internal.flat.WordKind;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BlockScatter;
+import io.evenkeel.internal.vector.PrimitiveKind;
+import io.evenkeel.internal.vector.ValuePool;
+import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -41,12 +41,12 @@ abstract class RowPartitioner {
      *
      * @param hashes those of the keys, where they are {@link #usesHash used}
      */
-    void place(FlatRows keys, long[] hashes, int[] into) throws Exception {
+    void place(Batch keys, long[] hashes, int[] into) throws Exception {
         throw new IllegalStateException("rows are placed one by one");
     }
 
     /** The same by hashes, of which only that of null may not say all. */
-    final void placeByHash(FlatRows keys, long[] hashes, int partitions, int[] into) throws Exception {
+    final void placeByHash(Batch keys, long[] hashes, int partitions, int[] into) throws Exception {
         long ofNull = StructuralHash.hash(null);
         for (int row = 0; row < keys.size(); row++) {
             long hash = hashes[row];
@@ -87,7 +87,7 @@ abstract class RowPartitioner {
         }
 
         @Override
-        void place(FlatRows keys, long[] hashes, int[] into) throws Exception {
+        void place(Batch keys, long[] hashes, int[] into) throws Exception {
             placeByHash(keys, hashes, partitions, into);
         }
 
@@ -116,7 +116,7 @@ abstract class RowPartitioner {
         }
 
         @Override
-        void place(FlatRows keys, long[] hashes, int[] into) throws Exception {
+        void place(Batch keys, long[] hashes, int[] into) throws Exception {
             placeByHash(keys, hashes, partitions, into);
         }
 
@@ -187,13 +187,13 @@ abstract class RowPartitioner {
         }
 
         @Override
-        void place(FlatRows keys, long[] hashes, int[] into) {
-            Shredding form = keys.shredding();
-            if (form.kind() == Shredding.Kind.ENCODED) {
+        void place(Batch keys, long[] hashes, int[] into) {
+            RowType form = keys.rowType();
+            if (form.kind() == RowType.Kind.ENCODED) {
                 placeEncoded(keys, into);
                 return;
             }
-            WordKind kind = form.kind() == Shredding.Kind.NUMBER ? WordKind.of(form.type()) : null;
+            PrimitiveKind kind = form.kind() == RowType.Kind.NUMBER ? PrimitiveKind.of(form.type()) : null;
             for (int row = 0; row < keys.size(); row++) {
                 into[row] = reducer(
                         kind == null
@@ -204,8 +204,8 @@ abstract class RowPartitioner {
         }
 
         /** A value is compared with the bounds once, however many rows have it. */
-        private void placeEncoded(FlatRows keys, int[] into) {
-            FlatColumn numbers = keys.column(0);
+        private void placeEncoded(Batch keys, int[] into) {
+            Vector numbers = keys.column(0);
             ValuePool values = numbers.pool();
             if (values != pool || ofValues.length < values.size()) {
                 ofValues = values == pool ? Arrays.copyOf(ofValues, 2 * values.size()) : new int[values.size()];

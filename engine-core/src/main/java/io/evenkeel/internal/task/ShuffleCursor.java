@@ -5,10 +5,10 @@ import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RecordLayout;
-import io.evenkeel.internal.flat.ColumnBlocks;
-import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.read.Chunk;
 import io.evenkeel.internal.read.ChunkReader;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSerde;
 import io.evenkeel.operator.TaskContext;
 import java.io.Closeable;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +29,9 @@ final class ShuffleCursor implements Closeable {
     private @Nullable Chunk chunk;
     private int left;
 
-    private final ColumnBlocks blocks = new ColumnBlocks();
+    private final BatchSerde blocks = new BatchSerde();
     private final ByteWriter rows = new ByteWriter(0);
-    private @Nullable FlatRows flat;
+    private @Nullable Batch flat;
 
     /** Whether the records that are left lie in {@link #flat}. */
     private boolean isInColumns;
@@ -60,30 +60,30 @@ final class ShuffleCursor implements Closeable {
 
     /** Takes the next records, of one chunk, as flat pairs of the codecs of the moment; null at the end. Not after {@link #next}. */
     @Nullable
-    FlatRows nextFlat() {
+    Batch nextFlat() {
         while (left == 0) {
             if (!nextChunk()) {
                 return null;
             }
         }
-        FlatRows pairs = flat();
+        Batch pairs = flat();
         if (!isInColumns) {
-            pairs.readAll(in, Math.min(left, FlatRows.MOST_ROWS));
+            pairs.readAll(in, Math.min(left, Batch.MOST_ROWS));
         }
         left -= pairs.size();
         return pairs;
     }
 
-    private FlatRows flat() {
+    private Batch flat() {
         if (flat == null) {
-            flat = FlatRows.ofPairs(keyCodec, valueCodec);
+            flat = Batch.ofPairs(keyCodec, valueCodec);
         }
         return flat;
     }
 
     /** Writes the records of a block one behind the other. */
     private void toRows() {
-        FlatRows pairs = flat();
+        Batch pairs = flat();
         rows.reset();
         for (int row = 0; row < pairs.size(); row++) {
             pairs.write(row, rows);

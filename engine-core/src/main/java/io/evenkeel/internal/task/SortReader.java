@@ -1,14 +1,14 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.codec.Codec;
-import io.evenkeel.internal.codec.Shredding;
-import io.evenkeel.internal.column.FlatRecords;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.column.BatchReader;
 import io.evenkeel.internal.combine.Unspillable;
-import io.evenkeel.internal.flat.FlatInput;
-import io.evenkeel.internal.flat.FlatRows;
-import io.evenkeel.internal.flat.RowsInOrder;
+import io.evenkeel.internal.hash.RowsInOrder;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * all whose keys have to be compared as objects; others are sorted as bytes, and may be spilled. The order is the same. Confined to
  * the task's thread.
  */
-final class SortReader implements FlatInput {
+final class SortReader implements BatchSource {
 
     private final MemoryLease memory;
-    private FlatInput rows = () -> null;
+    private BatchSource rows = () -> null;
 
     private SortReader(MemoryLease memory) {
         this.memory = memory;
@@ -32,12 +32,12 @@ final class SortReader implements FlatInput {
         if ((key.ordered() && !inputs.hasBlocks(0)) || inputs.bytes(0) > inputs.heldBytes()) {
             return SortedRows.of(inputs, key, isDescending);
         }
-        Shredding pairs = inputs.flatPairs(Shredding.of(key), 0);
+        RowType pairs = inputs.flatPairs(RowType.of(key), 0);
         SortReader reader = new SortReader(inputs.spills().memory().lease(new Unspillable("rows in order")));
-        try (FlatInput shuffle = inputs.openFlat(0, pairs)) {
-            FlatRows refused = reader.fill(shuffle, pairs, inputs.heldBytes(), isDescending);
+        try (BatchSource shuffle = inputs.openFlat(0, pairs)) {
+            Batch refused = reader.fill(shuffle, pairs, inputs.heldBytes(), isDescending);
             if (refused == null) {
-                return new FlatRecords(reader);
+                return new BatchReader(reader);
             }
             return SortedRows.of(inputs, pairs, isDescending, () -> reader.again(refused, shuffle));
         } catch (Throwable e) {
@@ -47,10 +47,10 @@ final class SortReader implements FlatInput {
     }
 
     /** Takes all pairs and sorts them; where there is no room for some it gives these, and has those before as they came. */
-    private @Nullable FlatRows fill(FlatInput shuffle, Shredding pairs, long mostBytes, boolean isDescending)
+    private @Nullable Batch fill(BatchSource shuffle, RowType pairs, long mostBytes, boolean isDescending)
             throws IOException {
         RowsInOrder held = new RowsInOrder(pairs);
-        for (FlatRows more = shuffle.next(); more != null; more = shuffle.next()) {
+        for (Batch more = shuffle.next(); more != null; more = shuffle.next()) {
             if (!memory.growWithin(held.bytes(more), mostBytes)) {
                 rows = held.pairs();
                 return more;
@@ -62,8 +62,8 @@ final class SortReader implements FlatInput {
     }
 
     /** The next of all pairs, as they came. */
-    private @Nullable FlatRows again(FlatRows refused, FlatInput shuffle) throws IOException {
-        FlatRows next = rows.next();
+    private @Nullable Batch again(Batch refused, BatchSource shuffle) throws IOException {
+        Batch next = rows.next();
         if (next != null || rows == shuffle) {
             return next;
         }
@@ -73,8 +73,8 @@ final class SortReader implements FlatInput {
     }
 
     @Override
-    public @Nullable FlatRows next() throws IOException {
-        FlatRows next = rows.next();
+    public @Nullable Batch next() throws IOException {
+        Batch next = rows.next();
         if (next == null) {
             close();
         }

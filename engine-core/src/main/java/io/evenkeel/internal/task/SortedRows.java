@@ -5,14 +5,14 @@ import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.NaturalOrder;
-import io.evenkeel.internal.codec.Shredding;
-import io.evenkeel.internal.flat.FlatInput;
-import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.sort.ExternalSorter;
 import io.evenkeel.internal.sort.RecordComparator;
 import io.evenkeel.internal.sort.SortedRecords;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;
 import java.util.Comparator;
 
@@ -44,7 +44,7 @@ final class SortedRows implements Records<Object> {
     }
 
     /** Reads flat pairs and sorts them. */
-    static SortedRows of(ReduceInputs inputs, Shredding pairs, boolean isDescending, FlatInput all) throws IOException {
+    static SortedRows of(ReduceInputs inputs, RowType pairs, boolean isDescending, BatchSource all) throws IOException {
         return new Sorting(
                         inputs,
                         pairs.parts().get(0).ownCodec(),
@@ -107,8 +107,8 @@ final class SortedRows implements Records<Object> {
             }
         }
 
-        void insertAll(FlatInput input) throws IOException {
-            for (FlatRows pairs = input.next(); pairs != null; pairs = input.next()) {
+        void insertAll(BatchSource input) throws IOException {
+            for (Batch pairs = input.next(); pairs != null; pairs = input.next()) {
                 for (int row = 0; row < pairs.size(); row++) {
                     encoded.reset();
                     pairs.write(row, encoded);

@@ -14,9 +14,9 @@ import io.evenkeel.internal.combine.Combiner;
 import io.evenkeel.internal.combine.GroupTable;
 import io.evenkeel.internal.combine.SeparateRows;
 import io.evenkeel.internal.combine.Unspillable;
-import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.memory.TaskMemory;
+import io.evenkeel.internal.vector.Batch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -47,9 +47,9 @@ final class TableCombiningOutput implements Closeable {
     private final ByteWriter scratch = new ByteWriter(0);
 
     /** The rows at hand: as they are written where they are not combined, their keys, and what is taken from their values. */
-    private FlatRows pairs;
+    private Batch pairs;
 
-    private FlatRows keys;
+    private Batch keys;
     private final RowValues values;
     private long keyBytes;
 
@@ -85,7 +85,7 @@ final class TableCombiningOutput implements Closeable {
         this.mostBytes = Math.min(mostBytes, GroupTable.MOST_BYTES);
         this.separate = new SeparateRows<>(combiner);
         this.values = new RowValues(described, MOST_ROWS);
-        this.pairs = FlatRows.ofPairs(codecs.none(), numbers);
+        this.pairs = Batch.ofPairs(codecs.none(), numbers);
         this.keys = pairs.keys();
         this.table = new GroupTable(combiner, keys);
     }
@@ -118,7 +118,7 @@ final class TableCombiningOutput implements Closeable {
     }
 
     private boolean isFull() {
-        return keys.size() == MOST_ROWS || keyBytes > FlatRows.MOST_BYTES;
+        return keys.size() == MOST_ROWS || keyBytes > Batch.MOST_BYTES;
     }
 
     /** Combines rows that lie in columns; false if they have to come one by one. */
@@ -181,10 +181,10 @@ final class TableCombiningOutput implements Closeable {
     /** Goes on with a codec that takes this key, too. Groups stay, so that what is rounded off does not depend on when. */
     private void adopt(@Nullable Object key) throws Exception {
         encoder.adopt(key, 0L);
-        FlatRows wider = FlatRows.ofPairs(encoder.keyCodec(), numbers);
-        FlatRows widerKeys = wider.keys();
+        Batch wider = Batch.ofPairs(encoder.keyCodec(), numbers);
+        Batch widerKeys = wider.keys();
         widerKeys.recode(keys);
-        if (table != null && !table.widen(keys.shredding(), widerKeys.shredding())) {
+        if (table != null && !table.widen(keys.rowType(), widerKeys.rowType())) {
             empty();
             table = new GroupTable(combiner, widerKeys);
         }
@@ -234,7 +234,7 @@ final class TableCombiningOutput implements Closeable {
 
     private void empty() throws Exception {
         GroupTable full = Objects.requireNonNull(table);
-        FlatRows groups = new FlatRows(pairs.shredding());
+        Batch groups = new Batch(pairs.rowType());
         for (int next = 0; next < full.size(); next += groups.size()) {
             int first = next;
             write(groups, full.store(first, groups) ? null : row -> full.combined(first + row));
@@ -245,12 +245,12 @@ final class TableCombiningOutput implements Closeable {
     }
 
     /** @param objects what the rows are combined to, where that is not all numbers */
-    private void write(FlatRows groups, @Nullable IntFunction<@Nullable Object> objects) throws Exception {
-        FlatRows written = groups;
+    private void write(Batch groups, @Nullable IntFunction<@Nullable Object> objects) throws Exception {
+        Batch written = groups;
         if (objects != null) {
-            written = FlatRows.ofPairs(keys.codec(), codecs.tagged());
+            written = Batch.ofPairs(keys.codec(), codecs.tagged());
             written.keys().append(groups.keys());
-            FlatRows combined = written.values();
+            Batch combined = written.values();
             for (int row = 0; row < groups.size(); row++) {
                 combined.add(objects.apply(row), scratch);
             }

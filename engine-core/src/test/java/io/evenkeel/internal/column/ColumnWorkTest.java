@@ -51,7 +51,7 @@ class ColumnWorkTest {
     }
 
     private static ColumnRows rows() throws Exception {
-        BatchBuilder builder = new BatchBuilder(new ObjectSizes());
+        CachedBatches builder = new CachedBatches(new ObjectSizes());
         for (int i = 0; i < ROWS; i++) {
             builder.add(new Row(i, "w" + i % 10));
         }

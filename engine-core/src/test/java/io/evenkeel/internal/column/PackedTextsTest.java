@@ -44,7 +44,7 @@ class PackedTextsTest {
 
     @Test
     void textsThatAllDifferTakeHalfOfWhatObjectsTake() {
-        BatchBuilder builder = new BatchBuilder(new ObjectSizes());
+        CachedBatches builder = new CachedBatches(new ObjectSizes());
         int rows = 400_000;
         for (int i = 0; i < rows; i++) {
             builder.add(new Word(i % 1000 == 7 ? null : "word no. " + i, i));

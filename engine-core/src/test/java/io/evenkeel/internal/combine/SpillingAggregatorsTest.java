@@ -8,8 +8,8 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
-import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.sort.SpillScene;
+import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
@@ -112,11 +112,11 @@ final class SpillingAggregatorsTest {
             throws Exception {
         Disturbance disturbance = new Disturbance(scene, random, often);
         CodecRegistry codecs = new CodecRegistry(Row.class.getClassLoader(), CodecSettings.from(Configuration.empty()));
-        FlatRows pairs = FlatRows.ofPairs(codecs.fromDescriptor("nullable:string"), codecs.forValue(0L));
+        Batch pairs = Batch.ofPairs(codecs.fromDescriptor("nullable:string"), codecs.forValue(0L));
         int[] next = {0};
         List<Row> rows = new ArrayList<>();
         try (MergedGroups groups = new MergedGroups(
-                scene.context(), Combiners.untyped(new LongCombiner<>(input.kind)), pairs.shredding(), () -> {})) {
+                scene.context(), Combiners.untyped(new LongCombiner<>(input.kind)), pairs.rowType(), () -> {})) {
             groups.merge(() -> {
                 pairs.size(0);
                 for (int i = random.nextInt(50); i >= 0 && next[0] < input.order.size(); i--) {
@@ -125,7 +125,7 @@ final class SpillingAggregatorsTest {
                 }
                 return pairs.size() == 0 ? null : pairs;
             });
-            for (FlatRows some = groups.next(); some != null; some = groups.next()) {
+            for (Batch some = groups.next(); some != null; some = groups.next()) {
                 for (int row = 0; row < some.size(); row++) {
                     disturbance.maybe();
                     String key = (String) some.keys().value(row);

@@ -1,6 +1,6 @@
 package io.evenkeel.internal.storage.block;
 
-import io.evenkeel.internal.column.BatchBuilder;
+import io.evenkeel.internal.column.CachedBatches;
 import io.evenkeel.internal.column.ColumnRows;
 import io.evenkeel.internal.column.ColumnSink;
 import io.evenkeel.internal.column.RowBatch;
@@ -21,13 +21,13 @@ final class BatchUnroll implements Closeable {
     private static final long MOST_AHEAD_BYTES = 1 << 20;
 
     private final UnrollMemory memory;
-    private final BatchBuilder batches;
+    private final CachedBatches batches;
     private final Progress progress;
     private boolean full;
 
     BatchUnroll(UnrollMemory memory, ObjectSizes sizes, Progress progress) {
         this.memory = memory;
-        this.batches = new BatchBuilder(sizes);
+        this.batches = new CachedBatches(sizes);
         this.progress = progress;
     }
 

@@ -4,12 +4,12 @@ import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RecordLayout;
-import io.evenkeel.internal.codec.Shredding;
-import io.evenkeel.internal.column.FlatRecords;
-import io.evenkeel.internal.flat.ColumnBlocks;
-import io.evenkeel.internal.flat.FlatRows;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.column.BatchReader;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSerde;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ public final class ChunkRows implements Records<Object> {
     private final RowChunks chunks;
     private final CodecRegistry codecs;
     private final ByteReader in = new ByteReader();
-    private final ColumnBlocks blocks = new ColumnBlocks();
+    private final BatchSerde blocks = new BatchSerde();
     private Codec<Object> codec;
 
     /** Gives the rows of the chunk at hand if that is a block of columns. */
@@ -73,7 +73,7 @@ public final class ChunkRows implements Records<Object> {
             boolean isBlock = chunk.codec().startsWith(RecordLayout.COLUMNS);
             codec = codecs.fromDescriptor(chunk.codec().substring(isBlock ? RecordLayout.COLUMNS.length() : 0));
             descriptor = chunk.codec();
-            ofBlock = isBlock ? blocksOf(new FlatRows(Shredding.of(codec))) : null;
+            ofBlock = isBlock ? blocksOf(new Batch(RowType.of(codec))) : null;
         }
         in.reset(chunk.bytes(), 0, chunk.length());
         rowsLeft = chunk.rows();
@@ -81,8 +81,8 @@ public final class ChunkRows implements Records<Object> {
     }
 
     /** Rows that end with each chunk, and go on with the next. */
-    private Records<Object> blocksOf(FlatRows rows) {
-        return new FlatRecords(
+    private Records<Object> blocksOf(Batch rows) {
+        return new BatchReader(
                 () -> {
                     if (rowsLeft == 0) {
                         return null;

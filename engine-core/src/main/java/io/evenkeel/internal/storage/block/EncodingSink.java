@@ -3,16 +3,16 @@ package io.evenkeel.internal.storage.block;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RecordLayout;
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.column.ColumnRows;
 import io.evenkeel.internal.column.ColumnSink;
 import io.evenkeel.internal.column.RowPart;
-import io.evenkeel.internal.flat.ColumnBlocks;
-import io.evenkeel.internal.flat.FlatRows;
-import io.evenkeel.internal.flat.KeyTable;
+import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSerde;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -27,14 +27,14 @@ final class EncodingSink implements ColumnSink {
     private final ChunkEncoder single;
     private final Progress progress;
     private final Queue<RowChunk> chunks = new ArrayDeque<>();
-    private final ColumnBlocks blocks = new ColumnBlocks();
+    private final BatchSerde blocks = new BatchSerde();
     private final ByteWriter block = new ByteWriter(0);
 
     /** The rows in columns that came last, and how they become flat; null where they don't. */
     private @Nullable ColumnRows last;
 
     private @Nullable RowPart whole;
-    private @Nullable FlatRows flat;
+    private @Nullable Batch flat;
     private Sink<RowChunk> taker = chunk -> false;
     private boolean hasEnded;
 
@@ -94,16 +94,16 @@ final class EncodingSink implements ColumnSink {
         }
         if (!rows.isLike(last)) {
             last = rows;
-            Shredding shredding = Shredding.of(codecs.forValue(rows.row(0)));
-            whole = shredding.kind() == Shredding.Kind.PARTS
+            RowType rowType = RowType.of(codecs.forValue(rows.row(0)));
+            whole = rowType.kind() == RowType.Kind.PARTS
                     ? RowPart.of(rows, row -> row).orElse(null)
                     : null;
-            flat = new FlatRows(shredding);
+            flat = new Batch(rowType);
         }
         int done = 0;
         while (done < rows.size() && whole != null && flat != null) {
-            int[] places = new int[Math.min(FlatRows.MOST_ROWS, rows.size() - done)];
-            KeyTable.ascend(rows.place(done), places.length, places);
+            int[] places = new int[Math.min(Batch.MOST_ROWS, rows.size() - done)];
+            GroupByHash.ascend(rows.place(done), places.length, places);
             if (!whole.flatten(rows, places, places.length, flat)) {
                 break;
             }
@@ -113,10 +113,10 @@ final class EncodingSink implements ColumnSink {
         return give() ? done : ~done;
     }
 
-    private void addBlock(FlatRows rows, int[] places) {
+    private void addBlock(Batch rows, int[] places) {
         progress.rows(rows.size());
         seal();
-        KeyTable.ascend(0, rows.size(), places);
+        GroupByHash.ascend(0, rows.size(), places);
         for (int from = 0; from < rows.size(); from += rows.rowsAtATime()) {
             int to = Math.min(rows.size(), from + rows.rowsAtATime());
             block.reset();

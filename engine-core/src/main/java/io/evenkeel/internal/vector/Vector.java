@@ -1,4 +1,4 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.vector;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * {@link ValuePool}. It is 0 where there is no value. A column that is the same in all rows has one word, and costs next to
  * nothing wherever it goes. Who has it knows how many rows there are. Confined to the task's thread.
  */
-public final class FlatColumn {
+public final class Vector {
     private long[] words = new long[1];
 
     /** All bits, or none where all rows have the first word. */
@@ -92,7 +92,7 @@ public final class FlatColumn {
     }
 
     /** Takes the words that another column has at the places between two. */
-    public void pick(FlatColumn source, int[] places, int from, int to) {
+    public void pick(Vector source, int[] places, int from, int to) {
         use(source.pool);
         if (source.isConstant()) {
             fill(source.words[0]);
@@ -106,7 +106,7 @@ public final class FlatColumn {
     }
 
     /** The same where a place below 0 has no value. */
-    void pickPresent(FlatColumn source, int[] places, int count) {
+    void pickPresent(Vector source, int[] places, int count) {
         use(source.pool);
         if (source.isConstant() && source.get(0) == 0) {
             fill(0);
@@ -120,7 +120,7 @@ public final class FlatColumn {
     }
 
     /** Puts rows of another column behind so many. */
-    void append(int size, FlatColumn more, int count) {
+    void append(int size, Vector more, int count) {
         if (size == 0) {
             use(more.pool);
             fill(more.words[0]);
@@ -140,7 +140,7 @@ public final class FlatColumn {
         }
     }
 
-    private boolean beginsAs(FlatColumn other) {
+    private boolean beginsAs(Vector other) {
         if (pool == other.pool || words[0] == 0 || other.words[0] == 0) {
             return words[0] == other.words[0];
         }

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.vector;
 
 /** Puts rows in the order of small numbers that they have; those of one number keep theirs. Stateless. */
 public final class CountingSort {

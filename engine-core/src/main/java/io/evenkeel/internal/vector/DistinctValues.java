@@ -1,4 +1,4 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.vector;
 
 import io.evenkeel.internal.codec.StructuralHash;
 import java.util.Arrays;
@@ -16,7 +16,7 @@ public final class DistinctValues {
     private static final int KNOWN = 2;
 
     private final ValuePool pool = new ValuePool();
-    private final FlatColumn numbers = new FlatColumn();
+    private final Vector numbers = new Vector();
     private long[] slots = {};
 
     /** The pool whose values came last, and their numbers here. */
@@ -40,7 +40,7 @@ public final class DistinctValues {
      *
      * @param adds whether new values are added, else they have a number below 0; once it was false it stays so
      */
-    public FlatColumn numbers(FlatColumn values, int rows, boolean adds) {
+    public Vector numbers(Vector values, int rows, boolean adds) {
         ValuePool from = values.pool();
         if (from != source) {
             source = from;

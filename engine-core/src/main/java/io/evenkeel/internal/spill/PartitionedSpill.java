@@ -1,12 +1,17 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.spill;
 
 import io.evenkeel.error.Cleanup;
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.sort.SpillContext;
 import io.evenkeel.internal.sort.SpilledParts;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchHasher;
+import io.evenkeel.internal.vector.BatchSerde;
+import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.internal.vector.BlockScatter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Collection;
@@ -23,30 +28,30 @@ public final class PartitionedSpill implements Closeable {
     /** It is not granted: who spills may take nothing. */
     private static final long GATHERED_BYTES = 1 << 20;
 
-    private final Shredding shredding;
+    private final RowType rowType;
     private final int level;
     private final SpilledParts file;
-    private final FlatHashes hashes = new FlatHashes();
-    private final int[] partitions = new int[FlatRows.MOST_ROWS];
+    private final BatchHasher hashes = new BatchHasher();
+    private final int[] partitions = new int[Batch.MOST_ROWS];
     private @Nullable BlockScatter scatter;
     private int opened;
 
-    public PartitionedSpill(SpillContext context, Shredding shredding, int level) throws IOException {
-        this.shredding = shredding;
+    public PartitionedSpill(SpillContext context, RowType rowType, int level) throws IOException {
+        this.rowType = rowType;
         this.level = level;
         this.file = new SpilledParts(context, PARTITIONS);
-        this.scatter = new BlockScatter(shredding, PARTITIONS, GATHERED_BYTES, file::write);
+        this.scatter = new BlockScatter(rowType, PARTITIONS, GATHERED_BYTES, file::write);
     }
 
     /** Takes all that an input has left. */
-    public void addAll(FlatInput input) throws IOException {
-        for (FlatRows pairs = input.next(); pairs != null; pairs = input.next()) {
+    public void addAll(BatchSource input) throws IOException {
+        for (Batch pairs = input.next(); pairs != null; pairs = input.next()) {
             add(pairs);
         }
     }
 
     /** Takes pairs; those of a key keep their order. */
-    public void add(FlatRows pairs) throws IOException {
+    public void add(Batch pairs) throws IOException {
         long[] ofKeys = hashes.of(pairs.keys());
         for (int row = 0; row < pairs.size(); row++) {
             partitions[row] = (int) StructuralHash.finish(StructuralHash.step(level, ofKeys[row])) & (PARTITIONS - 1);
@@ -78,11 +83,11 @@ public final class PartitionedSpill implements Closeable {
     }
 
     /** The pairs of the next partition, as long as this is open. */
-    public FlatInput next() {
+    public BatchSource next() {
         ByteReader left = file.blocks(opened++);
         ByteWriter block = new ByteWriter(0);
-        ColumnBlocks blocks = new ColumnBlocks();
-        FlatRows pairs = new FlatRows(shredding);
+        BatchSerde blocks = new BatchSerde();
+        Batch pairs = new Batch(rowType);
         return () -> {
             int rows = file.read(left, block);
             if (rows == 0) {

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.vector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,7 @@ import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Rows come out of blocks as they went in, with the hashes and the encodings that they have as objects. */
 @SuppressWarnings("NullAway") // components may be null
-final class ColumnBlocksTest {
+final class BatchSerdeTest {
     private static final int PARTITIONS = 3;
 
     record Inner(boolean truth, byte tiny, short small, char letter, float ratio, Inner next) {}
@@ -54,19 +54,19 @@ final class ColumnBlocksTest {
 
     @Test
     void eachPartitionGetsItsRowsInOrder() {
-        Shredding shredding = Shredding.of(codecs.forValue(row(0)));
-        Seeds.each("ColumnBlocksTest", 100, seed -> {
+        RowType rowType = RowType.of(codecs.forValue(row(0)));
+        Seeds.each("BatchSerdeTest", 100, seed -> {
             Random random = new Random(new SplittableRandom(seed).nextLong());
             Map<Integer, List<Object>> expected = new HashMap<>();
             Map<Integer, List<Object>> actual = new HashMap<>();
             BlockScatter scatter =
-                    new BlockScatter(shredding, PARTITIONS, 1 << random.nextInt(22), (partition, block, count) -> {
+                    new BlockScatter(rowType, PARTITIONS, 1 << random.nextInt(22), (partition, block, count) -> {
                         int cut = random.nextInt(count + 1);
                         List<Object> rows = actual.computeIfAbsent(partition, any -> new ArrayList<>());
-                        rows.addAll(read(shredding, block, count, 0, cut));
-                        rows.addAll(read(shredding, block, count, cut, count));
+                        rows.addAll(read(rowType, block, count, 0, cut));
+                        rows.addAll(read(rowType, block, count, cut, count));
                     });
-            FlatRows rows = new FlatRows(shredding);
+            Batch rows = new Batch(rowType);
             for (int round = 0; round < 10; round++) {
                 int different = random.nextBoolean() ? 1 : 1 << random.nextInt(10);
                 long first = 100 * seed + random.nextInt(2);
@@ -88,27 +88,27 @@ final class ColumnBlocksTest {
         });
     }
 
-    private static List<Object> read(Shredding shredding, ByteWriter block, int count, int from, int to) {
-        FlatRows rows = new FlatRows(shredding);
+    private static List<Object> read(RowType rowType, ByteWriter block, int count, int from, int to) {
+        Batch rows = new Batch(rowType);
         ByteReader in = new ByteReader(block.toByteArray());
-        new ColumnBlocks().read(in, count, from, to, rows);
+        new BatchSerde().read(in, count, from, to, rows);
         assertThat(in.remaining()).isZero();
         List<Object> values =
                 IntStream.range(0, to - from).mapToObj(rows::value).toList();
-        assertThat(Arrays.copyOf(new FlatHashes().of(rows), values.size()))
+        assertThat(Arrays.copyOf(new BatchHasher().of(rows), values.size()))
                 .isEqualTo(values.stream().mapToLong(StructuralHash::hash).toArray());
         return values;
     }
 
     @Test
     void numbersTakeTheBytesThatTheirRangeNeeds() {
-        FlatRows rows = FlatRows.ofPairs(codecs.forValue(0L), codecs.forValue(""));
+        Batch rows = Batch.ofPairs(codecs.forValue(0L), codecs.forValue(""));
         for (long i = 0; i < 1_000; i++) {
             rows.add(Pair.of((1L << 50) + i % 200, ""), new ByteWriter(0));
         }
         rows.column(1).fill(1);
         ByteWriter block = new ByteWriter(0);
-        new ColumnBlocks().write(rows, IntStream.range(0, 1_000).toArray(), 0, 1_000, block);
+        new BatchSerde().write(rows, IntStream.range(0, 1_000).toArray(), 0, 1_000, block);
         assertThat(block.position()).isBetween(1_000, 1_040);
     }
 }

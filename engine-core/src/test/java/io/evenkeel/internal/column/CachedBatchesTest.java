@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Rows come out of columns as they went in, whatever they are. */
 @SuppressWarnings("NullAway") // pairs may hold null, which their type does not say
-class BatchBuilderTest {
+class CachedBatchesTest {
 
     private static final int SEEDS = 60;
 
@@ -57,7 +57,7 @@ class BatchBuilderTest {
 
     @Test
     void rowsComeOutAsTheyWentIn() {
-        Seeds.each("BatchBuilderTest#rowsComeOutAsTheyWentIn", SEEDS, seed -> {
+        Seeds.each("CachedBatchesTest#rowsComeOutAsTheyWentIn", SEEDS, seed -> {
             SplittableRandom random = new SplittableRandom(seed);
             int words = 1 << random.nextInt(18);
             int strangers = random.nextInt(3) == 0 ? 10_000 : Integer.MAX_VALUE;
@@ -73,7 +73,7 @@ class BatchBuilderTest {
     /** Pairs say nothing of what they hold: it is found by looking, and may be missing or something else later on. */
     @Test
     void whatIsInPairsComesOutAsItWentIn() {
-        Seeds.each("BatchBuilderTest#whatIsInPairsComesOutAsItWentIn", SEEDS, seed -> {
+        Seeds.each("CachedBatchesTest#whatIsInPairsComesOutAsItWentIn", SEEDS, seed -> {
             SplittableRandom random = new SplittableRandom(seed);
             List<Supplier<@Nullable Object>> kinds = List.of(
                     () -> null,
@@ -123,7 +123,7 @@ class BatchBuilderTest {
 
     @Test
     void numbersAndRecordsInPairsTakeNoObjects() {
-        BatchBuilder batches = new BatchBuilder(new ObjectSizes());
+        CachedBatches batches = new CachedBatches(new ObjectSizes());
         int rows = 100_000;
         for (int i = 0; i < rows; i++) {
             batches.add(Pair.of(Pair.of((long) i, "word " + i % 10), i % 3 == 0 ? null : (Object) (double) i));
@@ -157,7 +157,7 @@ class BatchBuilderTest {
 
     /** By place, or pushed and interrupted at random. */
     private static List<@Nullable Object> read(List<@Nullable Object> rows, SplittableRandom random) throws Exception {
-        BatchBuilder builder = new BatchBuilder(new ObjectSizes());
+        CachedBatches builder = new CachedBatches(new ObjectSizes());
         rows.forEach(builder::add);
         List<@Nullable Object> read = new ArrayList<>();
         for (RowBatch batch : builder.finish()) {
@@ -195,8 +195,8 @@ class BatchBuilderTest {
 
     @Test
     void valuesThatComeAgainAreKeptOnce() {
-        BatchBuilder few = new BatchBuilder(new ObjectSizes());
-        BatchBuilder many = new BatchBuilder(new ObjectSizes());
+        CachedBatches few = new CachedBatches(new ObjectSizes());
+        CachedBatches many = new CachedBatches(new ObjectSizes());
         int rows = 100_000;
         for (int i = 0; i < rows; i++) {
             few.add(new Word("a word that is rather long " + i % 100));

@@ -1,9 +1,9 @@
 package io.evenkeel.internal.column;
 
-import io.evenkeel.internal.flat.FlatInput;
-import io.evenkeel.internal.flat.FlatRows;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.record.Pair;
 import java.io.IOException;
 import java.util.Arrays;
@@ -12,8 +12,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Flat records on their way to a sink: in typed columns where it takes these, else one by one. Confined to the task's thread. */
-public final class FlatRecords implements Records<Object> {
-    private final FlatInput input;
+public final class BatchReader implements Records<Object> {
+    private final BatchSource input;
     private @Nullable TypedColumns typed;
     private RowBatch batch = new ObjectBatch(new Object[0], 0);
     private int next;
@@ -22,15 +22,15 @@ public final class FlatRecords implements Records<Object> {
     /** Whether encoded values are left out that a sink does not look at; the rows at hand where some were. */
     private final boolean leavesOut;
 
-    private @Nullable FlatRows partial;
+    private @Nullable Batch partial;
 
     /** Closing these closes the input. */
-    public FlatRecords(FlatInput input) {
+    public BatchReader(BatchSource input) {
         this(input, false);
     }
 
     /** @param leavesOut whether what a sink does not look at is not decoded: nobody has left it out before */
-    public FlatRecords(FlatInput input, boolean leavesOut) {
+    public BatchReader(BatchSource input, boolean leavesOut) {
         this.input = input;
         this.leavesOut = leavesOut;
     }
@@ -76,7 +76,7 @@ public final class FlatRecords implements Records<Object> {
             }
             return true;
         }
-        FlatRows rows = input.next();
+        Batch rows = input.next();
         if (rows == null) {
             return false;
         }
@@ -87,7 +87,7 @@ public final class FlatRecords implements Records<Object> {
             Arrays.setAll(pairs, rows::value);
             batch = new ObjectBatch(pairs, pairs.length);
         } else {
-            typed = typed == null ? new TypedColumns(rows.shredding()) : typed;
+            typed = typed == null ? new TypedColumns(rows.rowType()) : typed;
             batch = typed.of(rows, reader);
             partial = reader == null ? null : rows;
         }

@@ -1,12 +1,12 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.vector;
 
 import io.evenkeel.internal.codec.ByteWriter;
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
 import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * Gathers flat rows that go to partitions, and hands on those of each as {@link ColumnBlocks}, in the order they came. Confined
+ * Gathers flat rows that go to partitions, and hands on those of each as {@link BatchSerde}, in the order they came. Confined
  * to the task's thread.
  */
 public final class BlockScatter {
@@ -19,25 +19,25 @@ public final class BlockScatter {
         void write(int partition, ByteWriter block, int rows) throws IOException;
     }
 
-    private final FlatRows gathered;
+    private final Batch gathered;
     private final int partitions;
     private final long mostBytes;
     private final Target target;
-    private final ColumnBlocks blocks = new ColumnBlocks();
+    private final BatchSerde blocks = new BatchSerde();
     private final ByteWriter block = new ByteWriter(0);
     private int[] partitionsOfRows = {};
     private int[] order = {};
 
     /** @param mostBytes what it may take, beside the rows that are added last */
-    public BlockScatter(Shredding shredding, int partitions, long mostBytes, Target target) {
-        this.gathered = new FlatRows(shredding);
+    public BlockScatter(RowType rowType, int partitions, long mostBytes, Target target) {
+        this.gathered = new Batch(rowType);
         this.partitions = partitions;
         this.mostBytes = mostBytes;
         this.target = target;
     }
 
     /** Takes rows, each with its partition. */
-    public void add(FlatRows rows, int[] partitionsOfThese) throws IOException {
+    public void add(Batch rows, int[] partitionsOfThese) throws IOException {
         int size = gathered.size() + rows.size();
         if (order.length < size) {
             order = new int[Math.max(size, 2 * order.length)];
@@ -46,7 +46,7 @@ public final class BlockScatter {
         System.arraycopy(partitionsOfThese, 0, partitionsOfRows, gathered.size(), rows.size());
         gathered.append(rows);
         // arrays are up to twice as long as they need be
-        if (size >= (long) partitions * FlatRows.MOST_ROWS * 3 / 4
+        if (size >= (long) partitions * Batch.MOST_ROWS * 3 / 4
                 || 2 * (gathered.bytes() + 2L * Integer.BYTES * size) >= mostBytes) {
             flush();
         }

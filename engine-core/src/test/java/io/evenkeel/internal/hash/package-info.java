@@ -1,4 +1,4 @@
 @NullMarked
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.hash;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.vector;
 
 /**
  * The slots of a table with open addressing, half of which are used at most. An entry is looked for from the place that the
@@ -8,9 +8,9 @@ package io.evenkeel.internal.flat;
  * slot:  63 hash 32 | 31 number of the entry, from 1 0        0 where there is none
  * </pre>
  */
-final class HashSlots {
+public final class HashSlots {
     /** So many entries are fetched, and then looked up, at a time. */
-    static final int MOST_FETCHED = 1 << 8;
+    public static final int MOST_FETCHED = 1 << 8;
 
     /** Fewer are near the processor anyway. */
     private static final int FEWEST_TO_FETCH = 1 << 15;
@@ -18,25 +18,25 @@ final class HashSlots {
     private HashSlots() {}
 
     /** By how many bits a hash is shifted to name a place. */
-    static int shift(long[] slots) {
+    public static int shift(long[] slots) {
         return Integer.numberOfLeadingZeros(slots.length) + 1;
     }
 
-    static long slot(int hash, int number) {
+    public static long slot(int hash, int number) {
         return (long) hash << Integer.SIZE | number;
     }
 
-    static int hash(long slot) {
+    public static int hash(long slot) {
         return (int) (slot >>> Integer.SIZE);
     }
 
     /** The least power of two that is no less. */
-    static int roundedUp(int entries) {
+    public static int roundedUp(int entries) {
         return Integer.highestOneBit(Math.max(8, entries - 1)) << 1;
     }
 
     /** These slots, or more with the same entries, so that there is room for so many. */
-    static long[] withRoom(long[] slots, int entries) {
+    public static long[] withRoom(long[] slots, int entries) {
         if (slots.length >= 2 * roundedUp(entries)) {
             return slots;
         }
@@ -55,7 +55,7 @@ final class HashSlots {
     }
 
     /** Reads the places of some hashes: the processor waits for all at a time, where lookups would one after the other. */
-    static long fetch(long[] slots, int[] hashes, int from, int to) {
+    public static long fetch(long[] slots, int[] hashes, int from, int to) {
         long all = 0;
         if (slots.length >= FEWEST_TO_FETCH) {
             int shift = shift(slots);

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.vector;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * once; equal encoded values are kept once. It takes no memory by itself; who has it asks what it will need. Confined to the task's
  * thread.
  */
-final class RowPages {
+public final class RowContainer {
 
     private static final int PAGE_BITS = 12;
     private static final int PAGE_ROWS = 1 << PAGE_BITS;
@@ -22,11 +22,11 @@ final class RowPages {
     private int size;
 
     /** One for rows such as these. */
-    RowPages(FlatRows like) {
+    public RowContainer(Batch like) {
         this.starts = new int[like.columns() + 1];
         this.values = new DistinctValues[like.columns()];
         for (int column = 0; column < values.length; column++) {
-            WordKind kind = like.kind(column);
+            PrimitiveKind kind = like.kind(column);
             values[column] = kind == null ? new DistinctValues() : null;
             starts[column + 1] = starts[column] + (kind != null && kind.width() > Integer.BYTES ? 2 : 1);
         }
@@ -34,7 +34,7 @@ final class RowPages {
     }
 
     /** What it takes with these rows at most: what has the encoded values grows by doubling. */
-    long bytes(FlatRows more) {
+    public long bytes(Batch more) {
         long bytes = ((long) size + more.size() + PAGE_ROWS) * width * Integer.BYTES;
         for (int column = 0; column < values.length; column++) {
             DistinctValues some = values[column];
@@ -47,7 +47,7 @@ final class RowPages {
         return bytes;
     }
 
-    void add(FlatRows rows) {
+    public void add(Batch rows) {
         int count = rows.size();
         for (int page = (size + PAGE_ROWS - 1) >>> PAGE_BITS; page <= (size + count - 1) >>> PAGE_BITS; page++) {
             pages = page < pages.length ? pages : Arrays.copyOf(pages, 2 * page + 1);
@@ -73,16 +73,16 @@ final class RowPages {
     }
 
     /** How many of its rows may be worked on at a time. */
-    int rowsAtATime() {
+    public int rowsAtATime() {
         long longest = 1;
         for (DistinctValues some : values) {
             longest += some == null ? 0 : some.pool().longest();
         }
-        return FlatRows.rowsAtATime(longest);
+        return Batch.rowsAtATime(longest);
     }
 
     /** Gives the rows at so many places. */
-    void take(int[] places, int count, FlatRows into) {
+    public void take(int[] places, int count, Batch into) {
         for (int column = 0; column < values.length; column++) {
             DistinctValues some = values[column];
             into.column(column).use(some == null ? null : some.pool());

@@ -1,16 +1,17 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.hash;
 
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.sort.PointerSort;
+import io.evenkeel.internal.vector.Batch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the keys of a {@link KeyTable} into their natural order. They are sorted by what their codec tells of the order, and those
+ * Puts the keys of a {@link GroupByHash} into their natural order. They are sorted by what their codec tells of the order, and those
  * that are equal in it as objects. Stateless.
  */
 final class KeyRanks {
@@ -23,7 +24,7 @@ final class KeyRanks {
     private record Decoded(@Nullable Object key, int group) {}
 
     /** The rank of each group; keys that compare as equal have the same. Throws what comparing them throws. */
-    static int[] of(KeyTable table, FlatRows keys) {
+    static int[] of(GroupByHash table, Batch keys) {
         long[] pairs = prefixes(table, keys);
         PointerSort.sort(pairs, table.size(), new long[pairs.length]);
         int[] ranks = new int[table.size()];
@@ -41,14 +42,14 @@ final class KeyRanks {
     }
 
     /** The prefix and the number of each group. */
-    private static long[] prefixes(KeyTable table, FlatRows keys) {
+    private static long[] prefixes(GroupByHash table, Batch keys) {
         Codec<Object> codec = keys.codec();
         long[] pairs = new long[2 * table.size()];
         int[] groups = new int[table.rowsAtATime()];
         ByteWriter encoded = new ByteWriter(0);
         for (int first = 0; first < table.size(); first += groups.length) {
             int count = Math.min(groups.length, table.size() - first);
-            KeyTable.ascend(first, count, groups);
+            GroupByHash.ascend(first, count, groups);
             table.keys(groups, count, keys);
             for (int row = 0; row < count; row++) {
                 if (codec.ordered()) {
@@ -62,9 +63,9 @@ final class KeyRanks {
         return pairs;
     }
 
-    private static List<Decoded> decoded(KeyTable table, FlatRows keys, long[] pairs, int from, int to) {
+    private static List<Decoded> decoded(GroupByHash table, Batch keys, long[] pairs, int from, int to) {
         List<Decoded> decoded = new ArrayList<>(to - from);
-        int[] groups = new int[Math.min(to - from, FlatRows.MOST_ROWS)];
+        int[] groups = new int[Math.min(to - from, Batch.MOST_ROWS)];
         for (int first = from; first < to; first += groups.length) {
             int count = Math.min(groups.length, to - first);
             for (int row = 0; row < count; row++) {

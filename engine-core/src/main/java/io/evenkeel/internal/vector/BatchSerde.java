@@ -1,4 +1,4 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.vector;
 
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
@@ -17,23 +17,23 @@ import java.nio.ByteOrder;
  * numbers:  width, 0 to 8 | shift | least (varlong) | for each row (word - least) >>> shift, little-endian, of that width
  * </pre>
  */
-public final class ColumnBlocks {
+public final class BatchSerde {
     private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    private final FlatColumn picked = new FlatColumn();
-    private final FlatColumn lengths = new FlatColumn();
+    private final Vector picked = new Vector();
+    private final Vector lengths = new Vector();
 
     /** The numbers that values of a pool have in the block; all 0 between two columns. */
     private int[] inBlock = {};
 
     /** The other way round. */
-    private final FlatColumn inPool = new FlatColumn();
+    private final Vector inPool = new Vector();
 
     private long least;
     private long most;
 
     /** Writes the rows at the places between two. */
-    public void write(FlatRows rows, int[] places, int from, int to, ByteWriter out) {
+    public void write(Batch rows, int[] places, int from, int to, ByteWriter out) {
         for (int column = 0; column < rows.columns(); column++) {
             picked.pick(rows.column(column), places, from, to);
             int count = picked.isConstant() ? 1 : to - from;
@@ -131,7 +131,7 @@ public final class ColumnBlocks {
     }
 
     /** Reads the rows from one up to another of a block that has so many. */
-    public void read(ByteReader in, int rows, int from, int to, FlatRows into) {
+    public void read(ByteReader in, int rows, int from, int to, Batch into) {
         for (int column = 0; column < into.columns(); column++) {
             if (into.isEncoded(column)) {
                 int values = in.readVarInt();
@@ -147,7 +147,7 @@ public final class ColumnBlocks {
         into.size(to - from);
     }
 
-    private static void readNumbers(ByteReader in, int rows, int from, int to, FlatColumn into) {
+    private static void readNumbers(ByteReader in, int rows, int from, int to, Vector into) {
         int width = in.readByte();
         int shift = in.readByte();
         long low = in.readVarLong();

@@ -1,25 +1,25 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.vector;
 
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralHash;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link StructuralHash} of flat rows, column by column. Confined to the task's thread. */
-public final class FlatHashes {
-    private final FlatColumn hashes = new FlatColumn();
+public final class BatchHasher {
+    private final Vector hashes = new Vector();
 
     /** Has those of the components while a record is hashed. */
-    private @Nullable FlatHashes ofParts;
+    private @Nullable BatchHasher ofParts;
 
     /** The hashes that the rows have as objects; good until the next call. */
-    public long[] of(FlatRows rows) {
+    public long[] of(Batch rows) {
         int count = rows.size();
         long[] into = hashes.open(count);
-        Shredding shredding = rows.shredding();
-        FlatColumn first = rows.column(0);
-        switch (shredding.kind()) {
-            case NUMBER -> ofBoxes(WordKind.of(shredding.type()), first.words(count), count, into);
+        RowType rowType = rows.rowType();
+        Vector first = rows.column(0);
+        switch (rowType.kind()) {
+            case NUMBER -> ofBoxes(PrimitiveKind.of(rowType.type()), first.words(count), count, into);
             case ENCODED -> lookUp(first.pool().hashes(rows.codec()), first.words(count), count, into);
             case NULLABLE -> ofNulls(first, count, of(rows.part(0)));
             case PARTS -> ofRecords(rows, into);
@@ -27,11 +27,11 @@ public final class FlatHashes {
         return into;
     }
 
-    private static void ofBoxes(WordKind kind, long[] words, int count, long[] into) {
+    private static void ofBoxes(PrimitiveKind kind, long[] words, int count, long[] into) {
         for (int row = 0; row < count; row++) {
-            into[row] = kind == WordKind.INT
+            into[row] = kind == PrimitiveKind.INT
                     ? StructuralHash.ofInteger(words[row])
-                    : kind == WordKind.LONG
+                    : kind == PrimitiveKind.LONG
                             ? StructuralHash.ofLong(words[row])
                             : StructuralHash.hash(kind.boxed(words[row]));
         }
@@ -43,7 +43,7 @@ public final class FlatHashes {
         }
     }
 
-    private static void ofNulls(FlatColumn isThere, int count, long[] into) {
+    private static void ofNulls(Vector isThere, int count, long[] into) {
         if (isThere.isConstant() && isThere.get(0) != 0) {
             return;
         }
@@ -53,23 +53,22 @@ public final class FlatHashes {
         }
     }
 
-    private void ofRecords(FlatRows rows, long[] into) {
-        FlatHashes inner = ofParts == null ? new FlatHashes() : ofParts;
+    private void ofRecords(Batch rows, long[] into) {
+        BatchHasher inner = ofParts == null ? new BatchHasher() : ofParts;
         ofParts = inner;
-        Arrays.fill(
-                into, 0, rows.size(), StructuralHash.ofRecord(rows.shredding().type()));
-        for (int i = 0; i < rows.shredding().parts().size(); i++) {
-            FlatRows part = rows.part(i);
-            step(part.shredding().codec() == null ? inner.ofPrimitives(part) : inner.of(part), rows.size(), into);
+        Arrays.fill(into, 0, rows.size(), StructuralHash.ofRecord(rows.rowType().type()));
+        for (int i = 0; i < rows.rowType().parts().size(); i++) {
+            Batch part = rows.part(i);
+            step(part.rowType().codec() == null ? inner.ofPrimitives(part) : inner.of(part), rows.size(), into);
         }
         finish(rows.size(), into);
     }
 
     /** Numbers that are equal for equal components. */
-    private long[] ofPrimitives(FlatRows part) {
+    private long[] ofPrimitives(Batch part) {
         long[] words = part.column(0).words(part.size());
-        WordKind kind = WordKind.of(part.shredding().type());
-        if (kind != WordKind.DOUBLE && kind != WordKind.FLOAT) {
+        PrimitiveKind kind = PrimitiveKind.of(part.rowType().type());
+        if (kind != PrimitiveKind.DOUBLE && kind != PrimitiveKind.FLOAT) {
             return words;
         }
         long[] bits = hashes.open(part.size());

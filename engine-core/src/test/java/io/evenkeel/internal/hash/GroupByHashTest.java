@@ -1,4 +1,4 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.hash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,8 @@ import io.evenkeel.config.Configuration;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.testing.Seeds;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Groups against a hash map, while the ranges of keys move and grow. */
 @SuppressWarnings("NullAway") // texts may be null
-final class KeyTableTest {
+final class GroupByHashTest {
     record Key(long first, int second, String text, long third) {}
 
     private final CodecRegistry codecs =
@@ -54,7 +55,7 @@ final class KeyTableTest {
         };
     }
 
-    private static List<Key> fill(FlatRows rows, Random random, Supplier<Key> keys) {
+    private static List<Key> fill(Batch rows, Random random, Supplier<Key> keys) {
         List<Key> all = Stream.generate(keys)
                 .limit(1 + random.nextInt(1 << random.nextInt(12)))
                 .toList();
@@ -66,13 +67,13 @@ final class KeyTableTest {
 
     @Test
     void groupsAreThoseOfAHashMap() {
-        Seeds.each("KeyTableTest", 200, seed -> {
+        Seeds.each("GroupByHashTest", 200, seed -> {
             Random random = new Random(new SplittableRandom(seed).nextLong());
             Supplier<Key> keys = keys(random);
-            FlatRows rows = new FlatRows(Shredding.of(codecs.forValue(keys.get())));
-            KeyTable table = new KeyTable(rows);
+            Batch rows = new Batch(RowType.of(codecs.forValue(keys.get())));
+            GroupByHash table = new GroupByHash(rows);
             Map<Key, Integer> expected = new LinkedHashMap<>();
-            int[] groups = new int[FlatRows.MOST_ROWS];
+            int[] groups = new int[Batch.MOST_ROWS];
             for (int round = 0; round < 25; round++) {
                 int[] wanted = fill(rows, random, keys).stream()
                         .mapToInt(key -> {
@@ -89,7 +90,7 @@ final class KeyTableTest {
                 int[] wanted = fill(
                                 rows, random, () -> asked.get(random.nextInt(3)).get())
                         .stream()
-                        .mapToInt(key -> expected.getOrDefault(key, KeyTable.NONE))
+                        .mapToInt(key -> expected.getOrDefault(key, GroupByHash.NONE))
                         .toArray();
                 table.find(rows, groups);
                 assertThat(Arrays.copyOf(groups, rows.size())).isEqualTo(wanted);

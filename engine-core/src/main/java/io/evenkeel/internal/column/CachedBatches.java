@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Collects rows. The first ones are looked at: records become columns, with the records and numbers that they hold. Where later
  * rows are otherwise the form changes; rows that can't be taken apart are kept as they are. Confined to one thread.
  */
-public final class BatchBuilder {
+public final class CachedBatches {
 
     /** So many are looked at before the form is chosen; fewer are kept as they are. */
     private static final int LOOKED_AT = 64;
@@ -40,7 +40,7 @@ public final class BatchBuilder {
     private long rows;
 
     /** @param sizes measures what is kept as an object */
-    public BatchBuilder(ObjectSizes sizes) {
+    public CachedBatches(ObjectSizes sizes) {
         this.objects = sizes;
         this.copies = new KeptColumns(sizes);
         this.sizes = new RowSizes(sizes);

@@ -1,5 +1,6 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.hash;
 
+import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 
 /**
@@ -59,7 +60,7 @@ final class KeyPacking {
      *
      * @param keepsAll whether it takes all that this one does
      */
-    KeyPacking with(FlatColumn[] keys, int rows, boolean keepsAll) {
+    KeyPacking with(Vector[] keys, int rows, boolean keepsAll) {
         long[] newBases = bases.clone();
         int[] newBits = bits.clone();
         for (int column = 0; column < keys.length; column++) {
@@ -88,7 +89,7 @@ final class KeyPacking {
     }
 
     /** Packs keys, into an array for each word; false if one does not fit, whose words mean nothing then. */
-    boolean pack(FlatColumn[] keys, int rows, long[][] into) {
+    boolean pack(Vector[] keys, int rows, long[][] into) {
         long outside = 0;
         int begun = -1;
         for (int column = 0; column < keys.length; column++) {
@@ -118,7 +119,7 @@ final class KeyPacking {
     }
 
     /** Gives the rows whose keys do not fit the group -1. */
-    void dropOutside(FlatColumn[] keys, int rows, int[] groups) {
+    void dropOutside(Vector[] keys, int rows, int[] groups) {
         for (int column = 0; column < keys.length; column++) {
             dropOutside(keys[column].words(rows), rows, bases[column], ~mask(column), groups);
         }
@@ -132,7 +133,7 @@ final class KeyPacking {
     }
 
     /** Takes a column out of packed keys, those at some places. */
-    void unpack(long[][] packed, int[] places, int rows, int column, FlatColumn into) {
+    void unpack(long[][] packed, int[] places, int rows, int column, Vector into) {
         long base = bases[column];
         if (bits[column] == 0) {
             into.fill(base);

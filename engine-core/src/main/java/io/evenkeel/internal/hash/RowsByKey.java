@@ -1,6 +1,9 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.hash;
 
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.internal.vector.CountingSort;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 
@@ -9,9 +12,9 @@ import java.util.function.IntPredicate;
  * order they came. It takes no memory by itself; who has it asks what it will need. Confined to the task's thread.
  */
 public final class RowsByKey {
-    private final Shredding shredding;
-    private final KeyTable keys;
-    private FlatRows values;
+    private final RowType rowType;
+    private final GroupByHash keys;
+    private Batch values;
     private int[] found = {};
 
     /** The group of each row; empty as long as each key has one row, whose place it is. */
@@ -20,21 +23,21 @@ public final class RowsByKey {
     /** Where the rows of each group begin, likewise. */
     private int[] starts = {};
 
-    public RowsByKey(Shredding pairs) {
-        FlatRows like = new FlatRows(pairs);
-        this.shredding = pairs;
-        this.keys = new KeyTable(like.keys());
+    public RowsByKey(RowType pairs) {
+        Batch like = new Batch(pairs);
+        this.rowType = pairs;
+        this.keys = new GroupByHash(like.keys());
         this.values = like.values();
     }
 
     /** What it takes with these rows: arrays have room for more, and are copied in the end. */
-    public long bytes(FlatRows more) {
+    public long bytes(Batch more) {
         return keys.bytes(more.size())
                 + 2 * (values.bytes() + more.bytes())
                 + (isUnique() ? 0 : values.bytes() + 4L * Integer.BYTES * values.size());
     }
 
-    public void add(FlatRows pairs) {
+    public void add(Batch pairs) {
         int before = values.size();
         found = found.length < pairs.size() ? new int[pairs.size()] : found;
         keys.add(pairs.keys(), found);
@@ -42,7 +45,7 @@ public final class RowsByKey {
         if (!isUnique()) {
             int known = groups.length;
             groups = known < values.size() ? Arrays.copyOf(groups, 2 * values.size()) : groups;
-            KeyTable.ascend(0, known == 0 ? before : 0, groups);
+            GroupByHash.ascend(0, known == 0 ? before : 0, groups);
             for (int row = 0; row < pairs.size(); row++) {
                 groups[before + row] = Math.max(found[row], ~found[row]);
             }
@@ -56,7 +59,7 @@ public final class RowsByKey {
         }
         int[] order = new int[values.size()];
         starts = CountingSort.order(groups, order.length, keys.size(), order);
-        FlatRows ordered = new FlatRows(values.shredding());
+        Batch ordered = new Batch(values.rowType());
         ordered.pick(values, order, 0, order.length);
         values = ordered;
         for (int group = 0; group < keys.size(); group++) {
@@ -69,15 +72,15 @@ public final class RowsByKey {
         return keys.size() == values.size();
     }
 
-    public Shredding shredding() {
-        return shredding;
+    public RowType rowType() {
+        return rowType;
     }
 
-    public KeyTable keys() {
+    public GroupByHash keys() {
         return keys;
     }
 
-    public FlatRows values() {
+    public Batch values() {
         return values;
     }
 
@@ -96,8 +99,8 @@ public final class RowsByKey {
     }
 
     /** The pairs of the groups that are wanted. */
-    public FlatInput pairs(IntPredicate isWanted) {
-        FlatRows pairs = new FlatRows(shredding);
+    public BatchSource pairs(IntPredicate isWanted) {
+        Batch pairs = new Batch(rowType);
         int[] places = new int[Math.min(values.size(), rowsAtATime())];
         int[] ofPlaces = new int[places.length];
         int[] next = {0};

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.vector;
 
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
@@ -51,17 +51,17 @@ public final class ValuePool {
         return ended(bytes.position());
     }
 
-    int add(byte[] source, int offset, int length) {
+    public int add(byte[] source, int offset, int length) {
         bytes.writeBytes(source, offset, length);
         return ended(bytes.position());
     }
 
-    int add(ValuePool other, int number) {
+    public int add(ValuePool other, int number) {
         return add(other.array(), other.start(number), other.length(number));
     }
 
     /** Adds values of these lengths that a reader has one behind the other. */
-    void addAll(ByteReader in, int length, FlatColumn lengths, int count) {
+    public void addAll(ByteReader in, int length, Vector lengths, int count) {
         bytes.writeBytes(in.array(), in.skip(length), length);
         for (int i = 0; i < count; i++) {
             ended(starts[size] + (int) lengths.get(i));
@@ -82,23 +82,23 @@ public final class ValuePool {
         return size;
     }
 
-    byte[] array() {
+    public byte[] array() {
         return bytes.array();
     }
 
-    int start(int number) {
+    public int start(int number) {
         return starts[number];
     }
 
-    int length(int number) {
+    public int length(int number) {
         return starts[number + 1] - starts[number];
     }
 
-    int longest() {
+    public int longest() {
         return longest;
     }
 
-    boolean isEqual(int number, ValuePool other, int otherNumber) {
+    public boolean isEqual(int number, ValuePool other, int otherNumber) {
         int length = length(number);
         if (length >= Long.BYTES && length <= 2 * Long.BYTES && length == other.length(otherNumber)) {
             return word(starts[number]) == other.word(other.starts[otherNumber])
@@ -118,7 +118,7 @@ public final class ValuePool {
     }
 
     /** Copies a value; gives where it ends there. A short one is two words, which needs no call. */
-    int copy(int number, byte[] into, int at) {
+    public int copy(int number, byte[] into, int at) {
         int length = length(number);
         if (length >= Long.BYTES && length <= 2 * Long.BYTES) {
             WORD.set(into, at, word(starts[number]));
@@ -130,7 +130,7 @@ public final class ValuePool {
     }
 
     /** Reads a value for the processor's sake, as {@link HashSlots#fetch} does. */
-    int fetch(int number) {
+    public int fetch(int number) {
         return array()[Math.max(0, starts[number + 1] - 1)];
     }
 
@@ -146,7 +146,7 @@ public final class ValuePool {
     }
 
     /** The structural hashes of the values by their numbers; each is computed once. */
-    long[] hashes(Codec<Object> codec) {
+    public long[] hashes(Codec<Object> codec) {
         if (hashes.length < size) {
             hashes = Arrays.copyOf(hashes, starts.length);
         }

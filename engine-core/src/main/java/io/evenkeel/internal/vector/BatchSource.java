@@ -1,14 +1,14 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.vector;
 
 import java.io.Closeable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Flat rows, some at a time. Confined to the task's thread; whoever opened it closes it, which may be done twice. */
-public interface FlatInput extends Closeable {
-    /** The next rows, from 1 to {@value FlatRows#MOST_ROWS}, which are good until the next call; null from the end on. */
+public interface BatchSource extends Closeable {
+    /** The next rows, from 1 to {@value Batch#MOST_ROWS}, which are good until the next call; null from the end on. */
     @Nullable
-    FlatRows next() throws IOException;
+    Batch next() throws IOException;
 
     @Override
     default void close() throws IOException {}

@@ -1,6 +1,10 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.hash;
 
 import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.DistinctValues;
+import io.evenkeel.internal.vector.HashSlots;
+import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * numbers, and all parts of a key are {@link KeyPacking packed}. Where that leaves few bits a key is a place in an array; else
  * it is hashed, and up to 32 bits the hash alone tells it from all others. Confined to the task's thread.
  */
-public final class KeyTable {
+public final class GroupByHash {
     /** The group of a key that is not there. */
     public static final int NONE = -1;
 
@@ -43,7 +47,7 @@ public final class KeyTable {
     private long touched;
 
     /** One for keys such as these. */
-    public KeyTable(FlatRows like) {
+    public GroupByHash(Batch like) {
         this.values = new DistinctValues[like.columns()];
         this.packing = new KeyPacking(like.columns());
         for (int column = 0; column < values.length; column++) {
@@ -76,9 +80,9 @@ public final class KeyTable {
     }
 
     /** Tells the group of each row, and the complement of it where the row is the first of its key. Not after {@link #find}. */
-    public void add(FlatRows rows, int[] groups) {
+    public void add(Batch rows, int[] groups) {
         int count = rows.size();
-        FlatColumn[] columns = numbers(rows, true);
+        Vector[] columns = numbers(rows, true);
         boolean fits = pack(columns, count);
         if (!fits || size + count > keys[0].length) {
             rebuild(fits ? packing : packing.with(columns, count, size > 0), capacity(count));
@@ -88,9 +92,9 @@ public final class KeyTable {
     }
 
     /** Tells the group of each row, or {@link #NONE}. */
-    public void find(FlatRows rows, int[] groups) {
+    public void find(Batch rows, int[] groups) {
         int count = rows.size();
-        FlatColumn[] columns = numbers(rows, false);
+        Vector[] columns = numbers(rows, false);
         boolean fits = pack(columns, count);
         if (places.length > 0) {
             findPlaced(count, groups);
@@ -103,7 +107,7 @@ public final class KeyTable {
     }
 
     /** Gives the keys of some groups. */
-    public void keys(int[] groups, int count, FlatRows into) {
+    public void keys(int[] groups, int count, Batch into) {
         for (int column = 0; column < values.length; column++) {
             DistinctValues some = values[column];
             packing.unpack(keys, groups, count, column, into.column(column));
@@ -118,11 +122,11 @@ public final class KeyTable {
         for (DistinctValues some : values) {
             longest += some == null ? 0 : some.pool().longest();
         }
-        return FlatRows.rowsAtATime(longest);
+        return Batch.rowsAtATime(longest);
     }
 
-    private FlatColumn[] numbers(FlatRows rows, boolean adds) {
-        FlatColumn[] columns = new FlatColumn[values.length];
+    private Vector[] numbers(Batch rows, boolean adds) {
+        Vector[] columns = new Vector[values.length];
         for (int column = 0; column < columns.length; column++) {
             DistinctValues some = values[column];
             columns[column] = some == null ? rows.column(column) : some.numbers(rows.column(column), rows.size(), adds);
@@ -130,7 +134,7 @@ public final class KeyTable {
         return columns;
     }
 
-    private boolean pack(FlatColumn[] columns, int count) {
+    private boolean pack(Vector[] columns, int count) {
         if (hashes.length < count || packed.length != packing.words()) {
             hashes = new int[HashSlots.roundedUp(count)];
             packed = new long[packing.words()][hashes.length];
@@ -157,9 +161,9 @@ public final class KeyTable {
         keys = new long[wanted.words()][capacity];
         places = new int[isPlaced ? 1 << wanted.bits() : 0];
         slots = new long[isPlaced ? 0 : 2 * capacity];
-        int[] some = new int[Math.min(groups, FlatRows.MOST_ROWS)];
-        FlatColumn[] columns = new FlatColumn[values.length];
-        Arrays.setAll(columns, column -> new FlatColumn());
+        int[] some = new int[Math.min(groups, Batch.MOST_ROWS)];
+        Vector[] columns = new Vector[values.length];
+        Arrays.setAll(columns, column -> new Vector());
         for (size = 0; size < groups; ) {
             int count = Math.min(some.length, groups - size);
             ascend(size, count, some);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param codec null for a primitive component of a record
  * @param columns how many it has
  */
-public record Shredding(Kind kind, Class<?> type, @Nullable Codec<Object> codec, List<Shredding> parts, int columns) {
+public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, List<RowType> parts, int columns) {
     /** What has more stays encoded: the JVM does not compile the method that would put it together. */
     private static final int MOST_COLUMNS = 256;
 
@@ -34,28 +34,28 @@ public record Shredding(Kind kind, Class<?> type, @Nullable Codec<Object> codec,
     }
 
     /** That of a codec. */
-    public static Shredding of(Codec<Object> codec) {
+    public static RowType of(Codec<Object> codec) {
         return of(codec, Object.class, new HashSet<>());
     }
 
     /** @param open the records that this is a part of: one that contains itself is taken apart once */
-    private static Shredding of(Codec<Object> codec, Class<?> declared, Set<Codec<Object>> open) {
+    private static RowType of(Codec<Object> codec, Class<?> declared, Set<Codec<Object>> open) {
         if (codec instanceof NullableCodec nullable) {
             return nullable(of(nullable.ofValues(), declared, open));
         } else if (codec instanceof TupleCodec tuple) {
-            List<Shredding> parts = new ArrayList<>();
+            List<RowType> parts = new ArrayList<>();
             for (Codec<Object> part : tuple.parts()) {
                 parts.add(of(part, Object.class, open));
             }
             return ofParts(tuple.type(), codec, parts);
         } else if (codec instanceof RecordCodec record && isPlain(record.shape()) && open.add(codec)) {
-            List<Shredding> parts = new ArrayList<>();
+            List<RowType> parts = new ArrayList<>();
             for (RecordCodec.Part part : record.parts()) {
                 Class<?> type = part.component().type();
                 parts.add(part.codec() == null ? leaf(Kind.NUMBER, type, null) : of(part.codec(), type, open));
             }
             open.remove(codec);
-            Shredding all = ofParts(record.shape().type(), codec, parts);
+            RowType all = ofParts(record.shape().type(), codec, parts);
             return all.columns() <= MOST_COLUMNS ? all : leaf(Kind.ENCODED, declared, codec);
         }
         Class<?> type = codec instanceof LeafCodec<?> leaf ? leaf.type() : declared;
@@ -71,26 +71,26 @@ public record Shredding(Kind kind, Class<?> type, @Nullable Codec<Object> codec,
                 && !shape.components().isEmpty();
     }
 
-    private static Shredding leaf(Kind kind, Class<?> type, @Nullable Codec<Object> codec) {
-        return new Shredding(kind, type, codec, List.of(), 1);
+    private static RowType leaf(Kind kind, Class<?> type, @Nullable Codec<Object> codec) {
+        return new RowType(kind, type, codec, List.of(), 1);
     }
 
-    private static Shredding ofParts(Class<?> type, @Nullable Codec<Object> codec, List<Shredding> parts) {
+    private static RowType ofParts(Class<?> type, @Nullable Codec<Object> codec, List<RowType> parts) {
         int columns = 0;
-        for (Shredding part : parts) {
+        for (RowType part : parts) {
             columns += part.columns();
         }
-        return new Shredding(Kind.PARTS, type, codec, List.copyOf(parts), columns);
+        return new RowType(Kind.PARTS, type, codec, List.copyOf(parts), columns);
     }
 
     /** The values of another one, or null. */
-    public static Shredding nullable(Shredding value) {
-        return new Shredding(
+    public static RowType nullable(RowType value) {
+        return new RowType(
                 Kind.NULLABLE, Object.class, new NullableCodec(value.ownCodec()), List.of(value), 1 + value.columns());
     }
 
     /** Pairs of the values of two. */
-    public static Shredding pair(Shredding key, Shredding value) {
+    public static RowType pair(RowType key, RowType value) {
         return ofParts(
                 Pair.class, new TupleCodec(Pair.class, List.of(key.ownCodec(), value.ownCodec())), List.of(key, value));
     }
@@ -106,7 +106,7 @@ public record Shredding(Kind kind, Class<?> type, @Nullable Codec<Object> codec,
     }
 
     /** That of the values which are not null. */
-    public Shredding withoutNull() {
+    public RowType withoutNull() {
         return kind == Kind.NULLABLE ? parts.get(0) : this;
     }
 }

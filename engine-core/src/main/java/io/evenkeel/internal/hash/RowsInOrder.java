@@ -1,13 +1,17 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.hash;
 
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.sort.PointerSort;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.internal.vector.PrimitiveKind;
+import io.evenkeel.internal.vector.RowContainer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Flat pairs in memory, whose values are given in the natural order of their keys; those of equal keys as they came. Each key is a
- * word: the number that it is, or its group in a {@link KeyTable}, so that a key which comes again is compared once. It takes no
+ * word: the number that it is, or its group in a {@link GroupByHash}, so that a key which comes again is compared once. It takes no
  * memory by itself; who has it asks what it will need. Confined to the task's thread.
  */
 public final class RowsInOrder {
@@ -15,28 +19,28 @@ public final class RowsInOrder {
     /** While it is sorted a row has two pairs of words; until then one word, in an array with room for as many. */
     private static final int ROW_BYTES = 4 * Long.BYTES;
 
-    private final Shredding shredding;
-    private final RowPages values;
+    private final RowType rowType;
+    private final RowContainer values;
 
     /** One of the two is null. */
-    private final @Nullable WordKind numbers;
+    private final @Nullable PrimitiveKind numbers;
 
-    private final @Nullable KeyTable table;
-    private final int[] groups = new int[FlatRows.MOST_ROWS];
+    private final @Nullable GroupByHash table;
+    private final int[] groups = new int[Batch.MOST_ROWS];
     private long[] keys = {};
     private int size;
 
-    public RowsInOrder(Shredding pairs) {
-        FlatRows like = new FlatRows(pairs);
-        Shredding key = like.keys().shredding();
-        this.shredding = pairs;
-        this.values = new RowPages(like.values());
-        this.numbers = key.kind() == Shredding.Kind.NUMBER ? WordKind.of(key.type()) : null;
-        this.table = numbers == null ? new KeyTable(like.keys()) : null;
+    public RowsInOrder(RowType pairs) {
+        Batch like = new Batch(pairs);
+        RowType key = like.keys().rowType();
+        this.rowType = pairs;
+        this.values = new RowContainer(like.values());
+        this.numbers = key.kind() == RowType.Kind.NUMBER ? PrimitiveKind.of(key.type()) : null;
+        this.table = numbers == null ? new GroupByHash(like.keys()) : null;
     }
 
     /** What it takes with these pairs, at most, also while it is sorted. */
-    public long bytes(FlatRows more) {
+    public long bytes(Batch more) {
         long bytes = values.bytes(more.values()) + ((long) size + more.size()) * ROW_BYTES;
         return table == null
                 ? bytes
@@ -47,7 +51,7 @@ public final class RowsInOrder {
                                 * (KeyRanks.KEY_BYTES + Long.BYTES * more.keys().columns());
     }
 
-    public void add(FlatRows pairs) {
+    public void add(Batch pairs) {
         int count = pairs.size();
         keys = keys.length < size + count ? Arrays.copyOf(keys, 2 * (size + count)) : keys;
         if (table == null) {
@@ -63,17 +67,16 @@ public final class RowsInOrder {
     }
 
     /** The pairs as they came; nothing is added any more. */
-    public FlatInput pairs() {
-        FlatRows pairs = new FlatRows(shredding);
-        int[] places =
-                new int[Math.min(values.rowsAtATime(), table == null ? FlatRows.MOST_ROWS : table.rowsAtATime())];
+    public BatchSource pairs() {
+        Batch pairs = new Batch(rowType);
+        int[] places = new int[Math.min(values.rowsAtATime(), table == null ? Batch.MOST_ROWS : table.rowsAtATime())];
         int[] next = {0};
         return () -> {
             int count = Math.min(places.length, size - next[0]);
             if (count == 0) {
                 return null;
             }
-            KeyTable.ascend(next[0], count, places);
+            GroupByHash.ascend(next[0], count, places);
             values.take(places, count, pairs.values());
             takeKeys(next[0], count, pairs.keys());
             pairs.size(count);
@@ -82,7 +85,7 @@ public final class RowsInOrder {
         };
     }
 
-    private void takeKeys(int first, int count, FlatRows into) {
+    private void takeKeys(int first, int count, Batch into) {
         if (table == null) {
             System.arraycopy(keys, first, into.column(0).open(count), 0, count);
             return;
@@ -94,11 +97,11 @@ public final class RowsInOrder {
     }
 
     /** Sorts, and gives the values; it is asked for nothing else afterwards. Throws what comparing keys throws. */
-    public FlatInput sorted(boolean isDescending) {
+    public BatchSource sorted(boolean isDescending) {
         long[] sorted = orderedWords(isDescending ? -1 : 0);
         keys = new long[0];
         PointerSort.sort(sorted, size, new long[sorted.length]);
-        FlatRows rows = new FlatRows(shredding).values();
+        Batch rows = new Batch(rowType).values();
         int[] places = new int[values.rowsAtATime()];
         int[] next = {0};
         return () -> {
@@ -117,7 +120,7 @@ public final class RowsInOrder {
 
     /** For each row a word in the order of its key, with some bits turned, and its place. */
     private long[] orderedWords(long turned) {
-        int[] ranks = table == null ? new int[0] : KeyRanks.of(table, new FlatRows(shredding).keys());
+        int[] ranks = table == null ? new int[0] : KeyRanks.of(table, new Batch(rowType).keys());
         long[] pairs = new long[2 * size];
         for (int row = 0; row < size; row++) {
             pairs[2 * row] = turned ^ (numbers == null ? ranks[(int) keys[row]] : numbers.ordered(keys[row]));

@@ -1,25 +1,25 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.vector;
 
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.EncodedLongs;
-import io.evenkeel.internal.codec.Shredding;
+import io.evenkeel.internal.codec.RowType;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values of one codec as the columns of its {@link Shredding}. They come from encodings, and become these again, without any
+ * Values of one codec as the columns of its {@link RowType}. They come from encodings, and become these again, without any
  * object being made. Filled again and again. Confined to the task's thread.
  */
-public final class FlatRows {
+public final class Batch {
     /** So many rows are worked on at a time at most. */
     public static final int MOST_ROWS = 1 << 12;
 
     /** Rows that are worked on at a time are fewer where their encoded values would take more. */
     public static final int MOST_BYTES = 1 << 22;
 
-    private final Shredding shredding;
+    private final RowType rowType;
     private final Leaf[] leaves;
     private int size;
 
@@ -29,83 +29,83 @@ public final class FlatRows {
      * @param kind null for encoded values
      * @param below how many columns behind it have no value where it has 0
      */
-    private record Leaf(FlatColumn column, @Nullable WordKind kind, Shredding part, int below) {}
+    private record Leaf(Vector column, @Nullable PrimitiveKind kind, RowType part, int below) {}
 
-    public FlatRows(Shredding shredding) {
-        this.shredding = shredding;
-        this.leaves = new Leaf[shredding.columns()];
-        addLeaves(shredding, 0);
+    public Batch(RowType rowType) {
+        this.rowType = rowType;
+        this.leaves = new Leaf[rowType.columns()];
+        addLeaves(rowType, 0);
     }
 
-    private FlatRows(Shredding shredding, Leaf[] leaves) {
-        this.shredding = shredding;
+    private Batch(RowType rowType, Leaf[] leaves) {
+        this.rowType = rowType;
         this.leaves = leaves;
     }
 
     /** Pairs of keys and values. */
-    public static FlatRows ofPairs(Codec<Object> keys, Codec<Object> values) {
-        return new FlatRows(Shredding.pair(Shredding.of(keys), Shredding.of(values)));
+    public static Batch ofPairs(Codec<Object> keys, Codec<Object> values) {
+        return new Batch(RowType.pair(RowType.of(keys), RowType.of(values)));
     }
 
-    private int addLeaves(Shredding part, int first) {
+    private int addLeaves(RowType part, int first) {
         int next = first;
         switch (part.kind()) {
-            case NUMBER -> leaves[next++] = new Leaf(new FlatColumn(), WordKind.of(part.type()), part, 0);
-            case ENCODED -> leaves[next++] = new Leaf(new FlatColumn(), null, part, 0);
-            case NULLABLE -> leaves[next++] = new Leaf(new FlatColumn(), WordKind.BOOLEAN, part, part.columns() - 1);
+            case NUMBER -> leaves[next++] = new Leaf(new Vector(), PrimitiveKind.of(part.type()), part, 0);
+            case ENCODED -> leaves[next++] = new Leaf(new Vector(), null, part, 0);
+            case NULLABLE -> leaves[next++] = new Leaf(new Vector(), PrimitiveKind.BOOLEAN, part, part.columns() - 1);
             case PARTS -> {}
         }
-        for (Shredding inner : part.parts()) {
+        for (RowType inner : part.parts()) {
             next = addLeaves(inner, next);
         }
         return next;
     }
 
     /** A part of the rows, in the same columns. How many rows there are is not shared from then on. */
-    public FlatRows part(int number) {
-        int first = shredding.kind() == Shredding.Kind.NULLABLE ? 1 : 0;
+    public Batch part(int number) {
+        int first = rowType.kind() == RowType.Kind.NULLABLE ? 1 : 0;
         for (int i = 0; i < number; i++) {
-            first += shredding.parts().get(i).columns();
+            first += rowType.parts().get(i).columns();
         }
-        Shredding part = shredding.parts().get(number);
-        FlatRows rows = new FlatRows(part, Arrays.copyOfRange(leaves, first, first + part.columns()));
+        RowType part = rowType.parts().get(number);
+        Batch rows = new Batch(part, Arrays.copyOfRange(leaves, first, first + part.columns()));
         rows.size = size;
         return rows;
     }
 
     /** The first {@link #part} of pairs. */
-    public FlatRows keys() {
+    public Batch keys() {
         return part(0);
     }
 
     /** The second {@link #part} of pairs. */
-    public FlatRows values() {
+    public Batch values() {
         return part(1);
     }
 
-    public Shredding shredding() {
-        return shredding;
+    public RowType rowType() {
+        return rowType;
     }
 
     public Codec<Object> codec() {
-        return shredding.ownCodec();
+        return rowType.ownCodec();
     }
 
     public int columns() {
         return leaves.length;
     }
 
-    public FlatColumn column(int number) {
+    public Vector column(int number) {
         return leaves[number].column();
     }
 
     /** What the words of a column are; null for numbers of encoded values. */
     @Nullable
-    WordKind kind(int column) {
+    PrimitiveKind kind(int column) {
         return leaves[column].kind();
     }
 
-    boolean isEncoded(int column) {
+    public boolean isEncoded(int column) {
         return leaves[column].kind() == null;
     }
 
@@ -139,7 +139,7 @@ public final class FlatRows {
     }
 
     /** Takes rows of a narrower codec in place of its own. */
-    public void recode(FlatRows narrower) {
+    public void recode(Batch narrower) {
         ByteWriter scratch = new ByteWriter(0);
         size = 0;
         for (int row = 0; row < narrower.size(); row++) {
@@ -161,7 +161,7 @@ public final class FlatRows {
         int row = size++;
         int missing = blanks;
         for (Leaf leaf : leaves) {
-            WordKind kind = leaf.kind();
+            PrimitiveKind kind = leaf.kind();
             long word = 0;
             if (row == 0 && kind == null) {
                 leaf.column().renewPool();
@@ -188,7 +188,7 @@ public final class FlatRows {
     public void readAll(ByteReader in, int count) {
         int width = 0;
         for (Leaf leaf : leaves) {
-            width = width >= 0 && (leaf.kind() == WordKind.LONG) ? width + Long.BYTES : -1;
+            width = width >= 0 && (leaf.kind() == PrimitiveKind.LONG) ? width + Long.BYTES : -1;
         }
         if (width < 0) {
             for (size = 0; size < count; ) {
@@ -218,7 +218,7 @@ public final class FlatRows {
         while (next < leaves.length) {
             Leaf leaf = leaves[next++];
             long word = leaf.column().get(row);
-            WordKind kind = leaf.kind();
+            PrimitiveKind kind = leaf.kind();
             if (kind == null) {
                 ValuePool pool = leaf.column().pool();
                 out.writeBytes(pool.array(), pool.start((int) word), pool.length((int) word));
@@ -257,7 +257,7 @@ public final class FlatRows {
     }
 
     /** Puts other rows of the same codec behind its own. */
-    public void append(FlatRows more) {
+    public void append(Batch more) {
         for (int i = 0; i < leaves.length && more.size > 0; i++) {
             column(i).append(size, more.column(i), more.size);
         }
@@ -265,7 +265,7 @@ public final class FlatRows {
     }
 
     /** Takes the rows that others have at the places between two. */
-    public void pick(FlatRows source, int[] places, int from, int to) {
+    public void pick(Batch source, int[] places, int from, int to) {
         for (int i = 0; i < leaves.length; i++) {
             column(i).pick(source.column(i), places, from, to);
         }
@@ -273,8 +273,8 @@ public final class FlatRows {
     }
 
     /** Takes so many values of others, and null for each place below 0; it has a column more than these, for that. */
-    public void pickPresent(FlatRows values, int[] places, int count) {
-        FlatColumn there = new FlatColumn();
+    public void pickPresent(Batch values, int[] places, int count) {
+        Vector there = new Vector();
         there.fill(1);
         for (int i = 0; i < leaves.length; i++) {
             column(i).pickPresent(i == 0 ? there : values.column(i - 1), places, count);
@@ -300,7 +300,7 @@ public final class FlatRows {
         return rowsAtATime(longest);
     }
 
-    static int rowsAtATime(long longest) {
+    public static int rowsAtATime(long longest) {
         return (int) Math.max(1, Math.min(MOST_ROWS, MOST_BYTES / longest));
     }
 }

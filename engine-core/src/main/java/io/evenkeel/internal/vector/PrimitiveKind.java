@@ -1,11 +1,11 @@
-package io.evenkeel.internal.flat;
+package io.evenkeel.internal.vector;
 
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Primitives;
 
 /** What the words of a column are, and how one stands in an encoded row. */
-public enum WordKind {
+public enum PrimitiveKind {
     BOOLEAN(boolean.class, 1),
     BYTE(byte.class, 1),
     SHORT(short.class, 2),
@@ -18,14 +18,14 @@ public enum WordKind {
     private final Class<?> type;
     private final int width;
 
-    WordKind(Class<?> type, int width) {
+    PrimitiveKind(Class<?> type, int width) {
         this.type = type;
         this.width = width;
     }
 
     /** That of a primitive type. */
-    public static WordKind of(Class<?> type) {
-        for (WordKind kind : values()) {
+    public static PrimitiveKind of(Class<?> type) {
+        for (PrimitiveKind kind : values()) {
             if (kind.type == type) {
                 return kind;
             }
@@ -33,11 +33,11 @@ public enum WordKind {
         throw new IllegalArgumentException(type + " is not primitive");
     }
 
-    int width() {
+    public int width() {
         return width;
     }
 
-    long read(ByteReader in) {
+    public long read(ByteReader in) {
         return switch (this) {
             case BOOLEAN -> Primitives.readBoolean(in) ? 1 : 0;
             case BYTE -> Primitives.readByte(in);
@@ -50,7 +50,7 @@ public enum WordKind {
         };
     }
 
-    void write(long word, ByteWriter out) {
+    public void write(long word, ByteWriter out) {
         switch (this) {
             case BOOLEAN -> Primitives.writeBoolean(word != 0, out);
             case BYTE -> Primitives.writeByte((byte) word, out);
@@ -64,7 +64,7 @@ public enum WordKind {
     }
 
     /** A word that compares, unsigned, as the boxed value does. */
-    long ordered(long word) {
+    public long ordered(long word) {
         long bits = switch (this) {
             case BOOLEAN, BYTE, SHORT, CHAR, INT, LONG -> word;
             case FLOAT -> Double.doubleToLongBits(Float.intBitsToFloat((int) word));

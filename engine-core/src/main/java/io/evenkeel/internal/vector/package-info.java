@@ -1,0 +1,5 @@
+/** Batches of rows in columns, as operators hold, shuffle and spill them. */
+@NullMarked
+package io.evenkeel.internal.vector;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.evenkeel.internal.vector;
+
+import org.jspecify.annotations.NullMarked;
