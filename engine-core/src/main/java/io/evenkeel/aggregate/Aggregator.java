@@ -2,10 +2,10 @@ package io.evenkeel.aggregate;
 
 import io.evenkeel.function.SerializableBiFunction;
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.combine.Combiner;
-import io.evenkeel.internal.combine.Combiners;
-import io.evenkeel.internal.combine.ObjectCombiner;
-import io.evenkeel.internal.combine.SameValue;
+import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.aggregate.Combiners;
+import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
+import io.evenkeel.internal.lambda.SameValue;
 import java.io.Serializable;
 
 /**

@@ -1,6 +1,6 @@
 package io.evenkeel.aggregate;
 
-import io.evenkeel.internal.combine.Moments;
+import io.evenkeel.internal.exec.aggregate.Moments;
 
 /**
  * Summary statistics, computed in one pass. A small variance stays accurate even if the mean is large. Immutable.

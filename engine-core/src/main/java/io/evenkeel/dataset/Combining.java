@@ -1,9 +1,9 @@
 package io.evenkeel.dataset;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.combine.Combiner;
-import io.evenkeel.internal.combine.Combiners;
-import io.evenkeel.internal.combine.ObjectCombiner;
+import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.aggregate.Combiners;
+import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.Projections;

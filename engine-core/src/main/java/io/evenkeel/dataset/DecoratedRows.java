@@ -2,7 +2,7 @@ package io.evenkeel.dataset;
 
 import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.combine.SameValue;
+import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.record.Pair;

@@ -1,9 +1,9 @@
 package io.evenkeel.dataset;
 
-import io.evenkeel.internal.combine.Combiner;
-import io.evenkeel.internal.combine.Combiners;
-import io.evenkeel.internal.combine.LongCombiner;
-import io.evenkeel.internal.combine.SameValue;
+import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.aggregate.Combiners;
+import io.evenkeel.internal.exec.aggregate.LongCombiner;
+import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.operator.FilterOperator;
 import io.evenkeel.internal.operator.MapOperator;
 import io.evenkeel.internal.plan.CallSite;

@@ -2,7 +2,7 @@ package io.evenkeel.dataset;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
-import io.evenkeel.internal.combine.Combiner;
+import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.optimizer.KeyPartitioning;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.ExchangeNode;

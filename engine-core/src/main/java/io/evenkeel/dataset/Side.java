@@ -1,7 +1,7 @@
 package io.evenkeel.dataset;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.combine.Combiner;
+import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.MergeOperator.KeyedSide;
 import io.evenkeel.internal.plan.Partitioning;

@@ -1,7 +1,7 @@
 package io.evenkeel.dataset;
 
 import io.evenkeel.function.SerializableBiFunction;
-import io.evenkeel.internal.combine.SameValue;
+import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PlanNode;

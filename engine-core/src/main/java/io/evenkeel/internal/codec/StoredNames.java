@@ -15,9 +15,18 @@ final class StoredNames {
 
     /** For each class that has moved all names it had, the oldest first, and the one it has now at the end. */
     private static final List<List<String>> MOVED = List.of(
-            List.of("io.evenkeel.aggregate.LongCombiner", "io.evenkeel.internal.combine.LongCombiner"),
-            List.of("io.evenkeel.aggregate.LongCombiner$Kind", "io.evenkeel.internal.combine.LongCombiner$Kind"),
-            List.of("io.evenkeel.aggregate.ObjectCombiner", "io.evenkeel.internal.combine.ObjectCombiner"));
+            List.of(
+                    "io.evenkeel.aggregate.LongCombiner",
+                    "io.evenkeel.internal.combine.LongCombiner",
+                    "io.evenkeel.internal.exec.aggregate.LongCombiner"),
+            List.of(
+                    "io.evenkeel.aggregate.LongCombiner$Kind",
+                    "io.evenkeel.internal.combine.LongCombiner$Kind",
+                    "io.evenkeel.internal.exec.aggregate.LongCombiner$Kind"),
+            List.of(
+                    "io.evenkeel.aggregate.ObjectCombiner",
+                    "io.evenkeel.internal.combine.ObjectCombiner",
+                    "io.evenkeel.internal.exec.aggregate.ObjectCombiner"));
 
     private static final Map<String, String> FIRST = new HashMap<>();
     private static final Map<String, String> PRESENT = new HashMap<>();

@@ -3,7 +3,7 @@ package io.evenkeel.internal.combine;
 import io.evenkeel.internal.sort.PointerSort;
 
 /** Puts places in the order of their hashes. Stateless. */
-final class HashOrder {
+public final class HashOrder {
 
     /** About how many places share a bucket. */
     private static final int BUCKET_BITS = 3;
@@ -16,7 +16,7 @@ final class HashOrder {
     private HashOrder() {}
 
     /** The places from 0 to below {@code size}, by rising hash (unsigned); those of equal hash as they are. */
-    static int[] of(long[] hashes, int size) {
+    public static int[] of(long[] hashes, int size) {
         int bits = Math.max(
                 1, Math.min(MOST_BUCKET_BITS, Integer.SIZE - Integer.numberOfLeadingZeros(size) - BUCKET_BITS));
         int shift = Long.SIZE - bits;

@@ -6,6 +6,7 @@ import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.memory.MemoryLease;
+import io.evenkeel.internal.memory.Unspillable;
 import io.evenkeel.internal.sort.ExternalSorter;
 import io.evenkeel.internal.sort.RecordCursor;
 import io.evenkeel.internal.sort.SortedRecords;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to the task's thread.
  */
 final class KeysOfOneHash<K> implements AutoCloseable {
+
+    private static final int ENTRY_BYTES = 128;
+    private static final int OBJECT_FACTOR = 4;
 
     /** How much the keys may take of the memory that the sorter needs too. */
     private static final long MOST_BYTES = 16 << 20;
@@ -152,8 +156,7 @@ final class KeysOfOneHash<K> implements AutoCloseable {
     }
 
     private boolean hasRoom(int length) throws IOException {
-        long needed =
-                neededBytes + ObjectAggregationMap.ENTRY_BYTES + (long) ObjectAggregationMap.OBJECT_FACTOR * length;
+        long needed = neededBytes + ENTRY_BYTES + (long) OBJECT_FACTOR * length;
         if (needed > held.bytes() && !keys.isEmpty()) {
             long wanted = Math.max(STEP_BYTES, needed - held.bytes());
             if (held.bytes() + wanted > MOST_BYTES || !grow(wanted)) {

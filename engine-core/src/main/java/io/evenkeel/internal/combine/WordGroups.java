@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.memory.TaskMemory;
+import io.evenkeel.internal.memory.Unspillable;
 import io.evenkeel.internal.sort.PointerSort;
 import io.evenkeel.internal.sort.RecordCursor;
 import io.evenkeel.internal.sort.RecordList;

@@ -3,7 +3,7 @@ package io.evenkeel.internal.plan;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.ShuffleId;
-import io.evenkeel.internal.combine.Combiner;
+import io.evenkeel.internal.exec.aggregate.Combiner;
 import java.util.List;
 import java.util.Optional;
 

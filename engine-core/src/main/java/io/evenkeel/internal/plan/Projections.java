@@ -7,7 +7,7 @@ import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.ValueCopier;
-import io.evenkeel.internal.combine.SameValue;
+import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.record.Groups;
 import io.evenkeel.record.Pair;
 import java.io.Serializable;

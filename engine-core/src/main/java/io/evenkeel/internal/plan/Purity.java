@@ -1,11 +1,11 @@
 package io.evenkeel.internal.plan;
 
-import io.evenkeel.internal.combine.AllNumbers;
-import io.evenkeel.internal.combine.CoMomentsCombiner;
-import io.evenkeel.internal.combine.Combiner;
-import io.evenkeel.internal.combine.MomentsCombiner;
-import io.evenkeel.internal.combine.ObjectCombiner;
-import io.evenkeel.internal.combine.PartsCombiner;
+import io.evenkeel.internal.exec.aggregate.AllNumbers;
+import io.evenkeel.internal.exec.aggregate.CoMomentsCombiner;
+import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.aggregate.MomentsCombiner;
+import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
+import io.evenkeel.internal.exec.aggregate.PartsCombiner;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.operator.FilterOperator;
 import io.evenkeel.internal.operator.FlatMapOperator;

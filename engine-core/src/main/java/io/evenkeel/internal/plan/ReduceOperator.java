@@ -1,7 +1,7 @@
 package io.evenkeel.internal.plan;
 
 import io.evenkeel.function.SerializableComparator;
-import io.evenkeel.internal.combine.Combiner;
+import io.evenkeel.internal.exec.aggregate.Combiner;
 import java.io.Serializable;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,6 +1,6 @@
 package io.evenkeel.internal.task;
 
-import io.evenkeel.internal.combine.AggregatedRecords;
+import io.evenkeel.internal.exec.aggregate.AggregatedRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.record.Pair;

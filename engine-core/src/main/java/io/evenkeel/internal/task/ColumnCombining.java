@@ -8,10 +8,10 @@ import io.evenkeel.internal.column.KeyNotMadeException;
 import io.evenkeel.internal.column.KeyNumbers;
 import io.evenkeel.internal.column.RowValues;
 import io.evenkeel.internal.column.RowWork;
-import io.evenkeel.internal.combine.Combiner;
-import io.evenkeel.internal.combine.CombinerInputs;
-import io.evenkeel.internal.combine.SeparateRows;
-import io.evenkeel.internal.combine.SpillingObjectAggregator;
+import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.aggregate.CombinerInputs;
+import io.evenkeel.internal.exec.aggregate.SeparateRows;
+import io.evenkeel.internal.exec.aggregate.SpillingObjectAggregator;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.combine.Unspillable;
 import io.evenkeel.internal.hash.RowsByKey;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.memory.TaskMemory;
+import io.evenkeel.internal.memory.Unspillable;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;

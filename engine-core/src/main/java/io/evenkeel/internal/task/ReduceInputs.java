@@ -5,7 +5,7 @@ import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.combine.GroupTable;
+import io.evenkeel.internal.exec.aggregate.GroupTable;
 import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.plan.adapt.KeyChoice;
 import io.evenkeel.internal.read.ChunkReader;

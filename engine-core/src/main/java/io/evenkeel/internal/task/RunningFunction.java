@@ -12,6 +12,7 @@ public final class RunningFunction {
             "io.evenkeel.internal.codec.",
             "io.evenkeel.internal.column.",
             "io.evenkeel.internal.combine.",
+            "io.evenkeel.internal.exec.",
             "io.evenkeel.internal.operator.",
             "io.evenkeel.internal.record.",
             "io.evenkeel.internal.sort.",

@@ -4,7 +4,7 @@ import io.evenkeel.id.MapIndex;
 import io.evenkeel.internal.column.ColumnRows;
 import io.evenkeel.internal.column.ColumnSink;
 import io.evenkeel.internal.column.ComponentReads;
-import io.evenkeel.internal.combine.Combiner;
+import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.shuffle.MapOutput;

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.combine.Combiner;
+import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.operator.PartitionAction;
 import io.evenkeel.internal.shuffle.ShuffleSpec;
 import java.io.Serializable;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
-import io.evenkeel.internal.combine.SameValue;
 import io.evenkeel.internal.lambda.FunctionKey;
+import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.record.Pair;
 import java.net.URI;

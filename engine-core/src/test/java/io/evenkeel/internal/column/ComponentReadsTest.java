@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableToDoubleFunction;
 import io.evenkeel.function.SerializableToLongFunction;
-import io.evenkeel.internal.combine.SameValue;
+import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.record.Pair;
 import java.time.LocalDate;
 import java.time.ZoneOffset;

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Plain codecs whose properties a test chooses. */
-final class TestCodecs {
+public final class TestCodecs {
 
     private TestCodecs() {}
 
@@ -17,15 +17,15 @@ final class TestCodecs {
      * Texts, also null. One that is not canonical writes a byte that differs from one call to the next, as codecs do whose
      * bytes don't tell whether values are equal.
      */
-    static Codec<String> texts(boolean canonical) {
+    public static Codec<String> texts(boolean canonical) {
         return new Texts(canonical);
     }
 
-    static Codec<Long> longs() {
+    public static Codec<Long> longs() {
         return new Longs();
     }
 
-    static Codec<List<String>> lists() {
+    public static Codec<List<String>> lists() {
         return new Lists();
     }
 

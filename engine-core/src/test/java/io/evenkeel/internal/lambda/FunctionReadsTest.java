@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.function.SerializableToLongFunction;
-import io.evenkeel.internal.combine.SameValue;
 import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.codec.EncodedLongs;
 import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.combine.LongCombiner;
+import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.memory.MemoryMode;
 import io.evenkeel.internal.shuffle.MapOutput;
 import io.evenkeel.internal.shuffle.ShuffleWriter;

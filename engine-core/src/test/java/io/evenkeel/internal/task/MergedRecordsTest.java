@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.combine.Combiners;
+import io.evenkeel.internal.exec.aggregate.Combiners;
 import io.evenkeel.internal.operator.MapOperator;
 import io.evenkeel.internal.operator.RecordedTask;
 import io.evenkeel.internal.plan.JoinType;

@@ -2,7 +2,7 @@ package io.evenkeel.internal.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.internal.combine.Combiners;
+import io.evenkeel.internal.exec.aggregate.Combiners;
 import io.evenkeel.internal.operator.MapOperator;
 import io.evenkeel.internal.operator.RecordedTask;
 import io.evenkeel.internal.plan.JoinType;

@@ -1,7 +1,7 @@
 package io.evenkeel.testing.stored;
 
 import io.evenkeel.aggregate.Statistics;
-import io.evenkeel.internal.combine.LongCombiner.Kind;
+import io.evenkeel.internal.exec.aggregate.LongCombiner.Kind;
 import io.evenkeel.record.Groups;
 import io.evenkeel.record.Pair;
 import java.io.Serializable;

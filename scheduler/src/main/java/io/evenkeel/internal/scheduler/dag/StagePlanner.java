@@ -6,7 +6,7 @@ import io.evenkeel.id.ShuffleId;
 import io.evenkeel.id.StageId;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.EncodedRows;
-import io.evenkeel.internal.combine.Combiner;
+import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.operator.PartitionAction;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;

@@ -2,8 +2,8 @@ package io.evenkeel.internal.scheduler.spark;
 
 import io.evenkeel.id.MapIndex;
 import io.evenkeel.internal.codec.RecordLayout;
-import io.evenkeel.internal.combine.Unspillable;
 import io.evenkeel.internal.memory.MemoryLease;
+import io.evenkeel.internal.memory.Unspillable;
 import io.evenkeel.internal.shuffle.MapOutput;
 import io.evenkeel.internal.shuffle.ShuffleWriteContext;
 import io.evenkeel.internal.shuffle.ShuffleWriter;

@@ -1,0 +1,121 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.function.SerializableToDoubleFunction;
+import java.util.Arrays;
+
+/**
+ * All numbers that came, for what can't be told without: in an array that has room for more. Immutable.
+ *
+ * <pre>
+ * [0]:  how many there are | the numbers, in any order | room
+ * </pre>
+ */
+public record AllNumbers<V>(SerializableToDoubleFunction<? super V> number) implements Combiner<V, double[]> {
+
+    private static final int FIRST = 1;
+    private static final int FEW = 8;
+    private static final int MOST_ROUNDS = 64;
+
+    @Override
+    public double[] create(V value) throws Exception {
+        return add(new double[FIRST + 1], value);
+    }
+
+    @Override
+    public double[] add(double[] numbers, V value) throws Exception {
+        return with(numbers, number.applyAsDouble(value));
+    }
+
+    @Override
+    public GroupedAccumulator<V, double[]> column() {
+        return new GroupedNumbers<>(this);
+    }
+
+    @Override
+    public String describe() {
+        return "all numbers";
+    }
+
+    /** Adds a number; gives the array that has all, which may be another one. */
+    static double[] with(double[] numbers, double number) {
+        int end = end(numbers);
+        double[] wide = withRoom(numbers, end + 1);
+        wide[end] = number;
+        wide[0]++;
+        return wide;
+    }
+
+    @Override
+    public double[] merge(double[] numbers, double[] more) {
+        int end = end(numbers);
+        int count = end(more) - FIRST;
+        double[] wide = withRoom(numbers, end + count);
+        System.arraycopy(more, FIRST, wide, end, count);
+        wide[0] += count;
+        return wide;
+    }
+
+    static int end(double[] numbers) {
+        return FIRST + (int) numbers[0];
+    }
+
+    private static double[] withRoom(double[] numbers, int length) {
+        return length <= numbers.length ? numbers : Arrays.copyOf(numbers, Math.max(length, 2 * numbers.length));
+    }
+
+    /** The one in the middle by size, or the mean of the two there; NaN is larger than all. */
+    public static double median(double[] numbers) {
+        long[] ordered = new long[end(numbers) - FIRST];
+        for (int i = 0; i < ordered.length; i++) {
+            ordered[i] = turned(Double.doubleToLongBits(numbers[FIRST + i]));
+        }
+        int half = ordered.length / 2;
+        select(ordered, half);
+        double upper = Double.longBitsToDouble(turned(ordered[half]));
+        if (ordered.length % 2 == 1) {
+            return upper;
+        }
+        long before = ordered[0];
+        for (int i = 1; i < half; i++) {
+            before = Math.max(before, ordered[i]);
+        }
+        double lower = Double.longBitsToDouble(turned(before));
+        return lower + (upper - lower) / 2;
+    }
+
+    /** Makes the bits of doubles compare as these do, and back. */
+    private static long turned(long bits) {
+        return bits ^ ((bits >> (Long.SIZE - 1)) >>> 1);
+    }
+
+    /** Puts the number of a rank to its place, and no larger one before it (Hoare, 1961); sorts where that gets nowhere. */
+    private static void select(long[] numbers, int rank) {
+        int from = 0;
+        int to = numbers.length;
+        for (int round = 0; round < MOST_ROUNDS && to - from > FEW; round++) {
+            long pivot = numbers[(from + to) >>> 1];
+            int end = moveAhead(numbers, from, to, pivot);
+            if (rank < end) {
+                to = end;
+            } else if (end > from) {
+                from = end;
+            } else {
+                from = moveAhead(numbers, from, to, pivot + 1);
+                to = rank < from ? from : to;
+            }
+        }
+        Arrays.sort(numbers, from, to);
+    }
+
+    /** Moves those below a bound to the front; gives where they end. */
+    private static int moveAhead(long[] numbers, int from, int to, long bound) {
+        int end = from;
+        for (int i = from; i < to; i++) {
+            long number = numbers[i];
+            numbers[i] = numbers[end];
+            numbers[end] = number;
+            end += number < bound ? 1 : 0;
+        }
+        return end;
+    }
+}

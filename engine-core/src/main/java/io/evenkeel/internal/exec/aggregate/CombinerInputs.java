@@ -1,0 +1,89 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.function.SerializableToDoubleFunction;
+import io.evenkeel.internal.column.RowWork;
+import io.evenkeel.internal.column.RowWork.Input;
+import io.evenkeel.internal.column.RowWork.Kind;
+import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.lambda.SomeParts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What combiners take from values, so that it can be taken from many rows before these are combined. Stateless. */
+public final class CombinerInputs {
+
+    private CombinerInputs() {}
+
+    /**
+     * The inputs of a combiner in the order of its columns; none if it has none, or combines several parts of a function's value.
+     */
+    public static Optional<List<RowWork.Input>> of(Combiner<?, ?> combiner) {
+        List<Input> inputs = new ArrayList<>();
+        return add(combiner, null, inputs) && !inputs.isEmpty() ? Optional.of(inputs) : Optional.empty();
+    }
+
+    /** The functions by which a combiner looks at values; null if it may look at all there is of them. */
+    public static @Nullable List<SerializableFunction<Object, Object>> readers(Combiner<?, ?> combiner) {
+        List<SerializableFunction<Object, Object>> readers = new ArrayList<>();
+        for (Input input : of(combiner).orElse(List.of())) {
+            SerializableFunction<Object, Object> function = input.function();
+            if (function != null) {
+                readers.add(function);
+            } else if (input.kind() != Kind.CALLED) {
+                return null;
+            }
+        }
+        return of(combiner).isEmpty() ? null : readers;
+    }
+
+    private static boolean add(
+            Combiner<?, ?> combiner, @Nullable SerializableFunction<Object, Object> function, List<Input> inputs) {
+        if (combiner instanceof PartsCombiner<?> several) {
+            return function == null
+                    && several.parts().stream().allMatch(part -> add(part.combiner(), asInput(part.input()), inputs));
+        }
+        if (combiner instanceof CoMomentsCombiner<?> two) {
+            return function == null && inputs.addAll(List.of(number(two.first(), null), number(two.second(), null)));
+        }
+        Optional<Input> input = of(combiner, function);
+        input.ifPresent(inputs::add);
+        return input.isPresent();
+    }
+
+    private static @Nullable SerializableFunction<Object, Object> asInput(
+            SerializableFunction<Object, Object> function) {
+        return function instanceof SameValue ? null : function;
+    }
+
+    private static Optional<Input> of(
+            Combiner<?, ?> combiner, @Nullable SerializableFunction<Object, Object> function) {
+        if (combiner instanceof LongCombiner<?> longs) {
+            return Optional.of(new Input(function, longs.kind() == LongCombiner.Kind.COUNT ? Kind.CALLED : Kind.LONG));
+        }
+        if (combiner instanceof MomentsCombiner<?> moments) {
+            return Optional.of(number(moments.number(), function));
+        }
+        if (combiner instanceof AllNumbers<?> all) {
+            return Optional.of(number(all.number(), function));
+        }
+        PartsRead read =
+                function == null && combiner instanceof ObjectCombiner<?, ?> own ? own.partsRead() : PartsRead.ALL;
+        return Optional.of(new Input(
+                read.isAll() ? function : new SomeParts(read),
+                CombiningLoops.takes(combiner) ? Kind.LATE : Kind.OBJECT));
+    }
+
+    /** The number of what a function takes from a value; null for the value itself. */
+    @SuppressWarnings("unchecked") // values are what the user's types say
+    private static Input number(
+            SerializableToDoubleFunction<?> number, @Nullable SerializableFunction<Object, Object> function) {
+        SerializableToDoubleFunction<Object> of = (SerializableToDoubleFunction<Object>) number;
+        return new Input(
+                function == null ? value -> of.applyAsDouble(value) : value -> of.applyAsDouble(function.apply(value)),
+                Kind.DOUBLE);
+    }
+}

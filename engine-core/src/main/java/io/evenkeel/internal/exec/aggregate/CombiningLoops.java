@@ -1,0 +1,170 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.TemplateClass;
+import io.evenkeel.internal.column.ColumnCode;
+import io.evenkeel.internal.column.LateValues;
+import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.lambda.FunctionKey;
+import java.lang.invoke.MethodHandles;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The loops that make the {@link LateValues} of rows and combine them by the program's functions. They are a class of their own for
+ * each combiner, to which all functions are constants: where results are words in their {@link ObjectSlots}, the compiler of the JVM
+ * makes neither rows, nor values, nor results. Stateless.
+ *
+ * <p>A loop ends early where the slots change between words and objects, and gives the row at which another one goes on.
+ */
+abstract class CombiningLoops {
+
+    CombiningLoops() {}
+
+    /** Whether a combiner can be a constant of loops: it holds nothing that may change. */
+    static boolean takes(Combiner<?, ?> combiner) {
+        return FunctionKey.of(combiner).isPresent();
+    }
+
+    /** Finds the loops for one combiner, and remembers the last ones. Confined to the task's thread. */
+    static final class Finder {
+        private final Combiner<?, ?> combiner;
+        private @Nullable CombiningLoops last;
+        private @Nullable LateValues values;
+        private @Nullable Class<?> type;
+
+        /** @param combiner one that loops {@link #takes take} */
+        Finder(Combiner<?, ?> combiner) {
+            this.combiner = combiner;
+        }
+
+        /** Those for such values, and for slots as they are now. */
+        CombiningLoops of(LateValues late, ObjectSlots slots) {
+            if (last == null || late != values || slots.type() != type) {
+                values = late;
+                type = slots.type();
+                Optional<Class<?>> words = Optional.ofNullable(type);
+                last = late.loops(
+                        List.of(FunctionKey.of(combiner).orElseThrow(), words),
+                        CombiningLoops.class,
+                        () -> TemplateClass.instance(
+                                MethodHandles.lookup(), Template.class, List.of(late, combiner, words)));
+            }
+            return last;
+        }
+    }
+
+    /** Makes one value, outside all loops. */
+    static Object value(LateValues late, RowValues rows, int row) throws Exception {
+        rows.combining(row);
+        Object value = late.value().apply(late.maker().make(rows.columns(), rows.places()[row]));
+        SerializableFunction<Object, Object> input = late.input();
+        return input == null ? value : input.apply(value);
+    }
+
+    /** Combines rows, from one on, with their groups, which are named as for {@link GroupedAccumulator#addAll}. */
+    abstract int combine(RowValues rows, int from, int[] groups, ObjectSlots slots) throws Exception;
+
+    /**
+     * The same for a {@link TopCombiner}, of which each group has as many places as it keeps values.
+     *
+     * @param sizes how many of its places each group has filled
+     */
+    abstract int keepTop(RowValues rows, int from, int[] groups, ObjectSlots slots, byte[] sizes) throws Exception;
+
+    /** What each class of loops is a copy of. */
+    @SuppressWarnings({"NullAway", "unchecked"}) // values may be null; constants are as they were given
+    static final class Template extends CombiningLoops {
+        private static final LateValues LATE = TemplateClass.constant(MethodHandles.lookup(), 0, LateValues.class);
+        private static final ColumnCode MAKE = LATE.maker();
+        private static final SerializableFunction<Object, Object> VALUE = LATE.value();
+        private static final @Nullable SerializableFunction<Object, Object> INPUT = LATE.input();
+        private static final Combiner<Object, Object> COMBINER =
+                TemplateClass.constant(MethodHandles.lookup(), 1, Combiner.class);
+        private static final @Nullable TopCombiner<Object> TOP =
+                (Combiner<?, ?>) COMBINER instanceof TopCombiner<?> top ? (TopCombiner<Object>) top : null;
+        private static final @Nullable Class<?> TYPE =
+                ((Optional<Class<?>>) TemplateClass.constant(MethodHandles.lookup(), 2, Optional.class)).orElse(null);
+        private static final @Nullable WordCode CODE = TYPE == null ? null : WordCode.of(TYPE);
+        private static final int WIDTH = TYPE == null ? 0 : WordCode.width(TYPE);
+
+        private static Object value(Object[] columns, int place) throws Exception {
+            Object value = VALUE.apply(MAKE.make(columns, place));
+            return INPUT == null ? value : INPUT.apply(value);
+        }
+
+        private static Object get(ObjectSlots slots, long[] words, int at) {
+            return CODE == null ? slots.get(at) : CODE.make(words, at * WIDTH);
+        }
+
+        /** False if there are no words any more. */
+        private static boolean set(ObjectSlots slots, long[] words, int at, Object value) {
+            if (CODE != null && value != null && value.getClass() == TYPE) {
+                CODE.store(value, words, at * WIDTH);
+                return true;
+            }
+            slots.set(at, value);
+            return CODE == null;
+        }
+
+        @Override
+        int combine(RowValues rows, int from, int[] groups, ObjectSlots slots) throws Exception {
+            Object[] columns = rows.columns();
+            int[] places = rows.places();
+            long[] words = slots.words();
+            int row = from;
+            try {
+                for (int end = rows.size(); row < end; row++) {
+                    int group = groups[row];
+                    // each branch makes its own value: one that is kept would make an object of the other, too
+                    if (group < 0
+                            ? !set(slots, words, ~group, COMBINER.create(value(columns, places[row])))
+                            : !set(
+                                    slots,
+                                    words,
+                                    group,
+                                    COMBINER.add(get(slots, words, group), value(columns, places[row])))) {
+                        return row + 1;
+                    }
+                }
+            } catch (Exception e) {
+                rows.combining(row);
+                throw e;
+            }
+            return row;
+        }
+
+        @Override
+        int keepTop(RowValues rows, int from, int[] groups, ObjectSlots slots, byte[] sizes) throws Exception {
+            Object[] columns = rows.columns();
+            int[] places = rows.places();
+            long[] words = slots.words();
+            int row = from;
+            try {
+                for (int end = rows.size(); row < end; row++) {
+                    int group = GroupedAccumulator.place(groups[row]);
+                    int first = group * TOP.count();
+                    int size = sizes[group];
+                    int rank = size;
+                    while (rank > 0
+                            && TOP.order().compare(get(slots, words, first + rank - 1), value(columns, places[row]))
+                                    < 0) {
+                        rank--;
+                    }
+                    if (rank < TOP.count()) {
+                        GroupedTop.makeRoom(slots, first + rank, first + Math.min(size, TOP.count() - 1));
+                        sizes[group] = (byte) Math.min(size + 1, TOP.count());
+                        if (!set(slots, words, first + rank, value(columns, places[row]))) {
+                            return row + 1;
+                        }
+                    }
+                }
+            } catch (Exception e) {
+                rows.combining(row);
+                throw e;
+            }
+            return row;
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.codec.ValueCopier;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Different values, compared as keys are, of which whole numbers lie in tables with open addressing, without objects.
+ * Stateless: the array is the caller's.
+ *
+ * <pre>
+ * set:      Integers | Longs | all other values, a Set of {@link DistinctValue}       each null until there is one
+ * numbers:  a long[] of slots, a power of two, 0 where there is none | how many are used | 1 if there is the number 0
+ * </pre>
+ */
+public final class DistinctSet {
+    private static final int INTEGERS = 0;
+    private static final int LONGS = 1;
+    private static final int OTHERS = 2;
+    private static final int TRAILER = 2;
+    private static final int STRIDE = 61;
+
+    private DistinctSet() {}
+
+    /** The set of one value. */
+    public static Object[] of(@Nullable Object value) {
+        return add(new Object[OTHERS + 1], value);
+    }
+
+    /** Adds a value. */
+    public static Object[] add(Object[] set, @Nullable Object value) {
+        if (value instanceof Integer || value instanceof Long) {
+            addNumber(set, value instanceof Integer ? INTEGERS : LONGS, ((Number) value).longValue());
+        } else {
+            others(set).add(new DistinctValue(value == null ? null : ValueCopier.copy(value)));
+        }
+        return set;
+    }
+
+    @SuppressWarnings("unchecked") // as it was put there
+    private static Set<DistinctValue> others(Object[] set) {
+        if (set[OTHERS] == null) {
+            set[OTHERS] = new LinkedHashSet<>();
+        }
+        return (Set<DistinctValue>) set[OTHERS];
+    }
+
+    private static void addNumber(Object[] set, int kind, long number) {
+        long[] slots = (long[]) set[kind];
+        if (slots == null || 4 * slots[slots.length - TRAILER] >= 3L * (slots.length - TRAILER)) {
+            long[] larger = new long[TRAILER + (slots == null ? 4 : 2 * (slots.length - TRAILER))];
+            each(set[kind], known -> put(larger, known));
+            slots = larger;
+            set[kind] = larger;
+        }
+        put(slots, number);
+    }
+
+    /** The hash depends on the size, or numbers that come in the order of a larger table would crowd. */
+    private static void put(long[] slots, long number) {
+        int end = slots.length - TRAILER;
+        if (number == 0) {
+            slots[end + 1] = 1;
+            return;
+        }
+        int at = (int) StructuralHash.finish(StructuralHash.step(end * 0x9E3779B97F4A7C15L, number)) & (end - 1);
+        while (slots[at] != 0 && slots[at] != number) {
+            at = (at + 1) & (end - 1);
+        }
+        slots[end] += slots[at] == 0 ? 1 : 0;
+        slots[at] = number;
+    }
+
+    private static void each(@Nullable Object numbers, LongConsumer taker) {
+        if (numbers instanceof long[] slots) {
+            for (int at = 0; at < slots.length - TRAILER; at++) {
+                if (slots[at] != 0) {
+                    taker.accept(slots[at]);
+                }
+            }
+            if (slots[slots.length - 1] != 0) {
+                taker.accept(0);
+            }
+        }
+    }
+
+    /** Adds the values of another set. */
+    public static Object[] merge(Object[] set, Object[] more) {
+        mergeNumbers(set, INTEGERS, more);
+        mergeNumbers(set, LONGS, more);
+        if (more[OTHERS] != null) {
+            others(set).addAll(others(more));
+        }
+        return set;
+    }
+
+    /** Goes through the other table in long strides: in its order they would crowd in one of the same size. */
+    private static void mergeNumbers(Object[] set, int kind, Object[] more) {
+        if (more[kind] instanceof long[] slots) {
+            int end = slots.length - TRAILER;
+            for (int i = 0; i < end; i++) {
+                long number = slots[(i * STRIDE) & (end - 1)];
+                if (number != 0) {
+                    addNumber(set, kind, number);
+                }
+            }
+            if (slots[end + 1] != 0) {
+                addNumber(set, kind, 0);
+            }
+        }
+    }
+
+    /** How many values it has. */
+    public static long size(Object[] set) {
+        long size = 0;
+        for (Object part : set) {
+            size += part instanceof long[] slots
+                    ? slots[slots.length - TRAILER] + slots[slots.length - 1]
+                    : part instanceof Set<?> values ? values.size() : 0;
+        }
+        return size;
+    }
+
+    /** Its values, in no promised order. */
+    @SuppressWarnings({"unchecked", "NullAway"}) // what was added is a V, which may be null
+    public static <V> List<V> values(Object[] set) {
+        List<Object> values = new ArrayList<>();
+        each(set[INTEGERS], number -> values.add((int) number));
+        each(set[LONGS], values::add);
+        if (set[OTHERS] != null) {
+            others(set).forEach(value -> values.add(value.value()));
+        }
+        return (List<V>) values;
+    }
+}

@@ -1,0 +1,78 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.internal.codec.TupleCodec;
+import io.evenkeel.internal.vector.Batch;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** So many doubles for each group, side by side. Those of a group that has no value yet are -0.0, which changes no sum. */
+abstract class GroupedDoubles<V> extends GroupedAccumulator<V, double[]> {
+    final int width;
+    double[] combined = {};
+
+    GroupedDoubles(int width) {
+        this.width = width;
+    }
+
+    @Override
+    final void put(int group, double @Nullable [] of) {
+        System.arraycopy(Objects.requireNonNull(of), 0, combined, group * width, width);
+    }
+
+    @Override
+    abstract void merge(int group, double @Nullable [] more);
+
+    @Override
+    final double[] get(int group) {
+        return Arrays.copyOfRange(combined, group * width, (group + 1) * width);
+    }
+
+    @Override
+    final Optional<String> numbers() {
+        return Optional.of(TupleCodec.descriptor(double[].class, Collections.nCopies(width, "double")));
+    }
+
+    @Override
+    final boolean store(int first, Batch into) {
+        for (int i = 0; i < width; i++) {
+            store(first * width + i, into.size(), into.column(i).open(into.size()));
+        }
+        return true;
+    }
+
+    private void store(int from, int rows, long[] into) {
+        for (int row = 0; row < rows; row++) {
+            into[row] = Double.doubleToRawLongBits(combined[from + row * width]);
+        }
+    }
+
+    @Override
+    void mergeAll(int[] groups, Batch rows) {
+        double[] more = new double[width];
+        for (int row = 0; row < rows.size(); row++) {
+            for (int i = 0; i < more.length; i++) {
+                more[i] = Double.longBitsToDouble(rows.column(i).get(row));
+            }
+            if (groups[row] < 0) {
+                put(~groups[row], more);
+            } else {
+                merge(groups[row], more);
+            }
+        }
+    }
+
+    @Override
+    final void resize(int groups) {
+        int before = combined.length;
+        combined = Arrays.copyOf(combined, Math.multiplyExact(groups, width));
+        Arrays.fill(combined, before, combined.length, -0.0);
+    }
+
+    @Override
+    final long groupBytes() {
+        return (long) width * Double.BYTES;
+    }
+}

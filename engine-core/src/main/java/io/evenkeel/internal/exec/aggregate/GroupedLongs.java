@@ -1,0 +1,140 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.internal.codec.EncodedLongs;
+import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.vector.Batch;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A long for each group; one that has no value yet has the long that changes no other. */
+final class GroupedLongs<V> extends GroupedAccumulator<V, Long> {
+
+    private final LongCombiner.Kind kind;
+    private long[] combined = {};
+
+    /** Groups whose only value is null. */
+    private final BitSet nulls = new BitSet(0);
+
+    GroupedLongs(LongCombiner.Kind kind) {
+        this.kind = kind;
+    }
+
+    @Override
+    void create(int group, @Nullable V value) {
+        put(group, kind == LongCombiner.Kind.COUNT ? (Long) 1L : (Long) value);
+    }
+
+    @Override
+    void add(int group, @Nullable V value) {
+        merge(group, kind == LongCombiner.Kind.COUNT ? (Long) 1L : (Long) value);
+    }
+
+    @Override
+    void put(int group, @Nullable Long of) {
+        if (of == null) {
+            nulls.set(group);
+        } else {
+            combined[group] = of;
+        }
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // fails, as the function does
+    void merge(int group, @Nullable Long more) {
+        long present = nulls.isEmpty() ? combined[group] : (long) get(group);
+        combined[group] = kind.merge(present, (long) more);
+    }
+
+    @Override
+    @Nullable
+    Long get(int group) {
+        return !nulls.isEmpty() && nulls.get(group) ? null : (Long) combined[group];
+    }
+
+    @Override
+    int addAll(int[] groups, RowValues rows, int input) {
+        if (kind == LongCombiner.Kind.COUNT) {
+            count(groups, rows.size());
+        } else if (rows.hasOthers(input) || !nulls.isEmpty()) {
+            addObjects(groups, rows, input);
+        } else {
+            addLongs(groups, rows.size(), rows.longs(input));
+        }
+        return input + 1;
+    }
+
+    private void count(int[] groups, int rows) {
+        long[] all = combined;
+        for (int row = 0; row < rows; row++) {
+            all[place(groups[row])]++;
+        }
+    }
+
+    private void addLongs(int[] groups, int rows, long[] numbers) {
+        switch (kind) {
+            case SUM, COUNT -> sum(combined, groups, rows, numbers);
+            case MIN, MAX -> keepEnds(combined, groups, rows, numbers, kind == LongCombiner.Kind.MIN ? 0 : -1);
+        }
+    }
+
+    private static void sum(long[] all, int[] groups, int rows, long[] numbers) {
+        for (int row = 0; row < rows; row++) {
+            all[place(groups[row])] += numbers[row];
+        }
+    }
+
+    /** @param turned all bits for the largest numbers, whose complements are the least */
+    private static void keepEnds(long[] all, int[] groups, int rows, long[] numbers, long turned) {
+        for (int row = 0; row < rows; row++) {
+            int group = place(groups[row]);
+            all[group] = Math.min(all[group] ^ turned, numbers[row] ^ turned) ^ turned;
+        }
+    }
+
+    /** A value that is no Long is null, or fails as in a row of its own. */
+    @SuppressWarnings("unchecked")
+    private void addObjects(int[] groups, RowValues rows, int input) {
+        for (int row = 0; row < rows.size(); row++) {
+            int group = groups[row];
+            rows.combining(row);
+            V value = (V) rows.value(input, row);
+            if (group < 0) {
+                create(~group, value);
+            } else {
+                add(group, value);
+            }
+        }
+    }
+
+    @Override
+    void resize(int groups) {
+        int before = combined.length;
+        combined = Arrays.copyOf(combined, groups);
+        if (kind == LongCombiner.Kind.MIN || kind == LongCombiner.Kind.MAX) {
+            Arrays.fill(combined, before, groups, kind == LongCombiner.Kind.MIN ? Long.MAX_VALUE : Long.MIN_VALUE);
+        }
+    }
+
+    @Override
+    long groupBytes() {
+        return Long.BYTES;
+    }
+
+    @Override
+    Optional<String> numbers() {
+        return Optional.of(EncodedLongs.DESCRIPTOR);
+    }
+
+    @Override
+    boolean store(int first, Batch into) {
+        System.arraycopy(combined, first, into.column(0).open(into.size()), 0, into.size());
+        return nulls.isEmpty();
+    }
+
+    @Override
+    void mergeAll(int[] groups, Batch rows) {
+        addLongs(groups, rows.size(), rows.column(0).words(rows.size()));
+    }
+}

@@ -1,0 +1,75 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.internal.column.RowValues;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** {@link AllNumbers} for each group, of which it knows what they take. */
+final class GroupedNumbers<V> extends GroupedAccumulator<V, double[]> {
+    private static final double[] NONE = {0};
+
+    private final AllNumbers<V> combiner;
+    private double[][] numbers = {};
+    private long room;
+
+    GroupedNumbers(AllNumbers<V> combiner) {
+        this.combiner = combiner;
+    }
+
+    @Override
+    void create(int group, @Nullable V value) throws Exception {
+        add(group, value);
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // values may be null
+    void add(int group, @Nullable V value) throws Exception {
+        put(group, combiner.add(numbers[group], value));
+    }
+
+    @Override
+    void put(int group, double @Nullable [] all) {
+        if (all != numbers[group]) {
+            room += Objects.requireNonNull(all).length - numbers[group].length;
+            numbers[group] = all;
+        }
+    }
+
+    @Override
+    void merge(int group, double @Nullable [] more) {
+        put(group, combiner.merge(numbers[group], Objects.requireNonNull(more)));
+    }
+
+    @Override
+    double[] get(int group) {
+        return Arrays.copyOf(numbers[group], AllNumbers.end(numbers[group]));
+    }
+
+    @Override
+    int addAll(int[] groups, RowValues rows, int input) {
+        double[] taken = rows.doubles(input);
+        for (int row = 0; row < rows.size(); row++) {
+            int group = place(groups[row]);
+            put(group, AllNumbers.with(numbers[group], taken[row]));
+        }
+        return input + 1;
+    }
+
+    @Override
+    void resize(int groups) {
+        int before = numbers.length;
+        numbers = Arrays.copyOf(numbers, groups);
+        Arrays.fill(numbers, before, groups, NONE);
+    }
+
+    @Override
+    long groupBytes() {
+        return Integer.BYTES;
+    }
+
+    @Override
+    long grownBytes() {
+        return Double.BYTES * room;
+    }
+}

@@ -1,0 +1,85 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.internal.column.LateValues;
+import io.evenkeel.internal.column.RowValues;
+import org.jspecify.annotations.Nullable;
+
+/** An object for each group. */
+final class GroupedObjects<V, C> extends GroupedAccumulator<V, C> {
+
+    private final Combiner<V, C> combiner;
+    private final CombiningLoops.Finder loops;
+    private final ObjectSlots combined = new ObjectSlots();
+
+    GroupedObjects(Combiner<V, C> combiner) {
+        this.combiner = combiner;
+        this.loops = new CombiningLoops.Finder(combiner);
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // values may be null
+    void create(int group, @Nullable V value) throws Exception {
+        combined.set(group, combiner.create(value));
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // values may be null
+    void add(int group, @Nullable V value) throws Exception {
+        combined.set(group, combiner.add(get(group), value));
+    }
+
+    @Override
+    void put(int group, @Nullable C of) {
+        combined.set(group, of);
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // so may be what they are combined to
+    void merge(int group, @Nullable C more) throws Exception {
+        combined.set(group, combiner.merge(get(group), more));
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // only what is combined is put here
+    @Nullable
+    C get(int group) {
+        return (C) combined.get(group);
+    }
+
+    @Override
+    @SuppressWarnings({"unchecked", "NullAway"}) // values are what the combiner takes, and may be null
+    int addAll(int[] groups, RowValues rows, int input) throws Exception {
+        combined.fetch(groups, rows.size(), 1);
+        LateValues late = rows.late(input);
+        int row = 0;
+        for (; row < rows.size() && (late == null || row == 0); row++) {
+            rows.combining(row);
+            V value = (V) (late == null ? rows.value(input, row) : CombiningLoops.value(late, rows, row));
+            if (groups[row] < 0) {
+                combined.set(~groups[row], combiner.create(value));
+            } else {
+                combined.set(groups[row], combiner.add(get(groups[row]), value));
+            }
+        }
+        while (late != null && row < rows.size()) {
+            combined.preferWords(); // the first result shows what they are
+            row = loops.of(late, combined).combine(rows, row, groups, combined);
+        }
+        return input + 1;
+    }
+
+    @Override
+    void resize(int groups) {
+        combined.resize(groups);
+    }
+
+    @Override
+    long groupBytes() {
+        return Integer.BYTES;
+    }
+
+    @Override
+    boolean mayGrow() {
+        return combined.hasObjects();
+    }
+}

@@ -1,0 +1,135 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.TupleCodec;
+import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.vector.Batch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Several columns side by side, each with its own part of what a value is combined to. */
+final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
+
+    /** A column, and what is taken from a value for it. */
+    record Part(SerializableFunction<Object, Object> input, GroupedAccumulator<Object, Object> column) {}
+
+    private final Part[] parts;
+
+    GroupedParts(List<Part> parts) {
+        this.parts = parts.toArray(Part[]::new);
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // values may be null
+    void create(int group, @Nullable V value) throws Exception {
+        for (Part part : parts) {
+            part.column().create(group, part.input().apply(value));
+        }
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // values may be null
+    void add(int group, @Nullable V value) throws Exception {
+        for (Part part : parts) {
+            part.column().add(group, part.input().apply(value));
+        }
+    }
+
+    @Override
+    void put(int group, Object @Nullable [] of) {
+        for (int i = 0; i < parts.length; i++) {
+            parts[i].column().put(group, Objects.requireNonNull(of)[i]);
+        }
+    }
+
+    @Override
+    void merge(int group, Object @Nullable [] more) throws Exception {
+        for (int i = 0; i < parts.length; i++) {
+            parts[i].column().merge(group, Objects.requireNonNull(more)[i]);
+        }
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // a part may be null
+    Object[] get(int group) {
+        Object[] combined = new Object[parts.length];
+        for (int i = 0; i < parts.length; i++) {
+            combined[i] = parts[i].column().get(group);
+        }
+        return combined;
+    }
+
+    @Override
+    int addAll(int[] groups, RowValues rows, int input) throws Exception {
+        int next = input;
+        for (Part part : parts) {
+            next = part.column().addAll(groups, rows, next);
+        }
+        return next;
+    }
+
+    @Override
+    void resize(int groups) {
+        for (Part part : parts) {
+            part.column().resize(groups);
+        }
+    }
+
+    @Override
+    long groupBytes() {
+        long bytes = 0;
+        for (Part part : parts) {
+            bytes += part.column().groupBytes();
+        }
+        return bytes;
+    }
+
+    @Override
+    Optional<String> numbers() {
+        List<String> all = new ArrayList<>();
+        for (Part part : parts) {
+            part.column().numbers().ifPresent(all::add);
+        }
+        return all.size() == parts.length && parts.length > 0
+                ? Optional.of(TupleCodec.descriptor(Object[].class, all))
+                : Optional.empty();
+    }
+
+    @Override
+    boolean store(int first, Batch into) {
+        boolean areNumbers = true;
+        for (int i = 0; i < parts.length; i++) {
+            areNumbers &= parts[i].column().store(first, into.part(i));
+        }
+        return areNumbers;
+    }
+
+    @Override
+    void mergeAll(int[] groups, Batch rows) {
+        for (int i = 0; i < parts.length; i++) {
+            parts[i].column().mergeAll(groups, rows.part(i));
+        }
+    }
+
+    @Override
+    boolean mayGrow() {
+        for (Part part : parts) {
+            if (part.column().mayGrow()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    long grownBytes() {
+        long bytes = 0;
+        for (Part part : parts) {
+            bytes += part.column().grownBytes();
+        }
+        return bytes;
+    }
+}

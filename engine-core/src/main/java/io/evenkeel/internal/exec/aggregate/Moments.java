@@ -1,0 +1,95 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import java.util.Arrays;
+
+/**
+ * What is known of numbers after one pass over them, in doubles that lie one behind the other. Means and squares are kept as
+ * Welford (1962) does, and merged as Chan, Golub and LeVeque (1979) do, so that large means take nothing from small variances.
+ */
+public enum Moments {
+    /** The sum. */
+    SUM(1),
+    /** How many there are, and their mean. */
+    MEAN(2),
+    /** These two, the sum of squared distances from the mean, the least, the largest, and the sum. */
+    ALL(6);
+
+    public static final int COUNT_AT = 0;
+    public static final int MEAN_AT = 1;
+    public static final int SQUARES_AT = 2;
+    public static final int MIN_AT = 3;
+    public static final int MAX_AT = 4;
+    public static final int SUM_AT = 5;
+
+    private final int width;
+
+    Moments(int width) {
+        this.width = width;
+    }
+
+    /** How many doubles they are. */
+    int width() {
+        return width;
+    }
+
+    /** Those of one number. */
+    void begin(double[] moments, int at, double number) {
+        Arrays.fill(moments, at, at + width, number);
+        if (this != SUM) {
+            moments[at + COUNT_AT] = 1;
+        }
+        if (this == ALL) {
+            moments[at + SQUARES_AT] = 0;
+        }
+    }
+
+    /** Adds a number. */
+    void add(double[] moments, int at, double number) {
+        if (this == SUM) {
+            moments[at] += number;
+        } else if (this == MEAN) {
+            addToMean(moments, at, number);
+        } else {
+            addToAll(moments, at, number);
+        }
+    }
+
+    /** Also the first number, to -0.0 twice; gives how far it is from the mean before. */
+    static double addToMean(double[] moments, int at, double number) {
+        double back = moments[at + MEAN_AT] - number;
+        moments[at + MEAN_AT] -= back / ++moments[at + COUNT_AT];
+        return -back;
+    }
+
+    static void addToAll(double[] moments, int at, double number) {
+        moments[at + SQUARES_AT] += addToMean(moments, at, number) * (number - moments[at + MEAN_AT]);
+        moments[at + SUM_AT] += number;
+        if (!(number > moments[at + MIN_AT] && number < moments[at + MAX_AT])) {
+            addToEnds(moments, at, number);
+        }
+    }
+
+    private static void addToEnds(double[] moments, int at, double number) {
+        moments[at + MIN_AT] = Math.min(moments[at + MIN_AT], number);
+        moments[at + MAX_AT] = Math.max(moments[at + MAX_AT], number);
+    }
+
+    /** Adds those of other numbers. */
+    void merge(double[] moments, int at, double[] more) {
+        if (this == SUM) {
+            moments[at] += more[0];
+            return;
+        }
+        double present = moments[at + COUNT_AT];
+        double count = present + more[COUNT_AT];
+        double delta = more[MEAN_AT] - moments[at + MEAN_AT];
+        moments[at + MEAN_AT] += delta * more[COUNT_AT] / count;
+        moments[at + COUNT_AT] = count;
+        if (this == ALL) {
+            moments[at + SQUARES_AT] += more[SQUARES_AT] + delta * delta * present * more[COUNT_AT] / count;
+            moments[at + MIN_AT] = Math.min(moments[at + MIN_AT], more[MIN_AT]);
+            moments[at + MAX_AT] = Math.max(moments[at + MAX_AT], more[MAX_AT]);
+            moments[at + SUM_AT] += more[SUM_AT];
+        }
+    }
+}

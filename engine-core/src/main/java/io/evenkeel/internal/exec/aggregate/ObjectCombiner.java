@@ -1,0 +1,62 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.function.SerializableBiFunction;
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.function.SerializableSupplier;
+import io.evenkeel.internal.codec.ValueCopier;
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.PartsRead;
+
+/**
+ * A combiner made of three functions. A value that a function returns as the result is copied: it may be a cached row or a
+ * reused buffer, and the next call may modify the result. Immutable.
+ *
+ * @param create the result of a key's first value
+ * @param add the result of one value more
+ * @param merge the result of two results
+ */
+public record ObjectCombiner<V, C>(
+        SerializableFunction<V, C> create, SerializableBiFunction<C, V, C> add, SerializableBiFunction<C, C, C> merge)
+        implements Combiner<V, C> {
+
+    /** One whose results begin as what a supplier gives. */
+    public static <V, C> ObjectCombiner<V, C> from(
+            SerializableSupplier<C> zero, SerializableBiFunction<C, V, C> add, SerializableBiFunction<C, C, C> merge) {
+        return new ObjectCombiner<>(new FromZero<>(zero, add), add, merge);
+    }
+
+    private record FromZero<V, C>(SerializableSupplier<C> zero, SerializableBiFunction<C, V, C> add)
+            implements SerializableFunction<V, C> {
+        @Override
+        public C apply(V value) throws Exception {
+            return add.apply(zero.get(), value);
+        }
+    }
+
+    /** What it looks at of values. */
+    PartsRead partsRead() {
+        return create instanceof FromZero<V, C> first
+                ? FunctionReads.ofAdd(add, first.zero())
+                : FunctionReads.of(create).read(PartsRead.ALL).and(FunctionReads.ofAdd(add));
+    }
+
+    @Override
+    public C create(V value) throws Exception {
+        return ValueCopier.copyIfSame(create.apply(value), value);
+    }
+
+    @Override
+    public C add(C combined, V value) throws Exception {
+        return ValueCopier.copyIfSame(add.apply(combined, value), value);
+    }
+
+    @Override
+    public C merge(C first, C second) throws Exception {
+        return merge.apply(first, second);
+    }
+
+    @Override
+    public String describe() {
+        return "by a function";
+    }
+}

@@ -1,0 +1,65 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.function.SerializableFunction;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Combines values in several ways at once: to an array with what each of them gives. Immutable.
+ *
+ * @param <V> the values
+ */
+public record PartsCombiner<V>(List<Part> parts) implements Combiner<V, Object[]> {
+
+    /** One of the ways: what is taken from a value, and how that is combined. */
+    public record Part(SerializableFunction<Object, Object> input, Combiner<Object, Object> combiner)
+            implements Serializable {}
+
+    /** Copies the parts. */
+    public PartsCombiner {
+        parts = List.copyOf(parts);
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // values may be null
+    public Object[] create(V value) throws Exception {
+        Object[] combined = new Object[parts.size()];
+        for (int i = 0; i < combined.length; i++) {
+            Part part = parts.get(i);
+            combined[i] = part.combiner().create(part.input().apply(value));
+        }
+        return combined;
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // values may be null
+    public Object[] add(Object[] combined, V value) throws Exception {
+        for (int i = 0; i < combined.length; i++) {
+            Part part = parts.get(i);
+            combined[i] = part.combiner().add(combined[i], part.input().apply(value));
+        }
+        return combined;
+    }
+
+    @Override
+    public Object[] merge(Object[] first, Object[] second) throws Exception {
+        for (int i = 0; i < first.length; i++) {
+            first[i] = parts.get(i).combiner().merge(first[i], second[i]);
+        }
+        return first;
+    }
+
+    @Override
+    public GroupedAccumulator<V, Object[]> column() {
+        List<GroupedParts.Part> columns = new ArrayList<>(parts.size());
+        parts.forEach(part ->
+                columns.add(new GroupedParts.Part(part.input(), part.combiner().column())));
+        return new GroupedParts<>(columns);
+    }
+
+    @Override
+    public String describe() {
+        return "in " + parts.size() + " ways";
+    }
+}

@@ -1,0 +1,5 @@
+/** Hash aggregation, and the combiners and accumulators that it runs. */
+@NullMarked
+package io.evenkeel.internal.exec.aggregate;
+
+import org.jspecify.annotations.NullMarked;
