@@ -1,298 +1,152 @@
 package io.evenkeel.internal.hash;
 
-import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.vector.Batch;
-import io.evenkeel.internal.vector.DistinctValues;
-import io.evenkeel.internal.vector.HashSlots;
-import io.evenkeel.internal.vector.Vector;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each key a number, its group, from 0 in the order they come. Keys are equal if their encodings are. Encoded parts become
- * numbers, and all parts of a key are {@link KeyPacking packed}. Where that leaves few bits a key is a place in an array; else
- * it is hashed, and up to 32 bits the hash alone tells it from all others. Confined to the task's thread.
+ * Maps keys of any type to dense group ids, from 0 in the order of their first appearance. This is the hash table of aggregations,
+ * joins and grouping.
+ *
+ * <p>Two keys are in one group if they are equal by {@link StructuralEquality}; null is a key like any other. The key type selects
+ * the {@link KeyKind} that decides this at the lowest cost. A group keeps the key that it was created with: if {@code -0.0} comes
+ * before {@code 0.0}, {@link #keys} returns {@code -0.0}.
+ *
+ * <p>The table reserves no memory. Its owner asks {@link #bytes} before adding a batch. Confined to one thread, but see {@link
+ * #view}.
  */
 public final class GroupByHash {
-    /** The group of a key that is not there. */
+    /** The group id of a key that is not in the table. */
     public static final int NONE = -1;
 
-    /** An array may have so many places for each key that there is room for. */
-    private static final int PLACES_OF_KEY = 8;
+    private final boolean comparesEncodings;
+    private RowType type;
+    private KeyTable table;
 
-    /** One that is near the processor may have more. */
-    private static final int PLACES_OF_FEW_KEYS = 64;
+    /** Creates an empty table for keys of a type. */
+    public GroupByHash(RowType type) {
+        this(type, false, newTable(type, false));
+    }
 
-    private static final int FEW_PLACES = 1 << 18;
-
-    private final @Nullable DistinctValues[] values;
-    private KeyPacking packing;
-
-    /** The packed keys of the groups, an array for each word. */
-    private long[][] keys = {{}};
-
-    private int size;
-
-    /** One of the two is empty: groups by packed key, counted from 1, or {@link HashSlots}. */
-    private int[] places = new int[1];
-
-    private long[] slots = {};
-
-    /** Of the rows at hand. */
-    private long[][] packed = {};
-
-    private int[] hashes = {};
-
-    @SuppressWarnings("UnusedVariable") // it is written so that reads for the processor are not left out
-    private long touched;
-
-    /** One for keys such as these. */
+    /** Creates an empty table for keys of the type of a batch. */
     public GroupByHash(Batch like) {
-        this.values = new DistinctValues[like.columns()];
-        this.packing = new KeyPacking(like.columns());
-        for (int column = 0; column < values.length; column++) {
-            values[column] = like.isEncoded(column) ? new DistinctValues() : null;
-        }
+        this(like.rowType());
     }
 
-    /** How many groups there are. */
+    private GroupByHash(RowType type, boolean comparesEncodings, KeyTable table) {
+        this.comparesEncodings = comparesEncodings;
+        this.type = type;
+        this.table = table;
+    }
+
+    /** Creates a table in which values of any type are equal if their encodings are. They need no {@code equals}. */
+    public static GroupByHash ofEncodings(Batch like) {
+        return new GroupByHash(like.rowType(), true, newTable(like.rowType(), true));
+    }
+
+    private static KeyTable newTable(RowType type, boolean comparesEncodings) {
+        return comparesEncodings || KeyKind.of(type) != KeyKind.OBJECT
+                ? new BinaryKeyTable(type, !comparesEncodings)
+                : new ObjectKeyTable(type.ownCodec());
+    }
+
+    /** Returns the type that all batches of keys must have. */
+    public RowType rowType() {
+        return type;
+    }
+
+    public KeyKind kind() {
+        return comparesEncodings ? KeyKind.BINARY : KeyKind.of(type);
+    }
+
+    /** Returns the number of groups. */
     public int size() {
-        return size;
+        return table.size();
     }
 
-    /** For how many groups it has room once it has taken so many keys more. */
+    /** Returns the number of groups that the table has room for after adding {@code more} keys. */
     public int capacity(int more) {
-        return Math.max(keys[0].length, HashSlots.roundedUp(size + more));
+        return table.capacity(more);
     }
 
-    /** What it takes then, at most, without their encoded values. */
+    /** Returns the memory use after adding {@code more} keys, except for the variable-width parts of those keys. */
     public long bytes(int more) {
-        return (long) capacity(more) * (Long.BYTES * packing.words() + Integer.BYTES * PLACES_OF_KEY) + valueBytes();
+        return table.bytes(more);
     }
 
-    /** What the encoded parts of its keys take. */
+    /** Returns the part of {@link #bytes} that variable-width values take. The size of decoded objects is an estimate. */
     public long valueBytes() {
-        long bytes = 0;
-        for (DistinctValues some : values) {
-            bytes += some == null ? 0 : some.bytes();
-        }
-        return bytes;
+        return table.valueBytes();
     }
 
-    /** Tells the group of each row, and the complement of it where the row is the first of its key. Not after {@link #find}. */
-    public void add(Batch rows, int[] groups) {
-        int count = rows.size();
-        Vector[] columns = numbers(rows, true);
-        boolean fits = pack(columns, count);
-        if (!fits || size + count > keys[0].length) {
-            rebuild(fits ? packing : packing.with(columns, count, size > 0), capacity(count));
-            pack(columns, count);
-        }
-        addPacked(count, groups);
-    }
-
-    /** Tells the group of each row, or {@link #NONE}. */
-    public void find(Batch rows, int[] groups) {
-        int count = rows.size();
-        Vector[] columns = numbers(rows, false);
-        boolean fits = pack(columns, count);
-        if (places.length > 0) {
-            findPlaced(count, groups);
-        } else {
-            lookUp(count, groups, false);
-        }
-        if (!fits) {
-            packing.dropOutside(columns, count, groups);
-        }
-    }
-
-    /** Gives the keys of some groups. */
-    public void keys(int[] groups, int count, Batch into) {
-        for (int column = 0; column < values.length; column++) {
-            DistinctValues some = values[column];
-            packing.unpack(keys, groups, count, column, into.column(column));
-            into.column(column).use(some == null ? null : some.pool());
-        }
-        into.size(count);
-    }
-
-    /** How many of its keys may be worked on at a time. */
+    /** Returns the number of keys that one batch may hold, given the longest key. */
     public int rowsAtATime() {
-        long longest = 1;
-        for (DistinctValues some : values) {
-            longest += some == null ? 0 : some.pool().longest();
-        }
-        return Batch.rowsAtATime(longest);
+        return table.rowsAtATime();
     }
 
-    private Vector[] numbers(Batch rows, boolean adds) {
-        Vector[] columns = new Vector[values.length];
-        for (int column = 0; column < columns.length; column++) {
-            DistinctValues some = values[column];
-            columns[column] = some == null ? rows.column(column) : some.numbers(rows.column(column), rows.size(), adds);
-        }
-        return columns;
+    /** Stores the group id of each row in {@code groups}, or its complement {@code ~id} if the row has created the group. */
+    public void add(Batch keys, int[] groups) {
+        table.add(keys, groups);
     }
 
-    private boolean pack(Vector[] columns, int count) {
-        if (hashes.length < count || packed.length != packing.words()) {
-            hashes = new int[HashSlots.roundedUp(count)];
-            packed = new long[packing.words()][hashes.length];
-        }
-        return packing.pack(columns, count, packed);
+    /**
+     * Adds one key that the codec of the key type accepts, and returns its group id or the complement, as for a batch. The key is not
+     * retained. For {@link KeyKind#OBJECT} this is faster than a batch, because only new keys are encoded; otherwise it is slower.
+     */
+    public int add(@Nullable Object key) {
+        return table.add(key);
     }
 
-    /** Goes on with another packing, or more room; groups stay as they are. */
-    private void rebuild(KeyPacking wanted, int capacity) {
-        long mostPlaces =
-                Math.max((long) PLACES_OF_KEY * capacity, Math.min(FEW_PLACES, (long) PLACES_OF_FEW_KEYS * capacity));
-        boolean isPlaced = wanted.bits() < Integer.SIZE - 1 && 1L << wanted.bits() <= mostPlaces;
-        if (wanted == packing && isPlaced == (places.length > 0)) {
-            for (int word = 0; word < keys.length; word++) {
-                keys[word] = Arrays.copyOf(keys[word], capacity);
-            }
-            slots = isPlaced ? slots : HashSlots.withRoom(slots, capacity);
-            return;
-        }
-        KeyPacking before = packing;
-        long[][] keysBefore = keys;
-        int groups = size;
-        packing = wanted;
-        keys = new long[wanted.words()][capacity];
-        places = new int[isPlaced ? 1 << wanted.bits() : 0];
-        slots = new long[isPlaced ? 0 : 2 * capacity];
-        int[] some = new int[Math.min(groups, Batch.MOST_ROWS)];
-        Vector[] columns = new Vector[values.length];
-        Arrays.setAll(columns, column -> new Vector());
-        for (size = 0; size < groups; ) {
-            int count = Math.min(some.length, groups - size);
-            ascend(size, count, some);
-            for (int column = 0; column < columns.length; column++) {
-                before.unpack(keysBefore, some, count, column, columns[column]);
-            }
-            pack(columns, count);
-            addPacked(count, some);
-        }
+    /** Stores the group id of each row in {@code groups}, or {@link #NONE}. */
+    public void find(Batch keys, int[] groups) {
+        table.find(keys, groups);
     }
 
-    /** Puts so many numbers into an array, from one on. */
+    /** Returns the group id of one key of any class, or {@link #NONE}. */
+    public int find(@Nullable Object key) {
+        return table.find(key);
+    }
+
+    /** Replaces the rows of {@code into} with the keys of the first {@code count} of these groups. */
+    public void keys(int[] groups, int count, Batch into) {
+        table.keys(groups, count, into);
+    }
+
+    /** Changes the key type to one whose codec accepts all keys in the table. Group ids stay the same. */
+    public void widen(RowType wider) {
+        KeyTable widened = newTable(wider, comparesEncodings);
+        Batch keys = new Batch(type);
+        Batch recoded = new Batch(wider);
+        int[] groups = new int[Math.min(size(), rowsAtATime())];
+        for (int first = 0; first < size(); first += groups.length) {
+            int count = Math.min(groups.length, size() - first);
+            ascend(first, count, groups);
+            keys(groups, count, keys);
+            recoded.recode(keys);
+            widened.addDistinct(recoded);
+        }
+        if (widened.size() != size()) {
+            throw new IllegalStateException(
+                    "distinct keys of " + type.ownCodec().descriptor() + " are equal as "
+                            + wider.ownCodec().descriptor());
+        }
+        type = wider;
+        table = widened;
+    }
+
+    /**
+     * Returns a table that shares these groups and has its own scratch state. Once nothing is added any more and the table is safely
+     * published, any number of threads may each take a view and call {@code find} and {@code keys} on it.
+     */
+    public GroupByHash view() {
+        return new GroupByHash(type, comparesEncodings, table.view());
+    }
+
+    /** Fills the start of an array with {@code count} consecutive integers. */
     public static void ascend(int first, int count, int[] into) {
         for (int i = 0; i < count; i++) {
             into[i] = first + i;
         }
-    }
-
-    private void addPacked(int count, int[] groups) {
-        if (places.length == 0) {
-            lookUp(count, groups, true);
-        } else if (!findPlaced(count, groups)) {
-            addPlaced(count, groups);
-        }
-    }
-
-    /** False if some are not there. */
-    private boolean findPlaced(int count, int[] groups) {
-        long[] words = packed[0];
-        int[] known = places;
-        int all = 0;
-        for (int row = 0; row < count; row++) {
-            int group = known[(int) words[row] & (known.length - 1)] - 1;
-            groups[row] = group;
-            all |= group;
-        }
-        return all >= 0;
-    }
-
-    private void addPlaced(int count, int[] groups) {
-        long[] words = packed[0];
-        long[] ofGroups = keys[0];
-        int[] known = places;
-        int next = size;
-        for (int row = 0; row < count; row++) {
-            int place = (int) words[row];
-            int group = known[place] - 1;
-            int isNew = group >> (Integer.SIZE - 1); // all bits or none: nobody can tell which way a branch would go
-            ofGroups[next] = place;
-            groups[row] = group ^ (next & isNew);
-            next -= isNew;
-            known[place] = (group + 1) | (next & isNew);
-        }
-        size = next;
-    }
-
-    private void lookUp(int count, int[] groups, boolean adds) {
-        boolean isShort = packing.bits() <= Integer.SIZE;
-        if (isShort) {
-            hashShort(packed[0], count, hashes);
-        } else {
-            for (int word = 0; word < packed.length; word++) {
-                hash(packed[word], count, word == 0 ? 0 : -1, hashes);
-            }
-        }
-        for (int from = 0; from < count; from += HashSlots.MOST_FETCHED) {
-            int to = Math.min(count, from + HashSlots.MOST_FETCHED);
-            touched = HashSlots.fetch(slots, hashes, from, to);
-            if (!isShort) {
-                touched = fetchKeys(from, to);
-            }
-            lookUp(from, to, groups, isShort, adds);
-        }
-    }
-
-    /** A permutation of 32 bits. */
-    private static void hashShort(long[] words, int count, int[] into) {
-        for (int row = 0; row < count; row++) {
-            int hash = (int) words[row] * 0x9E3779B9;
-            into[row] = (hash ^ (hash >>> 15)) * 0x85EBCA6B;
-        }
-    }
-
-    private static void hash(long[] words, int count, int kept, int[] into) {
-        for (int row = 0; row < count; row++) {
-            into[row] = (int) StructuralHash.finish(StructuralHash.step(into[row] & kept, words[row]));
-        }
-    }
-
-    /** Reads the keys that rows are compared with first, as {@link HashSlots#fetch} does. */
-    private long fetchKeys(int from, int to) {
-        int shift = HashSlots.shift(slots);
-        long[] first = keys[0];
-        long all = 0;
-        for (int row = from; row < to; row++) {
-            long slot = slots[hashes[row] >>> shift];
-            int differing = HashSlots.hash(slot) ^ hashes[row];
-            all += first[(((int) slot - 1) | ((differing | -differing) >> (Integer.SIZE - 1))) & (first.length - 1)];
-        }
-        return all;
-    }
-
-    private void lookUp(int from, int to, int[] groups, boolean isShort, boolean adds) {
-        long[] known = slots;
-        int shift = HashSlots.shift(known);
-        for (int row = from; row < to; row++) {
-            int hash = hashes[row];
-            int at = hash >>> shift;
-            long slot = known[at];
-            while (slot != 0 && !(HashSlots.hash(slot) == hash && (isShort || isKey((int) slot - 1, row)))) {
-                at = (at + 1) & (known.length - 1);
-                slot = known[at];
-            }
-            groups[row] = (int) slot - 1;
-            if (slot == 0 && adds) {
-                for (int word = 0; word < keys.length; word++) {
-                    keys[word][size] = packed[word][row];
-                }
-                groups[row] = ~size;
-                known[at] = HashSlots.slot(hash, ++size);
-            }
-        }
-    }
-
-    private boolean isKey(int group, int row) {
-        boolean isEqual = keys[0][group] == packed[0][row];
-        for (int word = 1; word < keys.length; word++) {
-            isEqual &= keys[word][group] == packed[word][row];
-        }
-        return isEqual;
     }
 }

@@ -36,7 +36,7 @@ public final class RowsInOrder {
         this.rowType = pairs;
         this.values = new RowContainer(like.values());
         this.numbers = key.kind() == RowType.Kind.NUMBER ? PrimitiveKind.of(key.type()) : null;
-        this.table = numbers == null ? new GroupByHash(like.keys()) : null;
+        this.table = numbers == null ? GroupByHash.ofEncodings(like.keys()) : null;
     }
 
     /** What it takes with these pairs, at most, also while it is sorted. */

@@ -15,7 +15,7 @@ public final class DistinctValues {
     /** Known numbers are kept as so much more: 0 says that one is not known. */
     private static final int KNOWN = 2;
 
-    private final ValuePool pool = new ValuePool();
+    private final ValuePool pool;
     private final Vector numbers = new Vector();
     private long[] slots = {};
 
@@ -30,6 +30,19 @@ public final class DistinctValues {
     @SuppressWarnings("UnusedVariable") // it is written so that reads for the processor are not left out
     private long touched;
 
+    /** Whether {@link #known} may list values as missing. */
+    private boolean knowsMissing;
+
+    public DistinctValues() {
+        this.pool = new ValuePool();
+    }
+
+    /** Creates a view for lookups on another thread. No value may be added to either afterwards. */
+    public DistinctValues(DistinctValues shared) {
+        this.pool = shared.pool;
+        this.slots = shared.slots;
+    }
+
     /** The values that have come. */
     public ValuePool pool() {
         return pool;
@@ -38,17 +51,18 @@ public final class DistinctValues {
     /**
      * The numbers here of the values of a column; good until the next call.
      *
-     * @param adds whether new values are added, else they have a number below 0; once it was false it stays so
+     * @param adds whether new values are added, else they have a number below 0
      */
     public Vector numbers(Vector values, int rows, boolean adds) {
         ValuePool from = values.pool();
-        if (from != source) {
+        if (from != source || (adds && knowsMissing)) {
             source = from;
             known = new int[from.size()];
             known[0] = KNOWN;
         } else if (known.length < from.size()) {
             known = Arrays.copyOf(known, 2 * from.size());
         }
+        knowsMissing = !adds;
         long[] words = values.words(rows);
         long[] into = numbers.open(rows);
         if (!translate(words, rows, into)) {

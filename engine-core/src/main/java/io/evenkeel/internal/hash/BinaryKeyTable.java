@@ -1,0 +1,234 @@
+package io.evenkeel.internal.hash;
+
+import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.DistinctValues;
+import io.evenkeel.internal.vector.Vector;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table for {@link KeyKind#BINARY} and {@link KeyKind#NORMALISED} keys. It turns each key column into integers that are equal
+ * exactly for equal values, and looks these up in {@link PackedKeys}. Confined to one thread.
+ */
+final class BinaryKeyTable implements KeyTable {
+    private final RowType type;
+    private final PackedKeys packed;
+
+    /** Numbers the values of each encoded column; null for other columns. */
+    private final @Nullable DistinctValues[] values;
+
+    /** Null for columns that are not floating-point. */
+    private final @Nullable FloatingColumn[] floating;
+
+    private final Vector[] words;
+    private final ByteWriter encoded = new ByteWriter(0);
+    private final int[] oneGroup = new int[1];
+    private @Nullable Batch oneKey;
+
+    /** @param normalises false to compare floating-point numbers by their bits */
+    BinaryKeyTable(RowType type, boolean normalises) {
+        this(type, new PackedKeys(type.columns()));
+        List<RowType> leaves = new ArrayList<>();
+        addLeaves(type, leaves);
+        for (int column = 0; column < words.length; column++) {
+            RowType leaf = leaves.get(column);
+            if (leaf.kind() == RowType.Kind.ENCODED) {
+                values[column] = new DistinctValues();
+            } else if (normalises && leaf.kind() == RowType.Kind.NUMBER && KeyKind.of(leaf) == KeyKind.NORMALISED) {
+                floating[column] = new FloatingColumn(leaf.type() == float.class);
+            }
+        }
+    }
+
+    private BinaryKeyTable(RowType type, PackedKeys packed) {
+        this.type = type;
+        this.packed = packed;
+        this.values = new DistinctValues[type.columns()];
+        this.floating = new FloatingColumn[type.columns()];
+        this.words = new Vector[type.columns()];
+    }
+
+    private static void addLeaves(RowType type, List<RowType> leaves) {
+        if (type.kind() != RowType.Kind.PARTS) {
+            leaves.add(type);
+        }
+        type.parts().forEach(part -> addLeaves(part, leaves));
+    }
+
+    @Override
+    public KeyTable view() {
+        BinaryKeyTable view = new BinaryKeyTable(type, packed.view());
+        for (int column = 0; column < words.length; column++) {
+            DistinctValues distinct = values[column];
+            FloatingColumn numbers = floating[column];
+            view.values[column] = distinct == null ? null : new DistinctValues(distinct);
+            view.floating[column] = numbers == null ? null : numbers.view();
+        }
+        return view;
+    }
+
+    @Override
+    public int size() {
+        return packed.size();
+    }
+
+    @Override
+    public int capacity(int more) {
+        return packed.capacity(more);
+    }
+
+    @Override
+    public long bytes(int more) {
+        long bytes = packed.bytes(more) + valueBytes();
+        for (FloatingColumn numbers : floating) {
+            bytes += numbers == null ? 0 : (long) Long.BYTES * capacity(more);
+        }
+        return bytes;
+    }
+
+    @Override
+    public long valueBytes() {
+        long bytes = 0;
+        for (DistinctValues distinct : values) {
+            bytes += distinct == null ? 0 : distinct.bytes();
+        }
+        return bytes;
+    }
+
+    @Override
+    public int rowsAtATime() {
+        long longest = 1;
+        for (DistinctValues distinct : values) {
+            longest += distinct == null ? 0 : distinct.pool().longest();
+        }
+        return Batch.rowsAtATime(longest);
+    }
+
+    @Override
+    public void add(Batch keys, int[] groups) {
+        int before = size();
+        packed.add(words(keys, true), keys.size(), groups);
+        for (int column = 0; column < words.length && size() > before; column++) {
+            FloatingColumn numbers = floating[column];
+            if (numbers != null) {
+                numbers.keepOriginals(keys.column(column), groups, keys.size(), capacity(0));
+            }
+        }
+    }
+
+    @Override
+    public int add(@Nullable Object key) {
+        add(batchOf(key), oneGroup);
+        return oneGroup[0];
+    }
+
+    @Override
+    public void addDistinct(Batch keys) {
+        add(keys, new int[keys.size()]);
+    }
+
+    @Override
+    public void find(Batch keys, int[] groups) {
+        packed.find(words(keys, false), keys.size(), groups);
+    }
+
+    @Override
+    public int find(@Nullable Object key) {
+        if (!type.ownCodec().accepts(key)) {
+            return GroupByHash.NONE;
+        }
+        find(batchOf(key), oneGroup);
+        return oneGroup[0];
+    }
+
+    private Batch batchOf(@Nullable Object key) {
+        Batch batch = oneKey == null ? new Batch(type) : oneKey;
+        oneKey = batch;
+        batch.size(0);
+        batch.add(key, encoded);
+        return batch;
+    }
+
+    private Vector[] words(Batch keys, boolean adds) {
+        for (int column = 0; column < words.length; column++) {
+            DistinctValues distinct = values[column];
+            FloatingColumn numbers = floating[column];
+            Vector vector = keys.column(column);
+            if (distinct != null) {
+                vector = distinct.numbers(vector, keys.size(), adds);
+            } else if (numbers != null) {
+                vector = numbers.normalise(vector, keys.size());
+            }
+            words[column] = vector;
+        }
+        return words;
+    }
+
+    @Override
+    public void keys(int[] groups, int count, Batch into) {
+        for (int column = 0; column < words.length; column++) {
+            DistinctValues distinct = values[column];
+            FloatingColumn numbers = floating[column];
+            if (numbers == null) {
+                packed.column(column, groups, count, into.column(column));
+            } else {
+                numbers.originals(groups, count, into.column(column));
+            }
+            into.column(column).use(distinct == null ? null : distinct.pool());
+        }
+        into.size(count);
+    }
+
+    /** A key column of floats or doubles: normalises it for comparison, and stores the bits that each group arrived with. */
+    private static final class FloatingColumn {
+        private final boolean isFloat;
+        private final Vector normalised = new Vector();
+        private long[] originals = {};
+
+        FloatingColumn(boolean isFloat) {
+            this.isFloat = isFloat;
+        }
+
+        FloatingColumn view() {
+            FloatingColumn view = new FloatingColumn(isFloat);
+            view.originals = originals;
+            return view;
+        }
+
+        Vector normalise(Vector column, int count) {
+            long[] bits = column.words(count);
+            long[] into = normalised.open(count);
+            // Adding zero turns -0.0 into 0.0, and the conversion to bits maps all NaNs to one.
+            if (isFloat) {
+                for (int row = 0; row < count; row++) {
+                    into[row] = Float.floatToIntBits(Float.intBitsToFloat((int) bits[row]) + 0.0f);
+                }
+            } else {
+                for (int row = 0; row < count; row++) {
+                    into[row] = Double.doubleToLongBits(Double.longBitsToDouble(bits[row]) + 0.0);
+                }
+            }
+            return normalised;
+        }
+
+        void keepOriginals(Vector column, int[] groups, int count, int capacity) {
+            originals = originals.length < capacity ? Arrays.copyOf(originals, capacity) : originals;
+            for (int row = 0; row < count; row++) {
+                if (groups[row] < 0) {
+                    originals[~groups[row]] = column.get(row);
+                }
+            }
+        }
+
+        void originals(int[] groups, int count, Vector into) {
+            long[] bits = into.open(count);
+            for (int row = 0; row < count; row++) {
+                bits[row] = originals[groups[row]];
+            }
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.evenkeel.internal.hash;
+
+import io.evenkeel.internal.codec.RowType;
+import java.util.Locale;
+
+/** How a {@link GroupByHash} compares keys. The kinds are ordered from the most specific to the most general. */
+public enum KeyKind {
+    /** Keys are equal exactly if their encodings are: integers, strings, dates, enums and records of these. */
+    BINARY,
+    /** As {@link #BINARY}, after folding {@code -0.0} into {@code 0.0} and all NaNs into one. */
+    NORMALISED,
+    /** Keys are decoded and compared as objects: a custom {@code equals}, collections, mixed classes. */
+    OBJECT;
+
+    /** Returns the most specific kind that can compare keys of a type. */
+    public static KeyKind of(RowType type) {
+        KeyKind kind = switch (type.kind()) {
+            case NUMBER -> type.type() == double.class || type.type() == float.class ? NORMALISED : BINARY;
+            case ENCODED -> type.ownCodec().canonical() ? BINARY : OBJECT;
+            case NULLABLE, PARTS -> BINARY;
+        };
+        for (RowType part : type.parts()) {
+            KeyKind ofPart = of(part);
+            kind = ofPart.compareTo(kind) > 0 ? ofPart : kind;
+        }
+        return kind;
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,253 @@
+package io.evenkeel.internal.hash;
+
+import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.HashSlots;
+import io.evenkeel.internal.vector.Vector;
+import java.util.Arrays;
+
+/**
+ * Maps tuples of integers to dense group ids. A tuple is {@link KeyPacking packed} into as few bits as its values need. With few
+ * bits the packed key indexes an array. Otherwise it is hashed, and up to 32 bits the hash is a permutation, so keys need no
+ * comparison. Confined to one thread.
+ */
+final class PackedKeys {
+    /** The array is used if it needs at most this many entries per key of the capacity. */
+    private static final int ARRAY_ENTRIES_PER_KEY = 8;
+
+    /** An array that fits into the CPU cache may be sparser. */
+    private static final int SMALL_ARRAY_ENTRIES_PER_KEY = 64;
+
+    private static final int SMALL_ARRAY = 1 << 18;
+
+    private final int columnCount;
+    private KeyPacking packing;
+
+    /** The packed key of each group, in one array per word. */
+    private long[][] keys = {{}};
+
+    private int size;
+
+    /** The group id plus 1 by packed key. Either this or {@link #slots} is empty. */
+    private int[] array = new int[1];
+
+    private long[] slots = {};
+
+    /** The packed keys of the current batch. */
+    private long[][] packed = {};
+
+    private int[] hashes = {};
+
+    @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
+    private long touched;
+
+    PackedKeys(int columnCount) {
+        this.columnCount = columnCount;
+        this.packing = new KeyPacking(columnCount);
+    }
+
+    /** Returns a table for lookups that shares these keys and has its own scratch arrays. */
+    PackedKeys view() {
+        PackedKeys view = new PackedKeys(columnCount);
+        view.packing = packing;
+        view.keys = keys;
+        view.size = size;
+        view.array = array;
+        view.slots = slots;
+        return view;
+    }
+
+    int size() {
+        return size;
+    }
+
+    int capacity(int more) {
+        return Math.max(keys[0].length, HashSlots.roundedUp(size + more));
+    }
+
+    long bytes(int more) {
+        return (long) capacity(more) * (Long.BYTES * packing.words() + Integer.BYTES * ARRAY_ENTRIES_PER_KEY);
+    }
+
+    void add(Vector[] columns, int count, int[] groups) {
+        boolean fits = pack(columns, count);
+        if (!fits || size + count > keys[0].length) {
+            rebuild(fits ? packing : packing.with(columns, count, size > 0), capacity(count));
+            pack(columns, count);
+        }
+        addPacked(count, groups);
+    }
+
+    void find(Vector[] columns, int count, int[] groups) {
+        boolean fits = pack(columns, count);
+        if (array.length > 0) {
+            findInArray(count, groups);
+        } else {
+            lookUp(count, groups, false);
+        }
+        if (!fits) {
+            packing.dropOutside(columns, count, groups);
+        }
+    }
+
+    /** Unpacks one column of the keys of some groups. */
+    void column(int column, int[] groups, int count, Vector into) {
+        packing.unpack(keys, groups, count, column, into);
+    }
+
+    private boolean pack(Vector[] columns, int count) {
+        if (hashes.length < count || packed.length != packing.words()) {
+            hashes = new int[HashSlots.roundedUp(count)];
+            packed = new long[packing.words()][hashes.length];
+        }
+        return packing.pack(columns, count, packed);
+    }
+
+    /** Changes the packing or the capacity. Group ids stay the same. */
+    private void rebuild(KeyPacking wanted, int capacity) {
+        long maxArrayLength = Math.max(
+                (long) ARRAY_ENTRIES_PER_KEY * capacity,
+                Math.min(SMALL_ARRAY, (long) SMALL_ARRAY_ENTRIES_PER_KEY * capacity));
+        boolean usesArray = wanted.bits() < Integer.SIZE - 1 && 1L << wanted.bits() <= maxArrayLength;
+        if (wanted == packing && usesArray == (array.length > 0)) {
+            for (int word = 0; word < keys.length; word++) {
+                keys[word] = Arrays.copyOf(keys[word], capacity);
+            }
+            slots = usesArray ? slots : HashSlots.withRoom(slots, capacity);
+            return;
+        }
+        KeyPacking before = packing;
+        long[][] keysBefore = keys;
+        int groups = size;
+        packing = wanted;
+        keys = new long[wanted.words()][capacity];
+        array = new int[usesArray ? 1 << wanted.bits() : 0];
+        slots = new long[usesArray ? 0 : 2 * capacity];
+        int[] ids = new int[Math.min(groups, Batch.MOST_ROWS)];
+        Vector[] columns = new Vector[columnCount];
+        Arrays.setAll(columns, column -> new Vector());
+        for (size = 0; size < groups; ) {
+            int count = Math.min(ids.length, groups - size);
+            GroupByHash.ascend(size, count, ids);
+            for (int column = 0; column < columns.length; column++) {
+                before.unpack(keysBefore, ids, count, column, columns[column]);
+            }
+            pack(columns, count);
+            addPacked(count, ids);
+        }
+    }
+
+    private void addPacked(int count, int[] groups) {
+        if (array.length == 0) {
+            lookUp(count, groups, true);
+        } else if (!findInArray(count, groups)) {
+            addToArray(count, groups);
+        }
+    }
+
+    /** Returns false if a key is missing. */
+    private boolean findInArray(int count, int[] groups) {
+        long[] words = packed[0];
+        int[] table = array;
+        int all = 0;
+        for (int row = 0; row < count; row++) {
+            int group = table[(int) words[row] & (table.length - 1)] - 1;
+            groups[row] = group;
+            all |= group;
+        }
+        return all >= 0;
+    }
+
+    private void addToArray(int count, int[] groups) {
+        long[] words = packed[0];
+        long[] groupKeys = keys[0];
+        int[] table = array;
+        int next = size;
+        for (int row = 0; row < count; row++) {
+            int index = (int) words[row];
+            int group = table[index] - 1;
+            int isNew = group >> (Integer.SIZE - 1); // a mask, because a branch would be unpredictable
+            groupKeys[next] = index;
+            groups[row] = group ^ (next & isNew);
+            next -= isNew;
+            table[index] = (group + 1) | (next & isNew);
+        }
+        size = next;
+    }
+
+    private void lookUp(int count, int[] groups, boolean adds) {
+        boolean isShort = packing.bits() <= Integer.SIZE;
+        if (isShort) {
+            hashShort(packed[0], count, hashes);
+        } else {
+            for (int word = 0; word < packed.length; word++) {
+                hash(packed[word], count, word == 0 ? 0 : -1, hashes);
+            }
+        }
+        for (int from = 0; from < count; from += HashSlots.MOST_FETCHED) {
+            int to = Math.min(count, from + HashSlots.MOST_FETCHED);
+            touched = HashSlots.fetch(slots, hashes, from, to);
+            if (!isShort) {
+                touched = fetchKeys(from, to);
+            }
+            lookUp(from, to, groups, isShort, adds);
+        }
+    }
+
+    /** A permutation of 32 bits. */
+    private static void hashShort(long[] words, int count, int[] into) {
+        for (int row = 0; row < count; row++) {
+            int hash = (int) words[row] * 0x9E3779B9;
+            into[row] = (hash ^ (hash >>> 15)) * 0x85EBCA6B;
+        }
+    }
+
+    private static void hash(long[] words, int count, int previousMask, int[] into) {
+        for (int row = 0; row < count; row++) {
+            into[row] = (int) StructuralHash.finish(StructuralHash.step(into[row] & previousMask, words[row]));
+        }
+    }
+
+    /** Prefetches the key that each row is compared with first. */
+    private long fetchKeys(int from, int to) {
+        int shift = HashSlots.shift(slots);
+        long[] first = keys[0];
+        long all = 0;
+        for (int row = from; row < to; row++) {
+            long slot = slots[hashes[row] >>> shift];
+            int differing = HashSlots.hash(slot) ^ hashes[row];
+            all += first[(((int) slot - 1) | ((differing | -differing) >> (Integer.SIZE - 1))) & (first.length - 1)];
+        }
+        return all;
+    }
+
+    private void lookUp(int from, int to, int[] groups, boolean isShort, boolean adds) {
+        long[] table = slots;
+        int shift = HashSlots.shift(table);
+        for (int row = from; row < to; row++) {
+            int hash = hashes[row];
+            int at = hash >>> shift;
+            long slot = table[at];
+            while (slot != 0 && !(HashSlots.hash(slot) == hash && (isShort || isKey((int) slot - 1, row)))) {
+                at = (at + 1) & (table.length - 1);
+                slot = table[at];
+            }
+            groups[row] = (int) slot - 1;
+            if (slot == 0 && adds) {
+                for (int word = 0; word < keys.length; word++) {
+                    keys[word][size] = packed[word][row];
+                }
+                groups[row] = ~size;
+                table[at] = HashSlots.slot(hash, ++size);
+            }
+        }
+    }
+
+    private boolean isKey(int group, int row) {
+        boolean isEqual = keys[0][group] == packed[0][row];
+        for (int word = 1; word < keys.length; word++) {
+            isEqual &= keys[word][group] == packed[word][row];
+        }
+        return isEqual;
+    }
+}
