@@ -17,7 +17,7 @@ import io.evenkeel.internal.exec.aggregate.GroupTable;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.TaskMemory;
-import io.evenkeel.internal.sort.SortSettings;
+import io.evenkeel.internal.spill.SortSettings;
 import io.evenkeel.internal.vector.Batch;
 import java.io.IOException;
 import java.util.HashMap;

@@ -28,7 +28,7 @@ import io.evenkeel.internal.shuffle.ShuffleWriterFactory;
 import io.evenkeel.internal.shuffle.ShuffleWriterSelector;
 import io.evenkeel.internal.shuffle.format.ShuffleFiles;
 import io.evenkeel.internal.sketch.SketchSettings;
-import io.evenkeel.internal.sort.SortSettings;
+import io.evenkeel.internal.spill.SortSettings;
 import io.evenkeel.internal.storage.BlockFiles;
 import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.internal.storage.LocalDirectories;

@@ -2,8 +2,8 @@ package io.evenkeel.internal.combine;
 
 import io.evenkeel.error.Cleanup;
 import io.evenkeel.internal.sort.RecordList;
-import io.evenkeel.internal.sort.SpillContext;
 import io.evenkeel.internal.sort.SpillableRecords;
+import io.evenkeel.internal.spill.SpillContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

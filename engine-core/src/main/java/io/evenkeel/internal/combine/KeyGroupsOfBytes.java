@@ -5,7 +5,7 @@ import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.sort.RecordList;
 import io.evenkeel.internal.sort.SortedRecords;
-import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.spill.SpillContext;
 import java.io.IOException;
 import java.util.Arrays;
 

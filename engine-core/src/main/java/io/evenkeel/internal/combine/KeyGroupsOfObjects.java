@@ -6,8 +6,8 @@ import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.sort.RecordCursor;
 import io.evenkeel.internal.sort.RecordList;
 import io.evenkeel.internal.sort.SortedRecords;
-import io.evenkeel.internal.sort.SpillContext;
 import io.evenkeel.internal.sort.SpillableRecords;
+import io.evenkeel.internal.spill.SpillContext;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.sort.ExternalSorter;
-import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.spill.SpillContext;
 import java.io.IOException;
 import java.util.Arrays;
 

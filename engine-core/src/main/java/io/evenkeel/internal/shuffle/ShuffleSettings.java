@@ -4,7 +4,7 @@ import io.evenkeel.config.ByteSize;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.internal.config.Alias;
 import io.evenkeel.internal.config.Setting;
-import io.evenkeel.internal.sort.SortSettings;
+import io.evenkeel.internal.spill.SortSettings;
 import java.time.Duration;
 
 /**

@@ -2,6 +2,7 @@ package io.evenkeel.internal.sort;
 
 import io.evenkeel.internal.memory.MemoryConsumer;
 import io.evenkeel.internal.memory.MemoryLease;
+import io.evenkeel.internal.spill.SpillContext;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

@@ -4,6 +4,7 @@ import io.evenkeel.internal.memory.MemoryConsumer;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.memory.Pages;
 import io.evenkeel.internal.memory.TaskMemory;
+import io.evenkeel.internal.spill.SortSettings;
 import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,7 @@ package io.evenkeel.internal.sort;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.compression.Lz4;
+import io.evenkeel.internal.spill.SortSettings;
 import io.evenkeel.internal.storage.ReadableFile;
 import io.evenkeel.internal.storage.WritableFile;
 import java.io.EOFException;

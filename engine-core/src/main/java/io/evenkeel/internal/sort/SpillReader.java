@@ -2,6 +2,8 @@ package io.evenkeel.internal.sort;
 
 import io.evenkeel.error.Cleanup;
 import io.evenkeel.internal.memory.MemoryLease;
+import io.evenkeel.internal.spill.SortSettings;
+import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.storage.ReadableFile;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;

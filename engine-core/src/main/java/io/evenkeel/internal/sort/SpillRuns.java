@@ -3,6 +3,7 @@ package io.evenkeel.internal.sort;
 import io.evenkeel.error.Cleanup;
 import io.evenkeel.internal.memory.MemoryConsumer;
 import io.evenkeel.internal.memory.MemoryLease;
+import io.evenkeel.internal.spill.SpillContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.evenkeel.internal.sort;
 
+import io.evenkeel.internal.spill.SortSettings;
+import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.storage.WritableFile;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;

@@ -1,15 +1,10 @@
 package io.evenkeel.internal.spill;
 
 import io.evenkeel.error.Cleanup;
-import io.evenkeel.internal.codec.ByteReader;
-import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.sort.SpillContext;
-import io.evenkeel.internal.sort.SpilledParts;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchHasher;
-import io.evenkeel.internal.vector.BatchSerde;
 import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.internal.vector.BlockScatter;
 import java.io.Closeable;
@@ -19,83 +14,71 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pairs that do not fit into memory, on disk by the hashes of their keys: each partition can be worked on alone. One that is
- * still too large is spilled again, a level deeper, where keys fall otherwise. Confined to the task's thread.
+ * Pairs that are spilled by the hash of their keys, so that each partition can be processed alone. A partition that is still too large
+ * is spilled again at the next level, which mixes the hashes differently. Confined to the task's thread.
  */
 public final class PartitionedSpill implements Closeable {
+
     private static final int PARTITIONS = 32;
 
-    /** It is not granted: who spills may take nothing. */
-    private static final long GATHERED_BYTES = 1 << 20;
+    /** The size of the write buffer. It is not reserved, because a consumer may not acquire memory while it spills. */
+    private static final long BUFFER_BYTES = 1 << 20;
 
-    private final RowType rowType;
     private final int level;
-    private final SpilledParts file;
-    private final BatchHasher hashes = new BatchHasher();
+    private final Spiller file;
+    private final BatchHasher hasher = new BatchHasher();
     private final int[] partitions = new int[Batch.MOST_ROWS];
     private @Nullable BlockScatter scatter;
     private int opened;
 
-    public PartitionedSpill(SpillContext context, RowType rowType, int level) throws IOException {
-        this.rowType = rowType;
+    public PartitionedSpill(SpillContext context, RowType rowType, int level) {
         this.level = level;
-        this.file = new SpilledParts(context, PARTITIONS);
-        this.scatter = new BlockScatter(rowType, PARTITIONS, GATHERED_BYTES, file::write);
+        this.file = new Spiller(context, rowType, PARTITIONS);
+        this.scatter = new BlockScatter(rowType, PARTITIONS, BUFFER_BYTES, file::write);
     }
 
-    /** Takes all that an input has left. */
+    /** Adds the remaining pairs of a source. */
     public void addAll(BatchSource input) throws IOException {
         for (Batch pairs = input.next(); pairs != null; pairs = input.next()) {
             add(pairs);
         }
     }
 
-    /** Takes pairs; those of a key keep their order. */
+    /** Adds pairs. Those of one key keep their order. */
     public void add(Batch pairs) throws IOException {
-        long[] ofKeys = hashes.of(pairs.keys());
+        long[] hashes = hasher.of(pairs.keys());
         for (int row = 0; row < pairs.size(); row++) {
-            partitions[row] = (int) StructuralHash.finish(StructuralHash.step(level, ofKeys[row])) & (PARTITIONS - 1);
+            partitions[row] = (int) StructuralHash.finish(StructuralHash.step(level, hashes[row])) & (PARTITIONS - 1);
         }
         Objects.requireNonNull(scatter).add(pairs, partitions);
     }
 
-    /** Writes what it has gathered, which counts as one spill. */
+    /** Writes the buffered pairs, and counts all that were written since the last call as one spill. */
     public void flush() throws IOException {
         Objects.requireNonNull(scatter).flush();
-        file.count();
+        file.recordSpill();
     }
 
-    /** Takes no more; partitions can be opened from now on. */
+    /** Ends the writing. Partitions can be read from now on. */
     public void finish() throws IOException {
         flush();
         scatter = null;
         file.finish();
     }
 
-    /** Whether a partition was not opened yet. */
+    /** Returns whether a partition has not been opened yet. */
     public boolean hasNext() {
         return opened < PARTITIONS;
     }
 
-    /** That of the next partition, as {@link SpilledParts#size} has it. */
+    /** Returns the {@link Spiller#size} of the next partition. */
     public long nextSize() {
         return file.size(opened);
     }
 
-    /** The pairs of the next partition, as long as this is open. */
+    /** Returns the pairs of the next partition, which can be read until this spill is closed. */
     public BatchSource next() {
-        ByteReader left = file.blocks(opened++);
-        ByteWriter block = new ByteWriter(0);
-        BatchSerde blocks = new BatchSerde();
-        Batch pairs = new Batch(rowType);
-        return () -> {
-            int rows = file.read(left, block);
-            if (rows == 0) {
-                return null;
-            }
-            blocks.read(new ByteReader(block.array()), rows, 0, rows, pairs);
-            return pairs;
-        };
+        return file.read(opened++);
     }
 
     @Override
@@ -103,7 +86,7 @@ public final class PartitionedSpill implements Closeable {
         file.close();
     }
 
-    /** Closes and removes them. */
+    /** Closes all spills and empties the collection. */
     public static void closeAll(Collection<PartitionedSpill> spills) throws IOException {
         Cleanup cleanup = new Cleanup();
         for (PartitionedSpill spill : spills) {

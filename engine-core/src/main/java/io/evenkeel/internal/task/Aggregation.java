@@ -13,7 +13,7 @@ import io.evenkeel.internal.exec.aggregate.SpillingObjectAggregator;
 import io.evenkeel.internal.plan.MergeOperator.KeyedSide;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.Records;
-import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import io.evenkeel.error.Closing;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
-import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Pair;
 import java.io.IOException;

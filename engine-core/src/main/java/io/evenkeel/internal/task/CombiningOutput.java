@@ -16,7 +16,7 @@ import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.shuffle.ShuffleWriter;
-import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.spill.SpillContext;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;

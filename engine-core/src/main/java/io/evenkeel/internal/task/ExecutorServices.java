@@ -16,7 +16,7 @@ import io.evenkeel.internal.shuffle.RawQuota;
 import io.evenkeel.internal.shuffle.ShuffleSettings;
 import io.evenkeel.internal.shuffle.ShuffleWriterSelector;
 import io.evenkeel.internal.sketch.SketchSettings;
-import io.evenkeel.internal.sort.SortSettings;
+import io.evenkeel.internal.spill.SortSettings;
 import io.evenkeel.internal.storage.BlockFiles;
 import io.evenkeel.internal.storage.LocalDirectories;
 import io.evenkeel.internal.storage.block.BlockStore;

@@ -10,7 +10,7 @@ import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.exec.aggregate.RecentKeys;
 import io.evenkeel.internal.exec.aggregate.ShortKeys;
 import io.evenkeel.internal.shuffle.ShuffleWriter;
-import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.spill.SpillContext;
 import java.io.Closeable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

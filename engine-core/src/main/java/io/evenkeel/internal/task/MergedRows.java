@@ -5,7 +5,7 @@ import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.PulledRows;
 import io.evenkeel.internal.record.Records;
-import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.operator.TaskContext;
 import java.io.Closeable;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.evenkeel.internal.exec.aggregate.AggregatedRecords;
 import io.evenkeel.internal.exec.aggregate.CombineGauge;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.SpillingObjectAggregator;
-import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.spill.SpillContext;
 import java.io.Closeable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

@@ -12,7 +12,7 @@ import io.evenkeel.internal.read.ChunkReader;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
-import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.operator.TaskContext;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.evenkeel.internal.plan.adapt.KeyChoice;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
-import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.spill.SpillContext;
 import java.util.List;
 
 /** Opens what a stage makes of shuffles, on the share of their rows that its task is to read. Confined to the task's thread. */

@@ -12,7 +12,7 @@ import io.evenkeel.internal.shuffle.MapStatistics;
 import io.evenkeel.internal.shuffle.ShuffleWriteContext;
 import io.evenkeel.internal.shuffle.ShuffleWriter;
 import io.evenkeel.internal.sketch.KeySketch;
-import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.operator.TaskContext;
 import java.util.BitSet;
 import java.util.Map;

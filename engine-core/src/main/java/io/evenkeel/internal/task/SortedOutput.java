@@ -10,7 +10,7 @@ import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.shuffle.ShuffleWriter;
 import io.evenkeel.internal.sort.ExternalSorter;
 import io.evenkeel.internal.sort.SortedRecords;
-import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.spill.SpillContext;
 import java.io.IOException;
 import java.util.Arrays;
 

@@ -8,7 +8,7 @@ import io.evenkeel.internal.operator.Operator;
 import io.evenkeel.internal.operator.RowSource;
 import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.record.Records;
-import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.storage.block.BlockId;
 import io.evenkeel.internal.task.Step.Place;
 import io.evenkeel.operator.TaskContext;

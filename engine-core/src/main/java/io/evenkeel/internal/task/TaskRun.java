@@ -20,7 +20,7 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.shuffle.MapOutput;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.ReducerSizes;
-import io.evenkeel.internal.sort.SpillContext;
+import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.storage.DiskFailedException;
 import io.evenkeel.internal.storage.LocalDirectories;
 import io.evenkeel.operator.TaskContext;

@@ -11,7 +11,7 @@ import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.memory.Unspillable;
-import io.evenkeel.internal.sort.SpillScene;
+import io.evenkeel.internal.spill.SpillScene;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;

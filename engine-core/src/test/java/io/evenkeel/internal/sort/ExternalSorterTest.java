@@ -7,6 +7,8 @@ import io.evenkeel.config.ByteSize;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.memory.MemoryMode;
+import io.evenkeel.internal.spill.SortSettings;
+import io.evenkeel.internal.spill.SpillScene;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;

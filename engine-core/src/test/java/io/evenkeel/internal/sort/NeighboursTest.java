@@ -9,6 +9,8 @@ import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.TaskMemory;
+import io.evenkeel.internal.spill.SpillContext;
+import io.evenkeel.internal.spill.SpillScene;
 import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.internal.storage.LocalDirectories;
 import io.evenkeel.stats.TaskCounters;

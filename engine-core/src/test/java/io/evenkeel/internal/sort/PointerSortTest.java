@@ -3,6 +3,8 @@ package io.evenkeel.internal.sort;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.internal.spill.SpillScene;
+import io.evenkeel.internal.spill.SpillSceneMemory;
 import io.evenkeel.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -14,7 +14,7 @@ import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.memory.MemoryMode;
 import io.evenkeel.internal.shuffle.MapOutput;
 import io.evenkeel.internal.shuffle.ShuffleWriter;
-import io.evenkeel.internal.sort.SpillScene;
+import io.evenkeel.internal.spill.SpillScene;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.Arrays;

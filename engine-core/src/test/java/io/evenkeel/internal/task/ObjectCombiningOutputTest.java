@@ -14,7 +14,7 @@ import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.shuffle.MapOutput;
 import io.evenkeel.internal.shuffle.ShuffleWriter;
 import io.evenkeel.internal.sketch.KeySketch;
-import io.evenkeel.internal.sort.SpillScene;
+import io.evenkeel.internal.spill.SpillScene;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;

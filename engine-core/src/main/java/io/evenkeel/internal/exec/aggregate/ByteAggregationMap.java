@@ -6,7 +6,7 @@ import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.memory.Unspillable;
 import io.evenkeel.internal.sort.RecordPages;
 import io.evenkeel.internal.sort.RecordView;
-import io.evenkeel.internal.sort.SortSettings;
+import io.evenkeel.internal.spill.SortSettings;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

@@ -8,7 +8,7 @@ import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.sort.SpillScene;
+import io.evenkeel.internal.spill.SpillScene;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
-import io.evenkeel.internal.sort.SpillSceneMemory;
+import io.evenkeel.internal.spill.SpillSceneMemory;
 import io.evenkeel.testing.Seeds;
 import java.util.HashMap;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.combine.TestCodecs;
 import io.evenkeel.internal.combine.TestKeys;
-import io.evenkeel.internal.sort.SpillScene;
+import io.evenkeel.internal.spill.SpillScene;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;

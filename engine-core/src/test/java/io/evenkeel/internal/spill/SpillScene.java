@@ -1,4 +1,4 @@
-package io.evenkeel.internal.sort;
+package io.evenkeel.internal.spill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -73,7 +73,7 @@ public final class SpillScene implements AutoCloseable {
     }
 
     /** Another context of the task, whose files go through another door. */
-    SpillContext contextOn(BlockFiles files) {
+    public SpillContext contextOn(BlockFiles files) {
         return new SpillContext(attempt, memory, directories, files, counters, settings);
     }
 

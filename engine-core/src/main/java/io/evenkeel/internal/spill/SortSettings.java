@@ -1,4 +1,4 @@
-package io.evenkeel.internal.sort;
+package io.evenkeel.internal.spill;
 
 import io.evenkeel.config.ByteSize;
 import io.evenkeel.config.Configuration;
@@ -66,15 +66,15 @@ public record SortSettings(int mergeFactor, ByteSize pageSize, ByteSize blockSiz
     }
 
     /** The size of a structure's first page: small structures are many. */
-    int firstPageBytes() {
+    public int firstPageBytes() {
         return (int) Math.max(64, pageSize.bytes() / 16);
     }
 
-    int maxPageBytes() {
+    public int maxPageBytes() {
         return (int) pageSize.bytes();
     }
 
-    int blockBytes() {
+    public int blockBytes() {
         return (int) blockSize.bytes();
     }
 }

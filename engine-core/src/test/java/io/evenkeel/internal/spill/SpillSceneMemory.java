@@ -1,4 +1,4 @@
-package io.evenkeel.internal.sort;
+package io.evenkeel.internal.spill;
 
 import io.evenkeel.id.AttemptNumber;
 import io.evenkeel.id.PartitionIndex;

@@ -1,6 +1,7 @@
-package io.evenkeel.internal.sort;
+package io.evenkeel.internal.spill;
 
 import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.storage.BlockFiles;
 import io.evenkeel.internal.storage.LocalDirectories;
@@ -25,6 +26,7 @@ public final class SpillContext {
     private final SortSettings settings;
 
     private final AtomicInteger nextFile = new AtomicInteger();
+    private final ByteWriter compressed = new ByteWriter(0);
 
     public SpillContext(
             TaskAttemptId attempt,
@@ -49,16 +51,22 @@ public final class SpillContext {
         return settings;
     }
 
-    BlockFiles files() {
+    public BlockFiles files() {
         return files;
     }
 
-    TaskCounters counters() {
+    public TaskCounters counters() {
         return counters;
     }
 
+    /** Returns the buffer for a compressed block. All spillers of the task share it, each for one call. */
+    ByteWriter compressionBuffer() {
+        compressed.reset();
+        return compressed;
+    }
+
     /** A path that no other spill file of this attempt has. */
-    Path newFile() throws IOException {
+    public Path newFile() throws IOException {
         return directories.fileFor("spill-" + attempt.fileToken() + "-" + nextFile.getAndIncrement());
     }
 }

@@ -1,0 +1,4 @@
+@NullMarked
+package io.evenkeel.internal.spill;
+
+import org.jspecify.annotations.NullMarked;
