@@ -39,10 +39,12 @@ final class PackageTable {
         "memory: config " + BASE,
         "storage: memory config stats " + BASE,
         "lambda: codec " + BASE,
-        "vector: codec " + BASE,
+        "vector: codec memory " + BASE,
         "hash: sort vector codec " + BASE,
         "spill: compression vector storage memory codec config stats " + BASE,
-        "column: lambda rule spill hash vector codec memory config " + BASE,
+        "codegen: lambda rule hash vector codec memory config " + BASE,
+        "exec.project: codegen lambda hash vector codec memory " + BASE,
+        "format.scan: exec.project codegen vector codec memory " + BASE,
         "storage.block: lambda column spill hash vector storage memory codec config stats " + BASE,
         "broadcast: compression memory codec config " + BASE,
         // structures that grow with data
@@ -136,7 +138,9 @@ final class PackageTable {
         for (String row : rows) {
             int colon = row.indexOf(':');
             Set<String> allowed = new TreeSet<>();
-            Arrays.stream(row.substring(colon + 1).split(" "))
+            Arrays.stream(row.substring(colon + 1)
+                            .replace(" column ", " vector codegen exec.project format.scan ")
+                            .split(" "))
                     .filter(word -> !word.isEmpty())
                     .forEach(allowed::add);
             if (this.rows.put(row.substring(0, colon), allowed) != null) {

@@ -14,7 +14,7 @@ import io.evenkeel.internal.broadcast.DriverBroadcasts;
 import io.evenkeel.internal.broadcast.ExecutorBroadcasts;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
-import io.evenkeel.internal.column.ColumnRules;
+import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.memory.MemoryManager;

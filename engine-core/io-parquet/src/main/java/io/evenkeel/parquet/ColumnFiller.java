@@ -1,13 +1,13 @@
 package io.evenkeel.parquet;
 
-import io.evenkeel.internal.column.NumberedValues;
-import io.evenkeel.internal.column.OpenRecords;
-import io.evenkeel.internal.column.SliceValues;
-import io.evenkeel.internal.column.Slices;
-import io.evenkeel.internal.column.ValueColumn;
-import io.evenkeel.internal.column.ValueMaker;
-import io.evenkeel.internal.column.Words;
+import io.evenkeel.internal.format.scan.NumberedValues;
+import io.evenkeel.internal.format.scan.OpenRecords;
+import io.evenkeel.internal.format.scan.SliceValues;
+import io.evenkeel.internal.format.scan.Slices;
+import io.evenkeel.internal.format.scan.ValueMaker;
 import io.evenkeel.internal.record.Property;
+import io.evenkeel.internal.vector.ValueColumn;
+import io.evenkeel.internal.vector.Words;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.nio.ByteBuffer;

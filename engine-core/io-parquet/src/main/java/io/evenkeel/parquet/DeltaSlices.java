@@ -1,6 +1,6 @@
 package io.evenkeel.parquet;
 
-import io.evenkeel.internal.column.Slices;
+import io.evenkeel.internal.format.scan.Slices;
 import java.util.Arrays;
 import org.apache.parquet.io.ParquetDecodingException;
 import org.jspecify.annotations.Nullable;

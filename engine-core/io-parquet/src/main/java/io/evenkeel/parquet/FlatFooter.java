@@ -1,7 +1,7 @@
 package io.evenkeel.parquet;
 
-import io.evenkeel.internal.column.Slices;
 import io.evenkeel.internal.file.FilePiece;
+import io.evenkeel.internal.format.scan.Slices;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

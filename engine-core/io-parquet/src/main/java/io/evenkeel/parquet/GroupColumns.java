@@ -1,7 +1,7 @@
 package io.evenkeel.parquet;
 
 import io.evenkeel.error.Closing;
-import io.evenkeel.internal.column.OpenRecords;
+import io.evenkeel.internal.format.scan.OpenRecords;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
 import java.io.Closeable;

@@ -1,6 +1,6 @@
 package io.evenkeel.parquet;
 
-import io.evenkeel.internal.column.Words;
+import io.evenkeel.internal.vector.Words;
 import java.util.Arrays;
 import org.apache.parquet.io.ParquetDecodingException;
 

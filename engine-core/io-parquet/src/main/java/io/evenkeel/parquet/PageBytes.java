@@ -1,7 +1,7 @@
 package io.evenkeel.parquet;
 
-import io.evenkeel.internal.column.Slices;
-import io.evenkeel.internal.column.Words;
+import io.evenkeel.internal.format.scan.Slices;
+import io.evenkeel.internal.vector.Words;
 
 /**
  * A range of a buffer that is read sequentially. The buffer has {@link Slices#SLACK} bytes of padding after it.

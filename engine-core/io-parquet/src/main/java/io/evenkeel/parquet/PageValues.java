@@ -1,6 +1,6 @@
 package io.evenkeel.parquet;
 
-import io.evenkeel.internal.column.Slices;
+import io.evenkeel.internal.format.scan.Slices;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;

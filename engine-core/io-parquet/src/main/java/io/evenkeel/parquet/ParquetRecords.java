@@ -2,8 +2,8 @@ package io.evenkeel.parquet;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
-import io.evenkeel.internal.column.BatchedRows;
-import io.evenkeel.internal.column.OpenRecords;
+import io.evenkeel.internal.format.scan.BatchedRows;
+import io.evenkeel.internal.format.scan.OpenRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.Sink;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.error.EngineException;
-import io.evenkeel.internal.column.Slices;
 import io.evenkeel.internal.file.FilePiece;
 import io.evenkeel.internal.file.InputListing;
+import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.testing.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.evenkeel.internal.combine;
 
-import io.evenkeel.internal.column.FlatObjects;
+import io.evenkeel.internal.exec.project.FlatObjects;
 import io.evenkeel.internal.hash.RowsByKey;
 import io.evenkeel.internal.vector.Batch;
 import java.util.Iterator;

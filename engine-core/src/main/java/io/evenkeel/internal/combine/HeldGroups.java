@@ -3,7 +3,7 @@ package io.evenkeel.internal.combine;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.column.FlatObjects;
+import io.evenkeel.internal.exec.project.FlatObjects;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.hash.RowsByKey;
 import io.evenkeel.internal.sort.RecordCursor;

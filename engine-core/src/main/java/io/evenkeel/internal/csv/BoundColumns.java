@@ -1,11 +1,11 @@
 package io.evenkeel.internal.csv;
 
 import io.evenkeel.error.EngineException;
-import io.evenkeel.internal.column.OpenRecords;
-import io.evenkeel.internal.column.Slices;
-import io.evenkeel.internal.column.ValueMaker;
-import io.evenkeel.internal.column.Words;
-import io.evenkeel.internal.column.WrittenColumn;
+import io.evenkeel.internal.format.scan.OpenRecords;
+import io.evenkeel.internal.format.scan.Slices;
+import io.evenkeel.internal.format.scan.ValueMaker;
+import io.evenkeel.internal.format.scan.WrittenColumn;
+import io.evenkeel.internal.vector.Words;
 import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.evenkeel.internal.csv;
 
-import io.evenkeel.internal.column.PlainNumbers;
-import io.evenkeel.internal.column.RecordFactory;
+import io.evenkeel.internal.codegen.RecordFactory;
 import io.evenkeel.internal.error.Thrown;
+import io.evenkeel.internal.format.scan.PlainNumbers;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.RowCreationException;

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.csv;
 
-import io.evenkeel.internal.column.PlainNumbers;
-import io.evenkeel.internal.column.Slices;
+import io.evenkeel.internal.format.scan.PlainNumbers;
+import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.text.LineDecoder;
 import io.evenkeel.internal.text.MalformedLineException;
 import java.util.Arrays;

@@ -2,9 +2,9 @@ package io.evenkeel.internal.csv;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
-import io.evenkeel.internal.column.PlainNumbers;
-import io.evenkeel.internal.column.Slices;
 import io.evenkeel.internal.file.HeapLimit;
+import io.evenkeel.internal.format.scan.PlainNumbers;
+import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.packing.ByteFeed;
 import io.evenkeel.internal.text.CharsetProblem;
 import io.evenkeel.internal.text.LineDecoder;

@@ -1,6 +1,6 @@
 package io.evenkeel.internal.csv;
 
-import io.evenkeel.internal.column.Words;
+import io.evenkeel.internal.vector.Words;
 
 /**
  * Finds the separators and line feeds that end fields, up to the first byte that needs a closer look: a line end or an escape

@@ -1,6 +1,6 @@
 package io.evenkeel.internal.csv;
 
-import io.evenkeel.internal.column.Slices;
+import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.text.ByteSearch;
 
 /**

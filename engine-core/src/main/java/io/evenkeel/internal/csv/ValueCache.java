@@ -1,6 +1,6 @@
 package io.evenkeel.internal.csv;
 
-import io.evenkeel.internal.column.Words;
+import io.evenkeel.internal.vector.Words;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.evenkeel.internal.jdbc;
 
 import io.evenkeel.error.Closing;
-import io.evenkeel.internal.column.BatchedRows;
-import io.evenkeel.internal.column.OpenRecords;
+import io.evenkeel.internal.format.scan.BatchedRows;
+import io.evenkeel.internal.format.scan.OpenRecords;
 import io.evenkeel.internal.jdbc.Database.Trait;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;

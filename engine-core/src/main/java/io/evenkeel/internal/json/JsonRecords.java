@@ -1,10 +1,10 @@
 package io.evenkeel.internal.json;
 
 import io.evenkeel.file.BadRow;
-import io.evenkeel.internal.column.BatchedRows;
-import io.evenkeel.internal.column.OpenRecords;
 import io.evenkeel.internal.file.BadRows;
 import io.evenkeel.internal.file.PathColumn;
+import io.evenkeel.internal.format.scan.BatchedRows;
+import io.evenkeel.internal.format.scan.OpenRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.text.LinesOfSplit;

@@ -1,9 +1,9 @@
 package io.evenkeel.internal.json;
 
-import io.evenkeel.internal.column.OpenRecords;
-import io.evenkeel.internal.column.Slices;
-import io.evenkeel.internal.column.ValueMaker;
-import io.evenkeel.internal.column.WrittenColumn;
+import io.evenkeel.internal.format.scan.OpenRecords;
+import io.evenkeel.internal.format.scan.Slices;
+import io.evenkeel.internal.format.scan.ValueMaker;
+import io.evenkeel.internal.format.scan.WrittenColumn;
 import io.evenkeel.internal.text.ByteSearch;
 import io.evenkeel.internal.text.LinesOfSplit;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.evenkeel.internal.json;
 
-import io.evenkeel.internal.column.Slices;
-import io.evenkeel.internal.column.Words;
+import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.text.LinesAhead;
+import io.evenkeel.internal.vector.Words;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;

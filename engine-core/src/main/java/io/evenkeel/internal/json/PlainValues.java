@@ -1,7 +1,7 @@
 package io.evenkeel.internal.json;
 
-import io.evenkeel.internal.column.Words;
 import io.evenkeel.internal.text.LinesAhead;
+import io.evenkeel.internal.vector.Words;
 import java.nio.charset.StandardCharsets;
 
 /**

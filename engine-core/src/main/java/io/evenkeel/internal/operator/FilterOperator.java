@@ -1,8 +1,8 @@
 package io.evenkeel.internal.operator;
 
 import io.evenkeel.function.SerializablePredicate;
-import io.evenkeel.internal.column.PlainSink;
-import io.evenkeel.internal.column.StepSink;
+import io.evenkeel.internal.exec.project.PlainSink;
+import io.evenkeel.internal.exec.project.StepSink;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;

@@ -1,9 +1,9 @@
 package io.evenkeel.internal.operator;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.column.ColumnRows;
-import io.evenkeel.internal.column.ColumnSink;
-import io.evenkeel.internal.column.ComponentReads;
+import io.evenkeel.internal.codegen.ComponentReads;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.record.Records;
 import java.util.ArrayList;
 import java.util.BitSet;

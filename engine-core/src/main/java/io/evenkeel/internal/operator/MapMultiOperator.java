@@ -1,10 +1,10 @@
 package io.evenkeel.internal.operator;
 
 import io.evenkeel.function.SerializableBiConsumer;
-import io.evenkeel.internal.column.ColumnJoin;
-import io.evenkeel.internal.column.ColumnRows;
-import io.evenkeel.internal.column.ColumnSink;
-import io.evenkeel.internal.column.PlainSink;
+import io.evenkeel.internal.exec.project.ColumnJoin;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.PlainSink;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;

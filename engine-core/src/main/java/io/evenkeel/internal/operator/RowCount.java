@@ -1,9 +1,9 @@
 package io.evenkeel.internal.operator;
 
-import io.evenkeel.internal.column.ChosenPlaces;
-import io.evenkeel.internal.column.ColumnRows;
-import io.evenkeel.internal.column.ColumnSink;
-import io.evenkeel.internal.column.ComponentReads;
+import io.evenkeel.internal.codegen.ComponentReads;
+import io.evenkeel.internal.exec.project.ChosenPlaces;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Sink;
 import java.util.BitSet;

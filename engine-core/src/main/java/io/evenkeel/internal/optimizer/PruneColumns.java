@@ -2,7 +2,7 @@ package io.evenkeel.internal.optimizer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.column.SomeComponents;
+import io.evenkeel.internal.codegen.SomeComponents;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;

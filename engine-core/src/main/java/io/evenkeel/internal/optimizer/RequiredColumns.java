@@ -1,8 +1,8 @@
 package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.column.ComponentReads;
-import io.evenkeel.internal.column.SomeComponents;
+import io.evenkeel.internal.codegen.ComponentReads;
+import io.evenkeel.internal.codegen.SomeComponents;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
 import io.evenkeel.internal.lambda.FunctionReads;

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.optimizer;
 
-import io.evenkeel.internal.column.ComponentReads;
-import io.evenkeel.internal.column.SomeComponents;
+import io.evenkeel.internal.codegen.ComponentReads;
+import io.evenkeel.internal.codegen.SomeComponents;
 import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.operator.FilterOperator;

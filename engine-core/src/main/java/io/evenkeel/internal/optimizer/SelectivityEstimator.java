@@ -2,9 +2,9 @@ package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.id.PartitionIndex;
-import io.evenkeel.internal.column.ColumnRows;
-import io.evenkeel.internal.column.ColumnSink;
-import io.evenkeel.internal.column.ComponentReads;
+import io.evenkeel.internal.codegen.ComponentReads;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.operator.FilterOperator;
 import io.evenkeel.internal.operator.NameOperator;
 import io.evenkeel.internal.operator.PartitionAction;

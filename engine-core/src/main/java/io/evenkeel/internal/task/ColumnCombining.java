@@ -2,16 +2,16 @@ package io.evenkeel.internal.task;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.column.ColumnRows;
-import io.evenkeel.internal.column.ColumnWork;
-import io.evenkeel.internal.column.KeyNotMadeException;
-import io.evenkeel.internal.column.KeyNumbers;
-import io.evenkeel.internal.column.RowValues;
-import io.evenkeel.internal.column.RowWork;
+import io.evenkeel.internal.codegen.KeyNotMadeException;
+import io.evenkeel.internal.codegen.KeyNumbers;
+import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
 import io.evenkeel.internal.exec.aggregate.SeparateRows;
 import io.evenkeel.internal.exec.aggregate.SpillingObjectAggregator;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ColumnWork;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -2,12 +2,12 @@ package io.evenkeel.internal.task;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.Codec;
-import io.evenkeel.internal.column.ChosenPlaces;
-import io.evenkeel.internal.column.ColumnRows;
-import io.evenkeel.internal.column.ColumnSink;
-import io.evenkeel.internal.column.ComponentReads;
-import io.evenkeel.internal.column.RowPart;
-import io.evenkeel.internal.column.SomeComponents;
+import io.evenkeel.internal.codegen.ComponentReads;
+import io.evenkeel.internal.codegen.SomeComponents;
+import io.evenkeel.internal.exec.project.ChosenPlaces;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.RowPart;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.shuffle.ShuffleRecords;

@@ -6,7 +6,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.internal.broadcast.ExecutorBroadcasts;
 import io.evenkeel.internal.codec.CodecRegistry;
-import io.evenkeel.internal.column.ColumnRules;
+import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.memory.MemoryLayout;
 import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.MemorySettings;

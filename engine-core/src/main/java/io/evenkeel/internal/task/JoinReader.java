@@ -1,7 +1,7 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.column.BatchReader;
+import io.evenkeel.internal.exec.project.BatchReader;
 import io.evenkeel.internal.hash.RowsByKey;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.record.Records;

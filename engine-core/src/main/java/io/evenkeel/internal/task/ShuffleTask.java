@@ -1,10 +1,10 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.id.MapIndex;
-import io.evenkeel.internal.column.ColumnRows;
-import io.evenkeel.internal.column.ColumnSink;
-import io.evenkeel.internal.column.ComponentReads;
+import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.shuffle.MapOutput;

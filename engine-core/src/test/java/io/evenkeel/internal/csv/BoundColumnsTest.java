@@ -3,7 +3,7 @@ package io.evenkeel.internal.csv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.file.BadRow;
-import io.evenkeel.internal.column.TakenRows;
+import io.evenkeel.internal.exec.project.TakenRows;
 import io.evenkeel.internal.file.BadRows;
 import io.evenkeel.internal.operator.RecordedTask;
 import io.evenkeel.internal.record.Records;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.config.ByteSize;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.file.BadRow;
-import io.evenkeel.internal.column.TakenRows;
+import io.evenkeel.internal.exec.project.TakenRows;
 import io.evenkeel.internal.file.BadRows;
 import io.evenkeel.internal.operator.RecordedTask;
 import io.evenkeel.internal.record.Records;

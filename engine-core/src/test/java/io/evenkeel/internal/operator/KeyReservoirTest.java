@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.column.BatchedRows;
-import io.evenkeel.internal.column.OpenRecords;
+import io.evenkeel.internal.format.scan.BatchedRows;
+import io.evenkeel.internal.format.scan.OpenRecords;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;

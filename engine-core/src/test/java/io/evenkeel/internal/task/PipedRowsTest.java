@@ -3,7 +3,7 @@ package io.evenkeel.internal.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.evenkeel.internal.column.ColumnRules;
+import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.operator.FilterOperator;
 import io.evenkeel.internal.operator.FlatMapOperator;
 import io.evenkeel.internal.operator.MapMultiOperator;

@@ -14,7 +14,7 @@ import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.broadcast.DriverBroadcasts;
 import io.evenkeel.internal.broadcast.ExecutorBroadcasts;
-import io.evenkeel.internal.column.ColumnRules;
+import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.StorageEvictor;
 import io.evenkeel.internal.memory.TaskMemory;

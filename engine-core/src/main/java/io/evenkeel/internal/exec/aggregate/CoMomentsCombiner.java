@@ -1,7 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.function.SerializableToDoubleFunction;
-import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.codegen.RowValues;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

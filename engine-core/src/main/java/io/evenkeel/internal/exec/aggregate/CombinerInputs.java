@@ -2,9 +2,9 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableToDoubleFunction;
-import io.evenkeel.internal.column.RowWork;
-import io.evenkeel.internal.column.RowWork.Input;
-import io.evenkeel.internal.column.RowWork.Kind;
+import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.codegen.RowWork.Input;
+import io.evenkeel.internal.codegen.RowWork.Kind;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.lambda.SomeParts;

@@ -2,9 +2,9 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.TemplateClass;
-import io.evenkeel.internal.column.ColumnCode;
-import io.evenkeel.internal.column.LateValues;
-import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.codegen.ColumnCode;
+import io.evenkeel.internal.codegen.LateValues;
+import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.lambda.FunctionKey;
 import java.lang.invoke.MethodHandles;
 import java.util.List;

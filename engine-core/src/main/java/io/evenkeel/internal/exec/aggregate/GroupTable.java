@@ -3,7 +3,7 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.vector.Batch;
 import java.util.List;

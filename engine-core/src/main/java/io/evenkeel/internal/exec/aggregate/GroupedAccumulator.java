@@ -1,6 +1,6 @@
 package io.evenkeel.internal.exec.aggregate;
 
-import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.vector.Batch;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

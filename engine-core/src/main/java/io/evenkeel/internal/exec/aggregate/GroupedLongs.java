@@ -1,7 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.EncodedLongs;
-import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.vector.Batch;
 import java.util.Arrays;
 import java.util.BitSet;

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
-import io.evenkeel.internal.column.LateValues;
-import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.codegen.LateValues;
+import io.evenkeel.internal.codegen.RowValues;
 import org.jspecify.annotations.Nullable;
 
 /** An object for each group. */

@@ -2,7 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.TupleCodec;
-import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.vector.Batch;
 import java.util.ArrayList;
 import java.util.List;

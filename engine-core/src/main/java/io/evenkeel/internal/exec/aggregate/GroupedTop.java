@@ -1,8 +1,8 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.ValueCopier;
-import io.evenkeel.internal.column.LateValues;
-import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.codegen.LateValues;
+import io.evenkeel.internal.codegen.RowValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

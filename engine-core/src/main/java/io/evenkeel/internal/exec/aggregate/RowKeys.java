@@ -1,8 +1,8 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.column.KeyNumbers;
-import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.codegen.KeyNumbers;
+import io.evenkeel.internal.codegen.RowValues;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.column.ColumnRows;
-import io.evenkeel.internal.column.ColumnSink;
-import io.evenkeel.internal.column.ColumnWork;
-import io.evenkeel.internal.column.ComponentReads;
-import io.evenkeel.internal.column.RowValues;
-import io.evenkeel.internal.column.RowWork;
+import io.evenkeel.internal.codegen.ComponentReads;
+import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.ColumnWork;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Detachable;

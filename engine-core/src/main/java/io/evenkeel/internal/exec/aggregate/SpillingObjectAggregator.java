@@ -2,7 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
-import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.memory.MemoryConsumer;
 import io.evenkeel.internal.sort.SortedRecords;
 import io.evenkeel.internal.sort.SpillRuns;

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.storage.block;
 
-import io.evenkeel.internal.column.ColumnSink;
-import io.evenkeel.internal.column.RowBatch;
+import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.RowBatch;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import java.io.Closeable;

@@ -1,9 +1,9 @@
 package io.evenkeel.internal.storage.block;
 
-import io.evenkeel.internal.column.CachedBatches;
-import io.evenkeel.internal.column.ColumnRows;
-import io.evenkeel.internal.column.ColumnSink;
-import io.evenkeel.internal.column.RowBatch;
+import io.evenkeel.internal.exec.project.CachedBatches;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.RowBatch;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.Records;

@@ -5,7 +5,7 @@ import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.column.BatchReader;
+import io.evenkeel.internal.exec.project.BatchReader;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.vector.Batch;

@@ -1,6 +1,6 @@
 package io.evenkeel.internal.storage.block;
 
-import io.evenkeel.internal.column.RowBatch;
+import io.evenkeel.internal.exec.project.RowBatch;
 import io.evenkeel.internal.memory.DirectBlock;
 import io.evenkeel.internal.memory.DirectMemory;
 import io.evenkeel.internal.memory.MemoryMode;

@@ -2,9 +2,9 @@ package io.evenkeel.internal.skew.strategy;
 
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.column.HeldSide;
-import io.evenkeel.internal.column.PlacedValues;
-import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.exec.project.HeldSide;
+import io.evenkeel.internal.exec.project.PlacedValues;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

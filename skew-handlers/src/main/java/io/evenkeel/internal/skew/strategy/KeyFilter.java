@@ -1,8 +1,8 @@
 package io.evenkeel.internal.skew.strategy;
 
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.column.HeldSide;
-import io.evenkeel.internal.column.RowValues;
+import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.exec.project.HeldSide;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.dataset.SkewStep.Side;
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.column.HeldSide;
+import io.evenkeel.internal.exec.project.HeldSide;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,0 +1,32 @@
+package io.evenkeel.internal.codegen;
+
+import io.evenkeel.config.Configuration;
+import io.evenkeel.internal.rule.OptimizerSettings;
+import io.evenkeel.internal.rule.RuleName;
+
+/**
+ * The optimizer rules that apply inside tasks. Immutable.
+ *
+ * @param vectorizes whether operators receive batches
+ * @param prunes whether columns that no function reads are left out
+ * @param eliminatesCalls whether calls of pure functions are skipped or memoised
+ * @param poisons whether pruned columns hold conspicuous values, so that tests notice a read of them
+ */
+public record ColumnRules(boolean vectorizes, boolean prunes, boolean eliminatesCalls, boolean poisons) {
+
+    public static final ColumnRules DEFAULT = new ColumnRules(true, true, true, false);
+
+    static final String POISON_STRING = "<pruned>";
+
+    /** Fits every numeric type. As a boolean, the poison is true. */
+    static final byte POISON_NUMBER = 113;
+
+    public static ColumnRules from(Configuration configuration) {
+        OptimizerSettings settings = OptimizerSettings.from(configuration);
+        return new ColumnRules(
+                settings.isEnabled(RuleName.VECTORIZE),
+                settings.isEnabled(RuleName.PRUNE_COLUMNS),
+                settings.isEnabled(RuleName.ELIMINATE_PURE_CALLS),
+                configuration.get(OptimizerSettings.POISON_PRUNED_COLUMNS));
+    }
+}

@@ -1,0 +1,182 @@
+package io.evenkeel.internal.codegen;
+
+import io.evenkeel.internal.codec.RecordCode;
+import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.codegen.RowForm.Column;
+import io.evenkeel.internal.codegen.RowForm.Made;
+import io.evenkeel.internal.codegen.RowForm.Perhaps;
+import io.evenkeel.internal.lambda.Primitives;
+import io.evenkeel.internal.vector.ValueColumn;
+import java.lang.invoke.MethodType;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+
+/** Takes rows of one form apart, into the columns that they can be made of again, by code that is written for the form. Stateless. */
+public abstract class ComponentStore {
+
+    private static final String VALUES = Type.getInternalName(ValueColumn.class);
+
+    protected ComponentStore() {}
+
+    /** Whether a row is of the form. */
+    public abstract boolean takes(@Nullable Object row);
+
+    /** Puts the parts of a row that it {@link #takes} to a place. */
+    public abstract void store(Object row, Object[] columns, int at);
+
+    /** Whether a value is there, and of a class. */
+    public static boolean is(@Nullable Object value, Class<?> type) {
+        return value != null && value.getClass() == type;
+    }
+
+    static ComponentStore of(RowForm form) {
+        RecordCode made = new RecordCode(ComponentStore.class);
+        made.method("takes", MethodType.methodType(boolean.class, Object.class), code -> {
+            Label other = new Label();
+            new Writing(made, code).check(new Part(null, null, 0), form, Object.class, other);
+            code.visitInsn(Opcodes.ICONST_1);
+            code.visitInsn(Opcodes.IRETURN);
+            behind(code, other);
+            code.visitInsn(Opcodes.ICONST_0);
+            code.visitInsn(Opcodes.IRETURN);
+        });
+        made.method("store", MethodType.methodType(void.class, Object.class, Object[].class, int.class), code -> {
+            new Writing(made, code).store(new Part(null, null, 0), form);
+            code.visitInsn(Opcodes.RETURN);
+        });
+        return (ComponentStore) made.instance();
+    }
+
+    /** Where a branch leads; nothing is on the stack there, and no variable beside the arguments. */
+    private static void behind(MethodVisitor code, Label label) {
+        code.visitLabel(label);
+        code.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
+    }
+
+    /** A component of a part of the row; the row itself, variable 1, where there is no record. */
+    private record Part(@Nullable Part record, @Nullable RecordShape shape, int component) {
+
+        void load(RecordCode made, MethodVisitor code) {
+            if (record == null || shape == null) {
+                code.visitVarInsn(Opcodes.ALOAD, 1);
+            } else {
+                made.loadComponent(code, shape, component, () -> record.load(made, code));
+            }
+        }
+
+        boolean isPrimitive() {
+            return shape != null && shape.components().get(component).type().isPrimitive();
+        }
+    }
+
+    /** Code that is being written: the columns are variable 2, and the place is variable 3. */
+    private record Writing(RecordCode made, MethodVisitor code) {
+
+        /** Goes elsewhere if a part is not of a form. */
+        void check(Part part, RowForm form, Class<?> declared, Label other) {
+            if (form instanceof Made record) {
+                is(part, record.shape().type(), other);
+                for (int i = 0; i < record.parts().size(); i++) {
+                    Class<?> type = record.shape().components().get(i).type();
+                    check(new Part(part, record.shape(), i), record.parts().get(i), type, other);
+                }
+            } else if (form instanceof Perhaps perhaps) {
+                Label end = new Label();
+                part.load(made, code);
+                code.visitJumpInsn(Opcodes.IFNULL, end);
+                check(part, perhaps.form(), declared, other);
+                behind(code, end);
+            } else if (form instanceof Column column) {
+                check(part, column.type(), declared, other);
+            }
+        }
+
+        private void check(Part part, Class<?> type, Class<?> declared, Label other) {
+            if (type == declared) {
+                return;
+            } else if (type.isPrimitive()) {
+                is(part, Primitives.box(type), other);
+                return;
+            }
+            Label end = new Label();
+            part.load(made, code);
+            code.visitJumpInsn(Opcodes.IFNULL, end);
+            is(part, type, other);
+            behind(code, end);
+        }
+
+        private void is(Part part, Class<?> type, Label other) {
+            part.load(made, code);
+            made.load(code, type, Class.class);
+            code.visitMethodInsn(
+                    Opcodes.INVOKESTATIC,
+                    Type.getInternalName(ComponentStore.class),
+                    "is",
+                    "(Ljava/lang/Object;Ljava/lang/Class;)Z",
+                    false);
+            code.visitJumpInsn(Opcodes.IFEQ, other);
+        }
+
+        void store(Part part, RowForm form) {
+            if (form instanceof Made record) {
+                for (int i = 0; i < record.parts().size(); i++) {
+                    store(new Part(part, record.shape(), i), record.parts().get(i));
+                }
+            } else if (form instanceof Perhaps perhaps) {
+                Label nothing = new Label();
+                Label end = new Label();
+                part.load(made, code);
+                code.visitJumpInsn(Opcodes.IFNULL, nothing);
+                put(new Column(perhaps.number(), boolean.class), () -> code.visitInsn(Opcodes.ICONST_1));
+                store(part, perhaps.form());
+                code.visitJumpInsn(Opcodes.GOTO, end);
+                behind(code, nothing);
+                putNothing(perhaps.form());
+                behind(code, end);
+            } else if (form instanceof Column column) {
+                put(column, () -> {
+                    part.load(made, code);
+                    if (column.type().isPrimitive() && !part.isPrimitive()) {
+                        unbox(column.type());
+                    }
+                });
+            }
+        }
+
+        /** Columns of numbers have 0 where nothing is put; others have to be filled place by place. */
+        private void putNothing(RowForm form) {
+            if (form instanceof Made record) {
+                record.parts().forEach(this::putNothing);
+            } else if (form instanceof Perhaps perhaps) {
+                putNothing(perhaps.form());
+            } else if (!((Column) form).type().isPrimitive()) {
+                put((Column) form, () -> code.visitInsn(Opcodes.ACONST_NULL));
+            }
+        }
+
+        private void put(Column column, Runnable value) {
+            Class<?> type = column.type();
+            code.visitVarInsn(Opcodes.ALOAD, 2);
+            code.visitIntInsn(Opcodes.SIPUSH, column.number());
+            code.visitInsn(Opcodes.AALOAD);
+            code.visitTypeInsn(Opcodes.CHECKCAST, type.isPrimitive() ? Type.getInternalName(type.arrayType()) : VALUES);
+            code.visitVarInsn(Opcodes.ILOAD, 3);
+            value.run();
+            if (type.isPrimitive()) {
+                code.visitInsn(Type.getType(type).getOpcode(Opcodes.IASTORE));
+            } else {
+                code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, VALUES, "put", "(ILjava/lang/Object;)V", false);
+            }
+        }
+
+        private void unbox(Class<?> type) {
+            String box = Type.getInternalName(Primitives.box(type));
+            code.visitTypeInsn(Opcodes.CHECKCAST, box);
+            code.visitMethodInsn(
+                    Opcodes.INVOKEVIRTUAL, box, type.getName() + "Value", "()" + Type.getDescriptor(type), false);
+        }
+    }
+}

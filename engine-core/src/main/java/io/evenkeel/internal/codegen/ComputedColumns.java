@@ -1,0 +1,124 @@
+package io.evenkeel.internal.codegen;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.ConstantClasses;
+import io.evenkeel.internal.codec.TemplateClass;
+import io.evenkeel.internal.codegen.RowForm.Column;
+import io.evenkeel.internal.codegen.RowForm.Made;
+import io.evenkeel.internal.codegen.RowForm.Unread;
+import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.ValueColumn;
+import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Array;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls a function that only computes for rows in columns, and puts what is new in its results into columns behind the others:
+ * so these lie in columns, too. Nobody can tell when such a function is called, or how often. Immutable.
+ *
+ * @param rows makes the results of all columns
+ * @param types of the new columns
+ */
+public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loops) {
+    /** For rows that are made of so many columns; nothing if the function does more. */
+    public static Optional<ComputedColumns> of(
+            RecordLoops records, SerializableFunction<Object, Object> function, int columns) {
+        BitSet used = new BitSet();
+        return Projection.computing(function, records.form(), used).flatMap(given -> {
+            List<Class<?>> types = new ArrayList<>();
+            RowForm form = numbered(given, columns, types);
+            if (!types.stream()
+                    .allMatch(type -> type.isPrimitive() || type.isEnum() || ConstantClasses.isValue(type))) {
+                return Optional.empty();
+            }
+            Class<?>[] all = new Class<?>[columns];
+            records.form().addTypes(all);
+            for (int i = 0; i < columns; i++) {
+                used.set(i, used.get(i) || (all[i] != null && all[i].isPrimitive())); // it may take them out of boxes
+            }
+            Loops loops = TemplateClass.instance(
+                    MethodHandles.lookup(),
+                    Template.class,
+                    List.of(records.maker(used), function, ComponentStore.of(onlyNew(form, columns))));
+            return Optional.of(new ComputedColumns(records.on(form), List.copyOf(types), loops));
+        });
+    }
+
+    private static RowForm numbered(RowForm form, int first, List<Class<?>> types) {
+        if (form instanceof Column column && column.number() == Projection.COMPUTED) {
+            types.add(column.type());
+            return new Column(first + types.size() - 1, column.type());
+        }
+        return form instanceof Made made
+                ? new Made(
+                        made.shape(),
+                        made.parts().stream()
+                                .map(part -> numbered(part, first, types))
+                                .toList())
+                : form;
+    }
+
+    private static RowForm onlyNew(RowForm form, int first) {
+        if (form instanceof Made made) {
+            return new Made(
+                    made.shape(),
+                    made.parts().stream().map(part -> onlyNew(part, first)).toList());
+        }
+        return form instanceof Column column && column.number() >= first ? form : new Unread();
+    }
+
+    /** Whether all that is new are numbers. */
+    public boolean areNumbers() {
+        return types.stream().allMatch(Class::isPrimitive);
+    }
+
+    /**
+     * The columns with the new ones, which are filled at some places.
+     *
+     * @return null if the function failed: it does so again when it is called for row after row, where that can be told
+     */
+    public Object @Nullable [] compute(Object[] columns, int rows, int[] places, int count) {
+        Object[] all = Arrays.copyOf(columns, columns.length + types.size());
+        for (int i = 0; i < types.size(); i++) {
+            Class<?> type = types.get(i);
+            all[columns.length + i] = type.isPrimitive()
+                    ? Array.newInstance(type, rows)
+                    : ValueColumn.of(type, null, Dictionary.array(type, rows));
+        }
+        try {
+            loops.run(all, places, count);
+            return all;
+        } catch (Exception e) {
+            return null;
+        }
+    }
+
+    /** The loop, which is a class of its own for each function, as {@link WorkLoops} are. */
+    abstract static class Loops {
+        abstract void run(Object[] columns, int[] places, int count) throws Exception;
+    }
+
+    /** What each class of loops is a copy of. */
+    static final class Template extends Loops {
+        private static final ColumnCode MAKE = TemplateClass.constant(MethodHandles.lookup(), 0, ColumnCode.class);
+
+        @SuppressWarnings("unchecked") // as it was given
+        private static final SerializableFunction<Object, Object> FUNCTION =
+                TemplateClass.constant(MethodHandles.lookup(), 1, SerializableFunction.class);
+
+        private static final ComponentStore STORE =
+                TemplateClass.constant(MethodHandles.lookup(), 2, ComponentStore.class);
+
+        @Override
+        void run(Object[] columns, int[] places, int count) throws Exception {
+            for (int row = 0; row < count; row++) {
+                STORE.store(FUNCTION.apply(MAKE.make(columns, places[row])), columns, places[row]);
+            }
+        }
+    }
+}

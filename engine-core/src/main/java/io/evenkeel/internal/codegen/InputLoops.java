@@ -1,0 +1,59 @@
+package io.evenkeel.internal.codegen;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.TemplateClass;
+import java.lang.invoke.MethodHandles;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The loop that takes one number from records of columns, for inputs that {@link WorkLoops} have no place for. Only for functions
+ * that compute and do nothing else, since they are not called row by row with the others. Stateless.
+ */
+public abstract class InputLoops {
+
+    InputLoops() {}
+
+    /** @param maker makes what the function takes */
+    static InputLoops of(ColumnCode maker, SerializableFunction<Object, Object> function) {
+        return TemplateClass.instance(MethodHandles.lookup(), Template.class, List.of(maker, function));
+    }
+
+    /** Takes the numbers of the rows that are left. */
+    public abstract void run(Object[] columns, RowValues into, int input, RowWork.Kind kind) throws FailedRowException;
+
+    /** What each class of loops is a copy of. */
+    static final class Template extends InputLoops {
+
+        private static final ColumnCode MAKE = TemplateClass.constant(MethodHandles.lookup(), 0, ColumnCode.class);
+
+        @SuppressWarnings("unchecked") // a function on rows, as WorkPlan gives it
+        private static final SerializableFunction<Object, Object> FUNCTION =
+                TemplateClass.constant(MethodHandles.lookup(), 1, SerializableFunction.class);
+
+        @Override
+        public void run(Object[] columns, RowValues into, int input, RowWork.Kind kind) throws FailedRowException {
+            int row = 0;
+            try {
+                if (kind == RowWork.Kind.DOUBLE) {
+                    double[] numbers = into.doubles(input);
+                    for (; row < into.size; row++) {
+                        numbers[row] = (double) FUNCTION.apply(MAKE.make(columns, into.places[row]));
+                    }
+                    return;
+                }
+                long[] numbers = into.longs(input);
+                for (; row < into.size; row++) {
+                    @Nullable Object value = FUNCTION.apply(MAKE.make(columns, into.places[row]));
+                    if (kind == RowWork.Kind.LONG && value instanceof Long number) {
+                        numbers[row] = number;
+                    } else if (kind != RowWork.Kind.CALLED) {
+                        into.putOther(input, row, value);
+                    }
+                }
+            } catch (Throwable e) {
+                throw new FailedRowException(into.places[row], e);
+            }
+        }
+    }
+}

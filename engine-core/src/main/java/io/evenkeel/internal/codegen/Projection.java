@@ -1,0 +1,99 @@
+package io.evenkeel.internal.codegen;
+
+import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.codegen.RowForm.Column;
+import io.evenkeel.internal.codegen.RowForm.Made;
+import io.evenkeel.internal.codegen.RowForm.Unread;
+import io.evenkeel.internal.lambda.Analysis;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
+import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.Primitives;
+import io.evenkeel.internal.lambda.Value;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lays out the result of a pure function in columns. Parts that it copies from its input keep their columns, and each
+ * value that it computes gets a new one. Confined to one thread.
+ */
+final class Projection {
+
+    /** The number of a column that is yet to be computed. */
+    static final int COMPUTED = -1;
+
+    private final RowForm rows;
+
+    /** The parts of the input that computed columns are chosen from. */
+    private PartsRead computedFrom = PartsRead.NOTHING;
+
+    private boolean computes;
+
+    private Projection(RowForm rows) {
+        this.rows = rows;
+    }
+
+    /** Returns the layout of the result if the call can be skipped because it only rearranges columns. */
+    static Optional<RowForm> of(Analysis function, RowForm rows) {
+        if (!function.isRemovable()) {
+            return Optional.empty();
+        }
+        Projection projection = new Projection(rows);
+        RowForm form = projection.layout(function.result(), Object.class);
+        return projection.computes ? Optional.empty() : Optional.of(form);
+    }
+
+    /**
+     * Returns the layout of a pure function's result, with {@link #COMPUTED} columns.
+     *
+     * @param used receives the columns that the function needs to compute them
+     */
+    static Optional<RowForm> computing(Object function, RowForm rows, BitSet used) {
+        Analysis analysis = LambdaAnalyzer.analyze(function, rows);
+        if (!analysis.isPure()) {
+            return Optional.empty();
+        }
+        Projection projection = new Projection(rows);
+        RowForm form = projection.layout(analysis.result(), Object.class);
+        rows.addColumns(analysis.consumed().and(projection.computedFrom), used);
+        return Optional.of(form);
+    }
+
+    /** Returns the layout of a part of the input, or null if it has no columns of its own. */
+    static @Nullable RowForm find(Value.Input input, RowForm rows) {
+        RowForm form = rows;
+        for (String accessor : input.path()) {
+            form = form == null ? null : form.part(accessor);
+        }
+        return form;
+    }
+
+    private RowForm layout(Value value, Class<?> declared) {
+        if (value == Value.Special.UNREAD) {
+            return new Unread();
+        } else if (value instanceof Value.Struct struct) {
+            RecordShape shape = RecordShape.of(struct.type());
+            List<RowForm> parts = new ArrayList<>();
+            for (Value part : struct.parts()) {
+                parts.add(layout(part, shape.components().get(parts.size()).type()));
+            }
+            return new Made(shape, parts);
+        }
+        RowForm copied = value instanceof Value.Input input ? find(input, rows) : null;
+        if (copied != null && fits(copied, declared)) {
+            return copied;
+        }
+        computes = true;
+        computedFrom = computedFrom.and(value.reads(PartsRead.ALL));
+        boolean isKnown = !declared.isPrimitive() && declared.isAssignableFrom(value.type());
+        return new Column(COMPUTED, isKnown ? Primitives.unbox(value.type()) : declared);
+    }
+
+    private static boolean fits(RowForm form, Class<?> declared) {
+        return declared.isPrimitive()
+                ? form instanceof Column && form.valueType() == declared
+                : declared.isAssignableFrom(Primitives.box(form.valueType()));
+    }
+}

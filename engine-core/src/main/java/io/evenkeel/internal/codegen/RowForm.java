@@ -1,0 +1,255 @@
+package io.evenkeel.internal.codegen;
+
+import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.lambda.InputShape;
+import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.Primitives;
+import io.evenkeel.record.Pair;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How rows are made of columns that lie side by side: records within records, down to values that stand in a column each. Several
+ * parts may be made of one column. Immutable.
+ */
+public sealed interface RowForm extends InputShape {
+
+    @Override
+    default @Nullable RowForm part(String accessor) {
+        return null;
+    }
+
+    @Override
+    default boolean isNullable() {
+        return false;
+    }
+
+    /** Adds the columns that hold these parts of a row. */
+    default void addColumns(PartsRead read, BitSet all) {
+        if (read.isAll() || this instanceof Column) {
+            addColumns(all);
+            return;
+        } else if (this instanceof Perhaps perhaps) {
+            all.set(perhaps.number());
+            perhaps.form().addColumns(read, all);
+            return;
+        }
+        read.parts().forEach((accessor, ofPart) -> {
+            RowForm part = part(accessor);
+            if (part == null) {
+                addColumns(all);
+            } else {
+                part.addColumns(ofPart, all);
+            }
+        });
+    }
+
+    /** The columns that it is made of, by their numbers. */
+    default BitSet columns() {
+        BitSet all = new BitSet();
+        addColumns(all);
+        return all;
+    }
+
+    /** Adds them to others. */
+    void addColumns(BitSet all);
+
+    /** The same of columns that stand so many places further on. */
+    RowForm moved(int by);
+
+    /** Puts the type of each column to its place. */
+    void addTypes(Class<?>[] all);
+
+    /** A value that stands in a column; a number is put into a box where an object is wanted. */
+    record Column(int number, Class<?> type) implements RowForm {
+
+        @Override
+        public Class<?> valueType() {
+            return type;
+        }
+
+        @Override
+        public boolean isNullable() {
+            return !type.isPrimitive();
+        }
+
+        @Override
+        public void addColumns(BitSet all) {
+            all.set(number);
+        }
+
+        @Override
+        public void addTypes(Class<?>[] all) {
+            all[number] = type;
+        }
+
+        @Override
+        public Column moved(int by) {
+            return new Column(number + by, type);
+        }
+    }
+
+    /** A record whose constructor does nothing but assign its components. */
+    record Made(RecordShape shape, List<RowForm> parts) implements RowForm {
+
+        /** Copies the list. */
+        public Made {
+            parts = List.copyOf(parts);
+        }
+
+        /** Each component stands in a column of its own, in their order. */
+        public static Made of(RecordShape shape) {
+            List<RowForm> columns = new ArrayList<>();
+            for (int i = 0; i < shape.components().size(); i++) {
+                columns.add(new Column(i, shape.components().get(i).type()));
+            }
+            return new Made(shape, columns);
+        }
+
+        public static Made pair(RowForm key, RowForm value) {
+            return new Made(RecordShape.of(Pair.class), List.of(key, value));
+        }
+
+        @Override
+        public List<?> keyParts() {
+            return List.of(shape.type(), parts);
+        }
+
+        @Override
+        public void addColumns(BitSet all) {
+            parts.forEach(part -> part.addColumns(all));
+        }
+
+        @Override
+        public void addTypes(Class<?>[] all) {
+            parts.forEach(part -> part.addTypes(all));
+        }
+
+        @Override
+        public Made moved(int by) {
+            return new Made(shape, parts.stream().map(part -> part.moved(by)).toList());
+        }
+
+        @Override
+        public Class<?> valueType() {
+            return shape.type();
+        }
+
+        @Override
+        public @Nullable RowForm part(String accessor) {
+            int component = PartsRead.accessors(shape.type()).indexOf(accessor);
+            return component < 0 ? null : parts.get(component);
+        }
+    }
+
+    /** An array of a fixed length, of doubles or of objects. */
+    record Elements(Class<?> type, List<RowForm> parts) implements RowForm {
+        /** Copies the list. */
+        public Elements {
+            parts = List.copyOf(parts);
+        }
+
+        @Override
+        public List<?> keyParts() {
+            return List.of(type, parts);
+        }
+
+        @Override
+        public void addColumns(BitSet all) {
+            parts.forEach(part -> part.addColumns(all));
+        }
+
+        @Override
+        public void addTypes(Class<?>[] all) {
+            parts.forEach(part -> part.addTypes(all));
+        }
+
+        @Override
+        public Class<?> valueType() {
+            return type;
+        }
+
+        @Override
+        public @Nullable RowForm part(String accessor) {
+            for (int i = 0; i < parts.size(); i++) {
+                if (PartsRead.element(i).equals(accessor)) {
+                    return parts.get(i);
+                }
+            }
+            return null;
+        }
+
+        @Override
+        public Elements moved(int by) {
+            return new Elements(type, parts.stream().map(part -> part.moved(by)).toList());
+        }
+    }
+
+    /** Something that may be missing: a column of truths says whether it is there. */
+    record Perhaps(int number, RowForm form) implements RowForm {
+
+        @Override
+        public List<?> keyParts() {
+            return List.of(form);
+        }
+
+        @Override
+        public void addColumns(BitSet all) {
+            form.addColumns(all);
+            all.set(number);
+        }
+
+        @Override
+        public void addTypes(Class<?>[] all) {
+            all[number] = boolean.class;
+            form.addTypes(all);
+        }
+
+        @Override
+        public Class<?> valueType() {
+            return Primitives.box(form.valueType());
+        }
+
+        @Override
+        public boolean isNullable() {
+            return true;
+        }
+
+        @Override
+        public @Nullable RowForm part(String accessor) {
+            return form.part(accessor);
+        }
+
+        @Override
+        public Perhaps moved(int by) {
+            return new Perhaps(number + by, form.moved(by));
+        }
+    }
+
+    /** A part that nobody looks at: null, or 0. */
+    record Unread() implements RowForm {
+
+        @Override
+        public void addColumns(BitSet all) {}
+
+        @Override
+        public void addTypes(Class<?>[] all) {}
+
+        @Override
+        public Class<?> valueType() {
+            return Object.class;
+        }
+
+        @Override
+        public boolean isNullable() {
+            return true;
+        }
+
+        @Override
+        public Unread moved(int by) {
+            return this;
+        }
+    }
+}

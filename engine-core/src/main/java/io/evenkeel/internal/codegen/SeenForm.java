@@ -1,0 +1,114 @@
+package io.evenkeel.internal.codegen;
+
+import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.codegen.RowForm.Column;
+import io.evenkeel.internal.codegen.RowForm.Made;
+import io.evenkeel.internal.codegen.RowForm.Perhaps;
+import io.evenkeel.internal.lambda.Primitives;
+import io.evenkeel.internal.vector.Dictionary;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds how rows lie best in columns by looking at them, since their types say little of what is in a pair: records within
+ * records, numbers without their boxes, and what may be missing. Stateless.
+ */
+public final class SeenForm {
+
+    private static final int MOST_DEPTH = 8;
+
+    /** With more columns only the row itself is taken apart: the JVM does not compile methods that are too long. */
+    private static final int MOST_COLUMNS = 128;
+
+    /** What has been null so far. */
+    private static final Column NOTHING = new Column(0, Void.class);
+
+    private SeenForm() {}
+
+    /** The form of some rows; null if they are no records, or can't be taken apart. */
+    public static @Nullable Made of(List<? extends @Nullable Object> rows) {
+        RowForm form = NOTHING;
+        // twice: what was null before it was anything else shows only then
+        for (int i = 0; i < 2 * rows.size(); i++) {
+            Object row = rows.get(i % rows.size());
+            form = row == null ? null : with(form, row, Object.class, 0);
+            if (!(form instanceof Made)) {
+                return null;
+            }
+        }
+        return numbered(form);
+    }
+
+    /** The form of rows that have one, and of another row; null if there is none. */
+    public static @Nullable Made with(Made form, @Nullable Object row) {
+        return row != null && with(form, row, Object.class, 0) instanceof Made both ? numbered(both) : null;
+    }
+
+    private static RowForm with(RowForm form, @Nullable Object value, Class<?> declared, int depth) {
+        if (declared.isPrimitive()) {
+            return new Column(0, declared);
+        } else if (form == NOTHING) {
+            return value == null ? NOTHING : of(value, declared, depth);
+        } else if (form instanceof Perhaps perhaps) {
+            return value == null ? form : perhaps(with(perhaps.form(), value, declared, depth));
+        } else if (value == null) {
+            return perhaps(form);
+        } else if (form instanceof Made record) {
+            return value.getClass() == record.shape().type()
+                    ? parts(record.shape(), record.parts(), value, depth)
+                    : new Column(0, declared);
+        }
+        Class<?> type = ((Column) form).type();
+        return type == declared || Primitives.box(type) == value.getClass() ? form : new Column(0, declared);
+    }
+
+    /** What may be missing; objects may be so in any column. */
+    private static RowForm perhaps(RowForm form) {
+        return form instanceof Column column && !column.type().isPrimitive() ? form : new Perhaps(0, form);
+    }
+
+    private static RowForm of(Object value, Class<?> declared, int depth) {
+        Class<?> type = value.getClass();
+        if (type.isRecord() && depth < MOST_DEPTH && RecordLoops.of(type).isPresent()) {
+            RecordShape shape = RecordShape.of(type);
+            List<RowForm> unknown =
+                    shape.components().stream().<RowForm>map(any -> NOTHING).toList();
+            return parts(shape, unknown, value, depth);
+        }
+        Class<?> number = Primitives.unbox(type);
+        return new Column(0, number.isPrimitive() ? number : Dictionary.takes(type) ? type : declared);
+    }
+
+    private static Made parts(RecordShape shape, List<RowForm> forms, Object record, int depth) {
+        List<RowForm> parts = new ArrayList<>();
+        for (int i = 0; i < forms.size(); i++) {
+            RecordShape.Component component = shape.components().get(i);
+            Object value = component.type().isPrimitive() ? null : component.valueOf(record);
+            parts.add(with(forms.get(i), value, component.type(), depth + 1));
+        }
+        return new Made(shape, parts);
+    }
+
+    private static Made numbered(RowForm record) {
+        Made made = (Made) numbered(record, new int[1], Object.class);
+        return made.columns().cardinality() > MOST_COLUMNS ? Made.of(made.shape()) : made;
+    }
+
+    private static RowForm numbered(RowForm form, int[] next, Class<?> declared) {
+        if (form instanceof Made made) {
+            List<RowForm> parts = new ArrayList<>();
+            for (int i = 0; i < made.parts().size(); i++) {
+                parts.add(numbered(
+                        made.parts().get(i),
+                        next,
+                        made.shape().components().get(i).type()));
+            }
+            return new Made(made.shape(), parts);
+        } else if (form instanceof Perhaps perhaps) {
+            return new Perhaps(next[0]++, numbered(perhaps.form(), next, declared));
+        }
+        Class<?> type = ((Column) form).type();
+        return new Column(next[0]++, type == Void.class ? declared : type);
+    }
+}

@@ -1,0 +1,63 @@
+package io.evenkeel.internal.codegen;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.lambda.ComponentSelection;
+import io.evenkeel.internal.vector.ValueColumn;
+import java.lang.reflect.Array;
+import java.util.BitSet;
+import org.objectweb.asm.Type;
+
+/**
+ * The function that gives records as they are, for who looks at some of their components only: where they lie in columns, the
+ * others need not be read, and are empty or 0. Immutable.
+ *
+ * @param record the class of the records as class files write it
+ * @param read the components that are looked at
+ */
+public record SomeComponents(String record, BitSet read)
+        implements SerializableFunction<Object, Object>, ComponentSelection {
+
+    /** Copies the set. */
+    public SomeComponents {
+        read = (BitSet) read.clone();
+    }
+
+    @Override
+    public BitSet read() {
+        return (BitSet) read.clone();
+    }
+
+    @Override
+    public Object apply(Object row) {
+        return row;
+    }
+
+    /** A record as it comes out of columns, with the other components empty; any other row as it is. Slow: for a few. */
+    public Object emptied(Object row) {
+        if (!isOf(row.getClass())) {
+            return row;
+        }
+        RecordLoops loops = RecordLoops.of(row.getClass()).orElseThrow();
+        Object[] columns = new Object[loops.shape().components().size()];
+        read.stream().forEach(i -> {
+            RecordShape.Component component = loops.shape().components().get(i);
+            Object one = Array.newInstance(component.type(), 1);
+            Array.set(one, 0, component.valueOf(row));
+            columns[i] = one instanceof Object[] values ? ValueColumn.of(component.type(), null, values) : one;
+        });
+        return loops.maker(read).make(columns, 0);
+    }
+
+    @Override
+    public boolean isOf(Class<?> type) {
+        return record.equals(Type.getInternalName(type));
+    }
+
+    /** Whether who looks at what another one gives finds it here too. */
+    public boolean covers(SomeComponents other) {
+        BitSet missing = other.read();
+        missing.andNot(read);
+        return record.equals(other.record) && missing.isEmpty();
+    }
+}

@@ -1,0 +1,37 @@
+package io.evenkeel.internal.codegen;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.function.SerializablePredicate;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What loops need of their steps, step by step, so that each part can be a constant to them. Immutable. */
+record StepCode(List<RowWork.Step> steps, List<Optional<ColumnCode>> makers) {
+
+    StepCode(List<RowWork.Step> steps) {
+        this(
+                steps,
+                steps.stream().map(step -> Optional.ofNullable(step.maker())).toList());
+    }
+
+    int count() {
+        return steps.size();
+    }
+
+    /** Makes what a step takes; null if there is no such step, or if it takes what the one before gave. */
+    @Nullable
+    ColumnCode maker(int step) {
+        return step < count() ? makers.get(step).orElse(null) : null;
+    }
+
+    @Nullable
+    SerializableFunction<Object, Object> function(int step) {
+        return step < count() ? steps.get(step).function() : null;
+    }
+
+    @Nullable
+    SerializablePredicate<Object> condition(int step) {
+        return step < count() ? steps.get(step).condition() : null;
+    }
+}

@@ -1,0 +1,259 @@
+package io.evenkeel.internal.codegen;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.codec.TemplateClass;
+import io.evenkeel.internal.record.Detachable;
+import io.evenkeel.internal.vector.ValueColumn;
+import java.lang.invoke.MethodHandles;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The loop that does {@link RowWork} on records of columns. Each work has a class of its own for that, to which its functions
+ * are constants: the compiler of the JVM puts them into the loop, where the record need not be made, and what no function asks
+ * for is not read. Stateless.
+ */
+public abstract class WorkLoops {
+
+    WorkLoops() {}
+
+    /**
+     * Loops for a part of such work.
+     *
+     * @param called which part
+     * @param given makes the rows whose keys and values are taken; null for what the last step gave
+     */
+    static WorkLoops of(RowWork work, WorkPlan.Called called, @Nullable ColumnCode given) {
+        return TemplateClass.instance(
+                MethodHandles.lookup(),
+                Template.class,
+                List.of(Optional.ofNullable(given), work, called, new StepCode(work.steps())));
+    }
+
+    /** Goes through the rows from one place up to another, and leaves what it got of them. */
+    public abstract void run(Object[] columns, int from, int to, RowValues into) throws FailedRowException;
+
+    /** What each class of loops is a copy of. It names each function, since elements of lists are no constants. */
+    @SuppressWarnings("NullAway") // rows may be null; functions are not, where there are so many
+    static final class Template extends WorkLoops {
+
+        @SuppressWarnings("unchecked") // as it was given
+        private static final @Nullable ColumnCode GIVEN =
+                ((Optional<ColumnCode>) TemplateClass.constant(MethodHandles.lookup(), 0, Optional.class)).orElse(null);
+
+        private static final RowWork WORK = TemplateClass.constant(MethodHandles.lookup(), 1, RowWork.class);
+        private static final WorkPlan.Called CALLED =
+                TemplateClass.constant(MethodHandles.lookup(), 2, WorkPlan.Called.class);
+        private static final StepCode STEP = TemplateClass.constant(MethodHandles.lookup(), 3, StepCode.class);
+        private static final int STEPS = STEP.count();
+        private static final int INPUTS = WORK.inputs().size();
+        private static final int KEY_COMPONENT = WORK.keyComponent();
+        private static final SerializableFunction<Object, Object> KEY = WORK.key();
+        private static final SerializableFunction<Object, Object> VALUE = WORK.value();
+        private static final boolean HAS_KEY = CALLED.key();
+        private static final boolean HAS_VALUE = CALLED.value();
+        private static final @Nullable SerializableFunction<Object, Object> FUNCTION0 = STEP.function(0);
+        private static final @Nullable SerializablePredicate<Object> CONDITION0 = STEP.condition(0);
+        private static final @Nullable ColumnCode MAKE0 = STEP.maker(0);
+        private static final @Nullable SerializableFunction<Object, Object> FUNCTION1 = STEP.function(1);
+        private static final @Nullable SerializablePredicate<Object> CONDITION1 = STEP.condition(1);
+        private static final @Nullable ColumnCode MAKE1 = STEP.maker(1);
+        private static final @Nullable SerializableFunction<Object, Object> FUNCTION2 = STEP.function(2);
+        private static final @Nullable SerializablePredicate<Object> CONDITION2 = STEP.condition(2);
+        private static final @Nullable ColumnCode MAKE2 = STEP.maker(2);
+        private static final @Nullable SerializableFunction<Object, Object> FUNCTION3 = STEP.function(3);
+        private static final @Nullable SerializablePredicate<Object> CONDITION3 = STEP.condition(3);
+        private static final @Nullable ColumnCode MAKE3 = STEP.maker(3);
+        private static final @Nullable SerializableFunction<Object, Object> INPUT0 = input(0);
+        private static final RowWork.Kind KIND0 = kind(0);
+        private static final boolean HAS_INPUT0 = isCalled(0);
+        private static final @Nullable SerializableFunction<Object, Object> INPUT1 = input(1);
+        private static final RowWork.Kind KIND1 = kind(1);
+        private static final boolean HAS_INPUT1 = isCalled(1);
+        private static final @Nullable SerializableFunction<Object, Object> INPUT2 = input(2);
+        private static final RowWork.Kind KIND2 = kind(2);
+        private static final boolean HAS_INPUT2 = isCalled(2);
+        private static final @Nullable SerializableFunction<Object, Object> INPUT3 = input(3);
+        private static final RowWork.Kind KIND3 = kind(3);
+        private static final boolean HAS_INPUT3 = isCalled(3);
+        private static final @Nullable SerializableFunction<Object, Object> INPUT4 = input(4);
+        private static final RowWork.Kind KIND4 = kind(4);
+        private static final boolean HAS_INPUT4 = isCalled(4);
+        private static final @Nullable SerializableFunction<Object, Object> INPUT5 = input(5);
+        private static final RowWork.Kind KIND5 = kind(5);
+        private static final boolean HAS_INPUT5 = isCalled(5);
+
+        private static @Nullable SerializableFunction<Object, Object> input(int input) {
+            return input < INPUTS ? WORK.inputs().get(input).function() : null;
+        }
+
+        private static RowWork.Kind kind(int input) {
+            return input < INPUTS ? WORK.inputs().get(input).kind() : RowWork.Kind.CALLED;
+        }
+
+        private static boolean isCalled(int input) {
+            return input < INPUTS && CALLED.inputs().get(input);
+        }
+
+        private static long[] longs(RowValues into, int input) {
+            return into.longs.get(Math.min(input, INPUTS - 1));
+        }
+
+        private static double[] doubles(RowValues into, int input) {
+            return into.doubles.get(Math.min(input, INPUTS - 1));
+        }
+
+        @Override
+        public void run(Object[] columns, int from, int to, RowValues into) throws FailedRowException {
+            long[] longs0 = longs(into, 0);
+            double[] doubles0 = doubles(into, 0);
+            long[] longs1 = longs(into, 1);
+            double[] doubles1 = doubles(into, 1);
+            long[] longs2 = longs(into, 2);
+            double[] doubles2 = doubles(into, 2);
+            long[] longs3 = longs(into, 3);
+            double[] doubles3 = doubles(into, 3);
+            long[] longs4 = longs(into, 4);
+            double[] doubles4 = doubles(into, 4);
+            long[] longs5 = longs(into, 5);
+            double[] doubles5 = doubles(into, 5);
+            ValueColumn keys = KEY_COMPONENT < 0 ? null : (ValueColumn) columns[KEY_COMPONENT];
+            if (keys != null) {
+                into.dictionary = keys.dictionary();
+            }
+            int count = 0;
+            int at = from;
+            try {
+                for (; at < to; at++) {
+                    Object row = null;
+                    if (STEPS > 0) {
+                        if (MAKE0 != null) {
+                            row = MAKE0.make(columns, at);
+                        }
+                        if (CONDITION0 != null) {
+                            if (!CONDITION0.test(row)) {
+                                continue;
+                            }
+                        } else {
+                            row = FUNCTION0.apply(row);
+                        }
+                    }
+                    if (STEPS > 1) {
+                        if (MAKE1 != null) {
+                            row = MAKE1.make(columns, at);
+                        }
+                        if (CONDITION1 != null) {
+                            if (!CONDITION1.test(row)) {
+                                continue;
+                            }
+                        } else {
+                            row = FUNCTION1.apply(row);
+                        }
+                    }
+                    if (STEPS > 2) {
+                        if (MAKE2 != null) {
+                            row = MAKE2.make(columns, at);
+                        }
+                        if (CONDITION2 != null) {
+                            if (!CONDITION2.test(row)) {
+                                continue;
+                            }
+                        } else {
+                            row = FUNCTION2.apply(row);
+                        }
+                    }
+                    if (STEPS > 3) {
+                        if (MAKE3 != null) {
+                            row = MAKE3.make(columns, at);
+                        }
+                        if (CONDITION3 != null) {
+                            if (!CONDITION3.test(row)) {
+                                continue;
+                            }
+                        } else {
+                            row = FUNCTION3.apply(row);
+                        }
+                    }
+                    if (GIVEN != null) {
+                        row = GIVEN.make(columns, at);
+                    }
+                    into.places[count] = at;
+                    if (HAS_KEY) {
+                        Object key = KEY.apply(row);
+                        if (KEY_COMPONENT >= 0 && keys.code(at) >= 0 && key == keys.get(at)) {
+                            putNumber(keys.code(at), RowValues.CODE, into, count);
+                            into.codedKeys++;
+                        } else {
+                            putKey(key, into, count);
+                        }
+                    }
+                    Object value = HAS_VALUE ? VALUE.apply(row) : row;
+                    if (HAS_INPUT0) {
+                        take(KIND0, 0, INPUT0 == null ? value : INPUT0.apply(value), into, longs0, doubles0, count);
+                    }
+                    if (HAS_INPUT1) {
+                        take(KIND1, 1, INPUT1 == null ? value : INPUT1.apply(value), into, longs1, doubles1, count);
+                    }
+                    if (HAS_INPUT2) {
+                        take(KIND2, 2, INPUT2 == null ? value : INPUT2.apply(value), into, longs2, doubles2, count);
+                    }
+                    if (HAS_INPUT3) {
+                        take(KIND3, 3, INPUT3 == null ? value : INPUT3.apply(value), into, longs3, doubles3, count);
+                    }
+                    if (HAS_INPUT4) {
+                        take(KIND4, 4, INPUT4 == null ? value : INPUT4.apply(value), into, longs4, doubles4, count);
+                    }
+                    if (HAS_INPUT5) {
+                        take(KIND5, 5, INPUT5 == null ? value : INPUT5.apply(value), into, longs5, doubles5, count);
+                    }
+                    count++;
+                }
+            } catch (Throwable e) {
+                throw new FailedRowException(at, e);
+            }
+            into.size = count;
+        }
+
+        /** Takes the number out of its object first: as long as nothing else asks for the object, it is not made. */
+        private static void putKey(@Nullable Object key, RowValues into, int row) {
+            if (key instanceof Integer integer) {
+                putNumber(integer, RowValues.INTEGER, into, row);
+                into.integerKeys++;
+            } else if (key instanceof Long number) {
+                putNumber(number, RowValues.LONG, into, row);
+                into.longKeys++;
+            } else {
+                into.keyKinds[row] = RowValues.OBJECT;
+                into.keyObjects[row] = key;
+            }
+        }
+
+        private static void putNumber(long number, byte kind, RowValues into, int row) {
+            into.keyNumbers[row] = number;
+            into.keyKinds[row] = kind;
+        }
+
+        private static void take(
+                RowWork.Kind kind,
+                int input,
+                @Nullable Object value,
+                RowValues into,
+                long[] longs,
+                double[] doubles,
+                int row) {
+            if (kind == RowWork.Kind.DOUBLE) {
+                doubles[row] = (double) value;
+            } else if (kind == RowWork.Kind.LONG) {
+                if (value instanceof Long number) {
+                    longs[row] = number;
+                } else {
+                    into.putOther(input, row, value);
+                }
+            } else if (kind != RowWork.Kind.CALLED) {
+                into.putOther(input, row, Detachable.detach(value));
+            }
+        }
+    }
+}

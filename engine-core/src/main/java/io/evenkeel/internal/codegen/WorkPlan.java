@@ -1,0 +1,111 @@
+package io.evenkeel.internal.codegen;
+
+import io.evenkeel.internal.codegen.ComponentReads.Reads;
+import io.evenkeel.internal.codegen.RowWork.Input;
+import io.evenkeel.internal.codegen.RowWork.Kind;
+import io.evenkeel.internal.lambda.SomeParts;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How {@link RowWork} is done on records of one class: some parts are components as they are, and copied; for the rest there is
+ * a loop that calls the functions. Immutable.
+ *
+ * @param loops null if nothing has to be called
+ * @param further inputs that have no place in these loops
+ * @param late the inputs that are left to who combines them, by their places
+ */
+public record WorkPlan(
+        @Nullable WorkLoops loops, CopiedParts copied, List<Further> further, Map<Integer, LateValues> late) {
+
+    /** An input with a loop of its own. */
+    public record Further(int input, Kind kind, InputLoops loops) {}
+
+    /**
+     * What the loop has to give, beside telling which rows are left.
+     *
+     * @param inputs by their places
+     */
+    record Called(boolean key, boolean value, List<Boolean> inputs) {}
+
+    /**
+     * The way to do it; empty if a function is not pure, or if there is more than the loops can hold.
+     *
+     * @param isMapped whether the rows are what the last step gave, and not in the columns
+     * @param areKeysNumbered whether keys are told apart without being made
+     */
+    public static Optional<WorkPlan> of(RecordLoops records, RowWork work, boolean isMapped, boolean areKeysNumbered) {
+        if (!work.isPure(isMapped ? null : records.form())) {
+            return Optional.empty();
+        }
+        ComponentReads reads = records.reads();
+        Reads key = isMapped ? Reads.ALL : reads.of(work.key());
+        Reads values = isMapped ? Reads.ALL : reads.of(work.value());
+        boolean isKeyCopied = !areKeysNumbered
+                && key.copied() >= 0
+                && (key.given() == Integer.class || key.given() == Long.class || key.given() == Object.class);
+        int[] copied = new int[work.inputs().size()];
+        List<Boolean> called = new ArrayList<>();
+        List<Further> further = new ArrayList<>();
+        Map<Integer, LateValues> late = new HashMap<>();
+        for (int i = 0; i < copied.length; i++) {
+            Input input = work.inputs().get(i);
+            Reads read = input.reads(reads, values);
+            copied[i] = copied(input, read);
+            boolean isUnasked = input.kind() == Kind.CALLED && input.function() == null && values.isPart();
+            if (input.kind() == Kind.LATE && isPure(input, values, read)) {
+                BitSet looked = (values.isPart() ? read : values).components();
+                ColumnCode maker = looked == null ? records.maker() : records.maker(looked);
+                late.put(i, new LateValues(records.form(), maker, work.value(), input.function()));
+            }
+            boolean isCalled = copied[i] == CopiedParts.NONE && !isUnasked && !late.containsKey(i);
+            called.add(isCalled && i < RowWork.MOST_INPUTS);
+            if (isCalled && i >= RowWork.MOST_INPUTS) {
+                RowForm value = values.part();
+                if (value == null || !read.isPure() || read.components() == null || input.function() == null) {
+                    return Optional.empty();
+                }
+                ColumnCode maker = records.on(value).maker(read.components());
+                further.add(new Further(i, input.kind(), InputLoops.of(maker, input.function())));
+            }
+        }
+        Called rest = new Called(!areKeysNumbered && !isKeyCopied, called.contains(true), called);
+        boolean hasLoops = !work.steps().isEmpty() || rest.key() || rest.value();
+        return Optional.of(new WorkPlan(
+                hasLoops ? WorkLoops.of(work, rest, isMapped ? null : maker(records, work, rest, values)) : null,
+                new CopiedParts(isKeyCopied ? key.copied() : CopiedParts.NONE, key.given(), copied),
+                further,
+                Map.copyOf(late)));
+    }
+
+    /** Whether all that leads from a row to an input only computes. */
+    private static boolean isPure(Input input, Reads values, Reads read) {
+        if (input.function() == null || input.function() instanceof SomeParts) {
+            return values.isPure() || values.isPart();
+        }
+        return values.isPart() && (read.isPure() || read.isPart());
+    }
+
+    private static int copied(Input input, Reads reads) {
+        boolean isNumber = (input.kind() == Kind.LONG && reads.given() == Long.class)
+                || (input.kind() == Kind.DOUBLE && reads.given() == Double.class);
+        return isNumber && reads.copied() >= 0 ? reads.copied() : CopiedParts.NONE;
+    }
+
+    /** Makes the rows, with what is read of them by what is called. */
+    private static ColumnCode maker(RecordLoops records, RowWork work, Called called, Reads values) {
+        ComponentReads reads = records.reads();
+        BitSet all = new BitSet();
+        boolean isKnown = !called.key() || RowWork.add(reads.of(work.key()), all);
+        for (int i = 0; i < called.inputs().size(); i++) {
+            isKnown &=
+                    !called.inputs().get(i) || RowWork.add(work.inputs().get(i).reads(reads, values), all);
+        }
+        return isKnown ? records.maker(all) : records.maker();
+    }
+}

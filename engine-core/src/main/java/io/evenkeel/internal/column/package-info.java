@@ -1,5 +1,0 @@
-/** Rows as typed columns. */
-@NullMarked
-package io.evenkeel.internal.column;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,57 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codegen.FailedRowException;
+import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.hash.GroupByHash;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the rows in columns that meet all conditions. Confined to the task's thread. */
+public final class ChosenPlaces {
+
+    /** Nobody asks for keys. */
+    private record NoKey() implements SerializableFunction<Object, Object> {
+        @Override
+        @SuppressWarnings("NullAway") // as it says
+        public Object apply(Object row) {
+            return null;
+        }
+    }
+
+    private final @Nullable ColumnWork work;
+    private final @Nullable RowValues chosen;
+
+    private ChosenPlaces(@Nullable ColumnWork work, @Nullable RowValues chosen) {
+        this.work = work;
+        this.chosen = chosen;
+    }
+
+    /** Goes by the conditions that such rows have to meet; nothing where one of them holds something that may change. */
+    public static Optional<ChosenPlaces> of(ColumnRows rows, int mostRows) {
+        if (rows.steps().isEmpty()) {
+            return Optional.of(new ChosenPlaces(null, null));
+        }
+        RowWork conditions = new RowWork(
+                rows.steps(),
+                new NoKey(),
+                new NoKey(),
+                List.of(new RowWork.Input(null, RowWork.Kind.CALLED)),
+                RowWork.NO_COMPONENT);
+        return ColumnWork.withoutKeys(rows, conditions)
+                .map(work -> new ChosenPlaces(work, new RowValues(conditions, mostRows)));
+    }
+
+    /** Puts the places of the rows that are left into an array; gives how many they are. */
+    public int find(ColumnRows rows, int start, int count, int[] into) throws FailedRowException {
+        if (work == null || chosen == null) {
+            GroupByHash.ascend(rows.place(start), count, into);
+            return count;
+        }
+        work.run(rows, start, count, chosen);
+        System.arraycopy(chosen.places, 0, into, 0, chosen.size);
+        return chosen.size;
+    }
+}

@@ -1,0 +1,96 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.internal.codegen.ComponentReads.Reads;
+import io.evenkeel.internal.codegen.FailedRowException;
+import io.evenkeel.internal.codegen.KeyNumbers;
+import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.codegen.WorkPlan;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Does {@link RowWork} on a batch, one function at a time. All its functions are pure, so the order of calls is not
+ * observable, and a key can be computed once per combination of its inputs. Confined to the task's thread.
+ */
+public final class ColumnWork {
+
+    private final RecordLoops records;
+    private final RowWork work;
+    private final WorkPlan plan;
+
+    /** What tells keys apart that are not made; null where all are made. */
+    private @Nullable KeyNumbers numbers;
+
+    private ColumnWork(RecordLoops records, RowWork work, WorkPlan plan, @Nullable KeyNumbers numbers) {
+        this.records = records;
+        this.work = work;
+        this.plan = plan;
+        this.numbers = numbers;
+    }
+
+    /**
+     * Work on rows such as these, with their steps. Empty unless all functions are pure and hold only constants.
+     *
+     * @param wantsNumbers whether keys may be told apart by numbers, which pays if they come again
+     */
+    public static Optional<ColumnWork> of(ColumnRows rows, RowWork work, boolean wantsNumbers) {
+        RecordLoops records = rows.records();
+        KeyNumbers numbers = wantsNumbers ? numbers(rows, work).orElse(null) : null;
+        return records.plan(work, rows.isMapped(), numbers != null)
+                .map(plan -> new ColumnWork(records, work, plan, numbers));
+    }
+
+    /** The same for who needs no keys, or takes them from the columns. */
+    public static Optional<ColumnWork> withoutKeys(ColumnRows rows, RowWork work) {
+        return rows.records()
+                .plan(work, rows.isMapped(), true)
+                .map(plan -> new ColumnWork(rows.records(), work, plan, null));
+    }
+
+    private static Optional<KeyNumbers> numbers(ColumnRows rows, RowWork work) {
+        if (rows.isMapped() || !rows.reads().rules().eliminatesCalls()) {
+            return Optional.empty();
+        }
+        Reads key = rows.records().reads().of(work.key());
+        return key.components() != null && key.isPure()
+                ? KeyNumbers.of(key.components(), rows.columns())
+                        .filter(found -> key.given() == Object.class || found.bits() <= KeyNumbers.FEW_BITS)
+                : Optional.empty();
+    }
+
+    /** Whether it can be done on these rows. */
+    public boolean takes(ColumnRows rows) {
+        if (rows.records() != records || rows.steps() != work.steps()) {
+            return false;
+        }
+        KeyNumbers present = numbers;
+        if (present != null && !present.fits(rows.columns())) {
+            numbers = numbers(rows, work).orElse(null);
+        }
+        return present == null || numbers != null;
+    }
+
+    /** Does it on some rows, and leaves what it got of them. */
+    public void run(ColumnRows rows, int start, int count, RowValues into) throws FailedRowException {
+        Object[] columns = rows.columns();
+        int from = rows.place(start);
+        into.clear();
+        if (plan.loops() != null) {
+            plan.loops().run(columns, from, from + count, into);
+        } else {
+            into.takeAll(from, count);
+        }
+        plan.copied().copy(columns, into);
+        into.leave(plan.late(), columns);
+        for (WorkPlan.Further further : plan.further()) {
+            further.loops().run(columns, into, further.input(), further.kind());
+        }
+        KeyNumbers present = numbers;
+        if (present != null) {
+            present.number(columns, into.places, into.size, into.keyNumbers);
+            into.numberKeys(present, place -> work.key().apply(records.row(columns, place)));
+        }
+    }
+}

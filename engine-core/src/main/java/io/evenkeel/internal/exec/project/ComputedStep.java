@@ -1,0 +1,86 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.codegen.ComputedColumns;
+import io.evenkeel.internal.codegen.FailedRowException;
+import io.evenkeel.internal.codegen.RowForm.Column;
+import io.evenkeel.internal.codegen.RowWork;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Does a step that only computes numbers, and the conditions before it, for all rows of a batch at once, so that what it gives lies
+ * in columns. Which rows met the conditions is a column from then on. Confined to the task's thread.
+ */
+final class ComputedStep {
+    private static final int MOST_ROWS = 1 << 13;
+
+    private final ComputedColumns computed;
+    private final ChosenPlaces conditions;
+    private final List<RowWork.Step> steps;
+    private final int[] places = new int[MOST_ROWS];
+
+    private record IsTrue() implements SerializablePredicate<Object> {
+        @Override
+        public boolean test(Object truth) {
+            return (Boolean) truth;
+        }
+    }
+
+    private ComputedStep(ColumnRows rows, ComputedColumns computed, ChosenPlaces conditions) {
+        this.computed = computed;
+        this.conditions = conditions;
+        Column met = new Column(rows.columns().length + computed.types().size(), boolean.class);
+        this.steps = rows.steps().isEmpty()
+                ? List.of()
+                : List.of(new RowWork.Step(null, new IsTrue(), rows.records().on(met)));
+    }
+
+    /** For rows such as these; nothing where anybody could tell that functions are called in another order. */
+    static Optional<ComputedStep> of(ColumnRows rows, SerializableFunction<Object, Object> function) {
+        if (rows.isMapped() || !rows.steps().stream().allMatch(step -> step.of() != null && step.isPure())) {
+            return Optional.empty();
+        }
+        return rows.records()
+                .computed(function, rows.columns().length)
+                .filter(ComputedColumns::areNumbers)
+                .flatMap(computed -> ChosenPlaces.of(rows, MOST_ROWS)
+                        .map(conditions -> new ComputedStep(rows, computed, conditions)));
+    }
+
+    /** The rows behind the step, at the same places; null if a function failed, as it will again row by row. */
+    @Nullable
+    ColumnRows apply(ColumnRows rows) {
+        if (rows.size() > MOST_ROWS) {
+            return null;
+        }
+        int count;
+        try {
+            count = conditions.find(rows, 0, rows.size(), places);
+        } catch (FailedRowException e) {
+            return null;
+        }
+        ColumnBatch batch = rows.batch();
+        Object[] columns = computed.compute(batch.columns(), batch.size(), places, count);
+        if (columns == null) {
+            return null;
+        }
+        if (!steps.isEmpty()) {
+            boolean[] met = new boolean[batch.size()];
+            for (int row = 0; row < count; row++) {
+                met[places[row]] = true;
+            }
+            columns = Arrays.copyOf(columns, columns.length + 1);
+            columns[columns.length - 1] = met;
+        }
+        return new ColumnRows(
+                new ColumnBatch(batch.loops(), columns, batch.size(), 0, batch.known()),
+                rows.place(0),
+                steps,
+                computed.rows(),
+                null);
+    }
+}

@@ -1,0 +1,29 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.internal.record.Sink;
+
+/** Gives rows that came in columns to a sink that takes one at a time. Confined to the task's thread. */
+public final class PlainSink implements ColumnSink {
+
+    private final Sink<Object> sink;
+
+    private PlainSink(Sink<Object> sink) {
+        this.sink = sink;
+    }
+
+    /** The sink itself if it takes columns. */
+    @SuppressWarnings("unchecked") // what flows is what the user's types say
+    public static ColumnSink of(Sink<?> sink) {
+        return sink instanceof ColumnSink columns ? columns : new PlainSink((Sink<Object>) sink);
+    }
+
+    @Override
+    public boolean accept(Object row) throws Exception {
+        return sink.accept(row);
+    }
+
+    @Override
+    public int acceptAll(ColumnRows rows) throws Exception {
+        return rows.push(sink);
+    }
+}

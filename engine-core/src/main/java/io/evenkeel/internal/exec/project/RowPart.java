@@ -1,0 +1,70 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codegen.ComputedColumns;
+import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.vector.Batch;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a function gives that only takes rows in columns apart, computes, and puts parts together: it is had without objects.
+ * Confined to the task's thread.
+ */
+public final class RowPart {
+    private final RecordLoops records;
+    private final RowForm form;
+    private final SerializableFunction<Object, Object> function;
+    private final @Nullable ComputedColumns computed;
+    private @Nullable Flattening flattening;
+    private @Nullable Batch target;
+
+    private RowPart(
+            RecordLoops records,
+            RowForm form,
+            SerializableFunction<Object, Object> function,
+            @Nullable ComputedColumns computed) {
+        this.function = function;
+        this.computed = computed;
+        this.records = records;
+        this.form = form;
+    }
+
+    /** That of rows such as these; nothing if the function does more. */
+    public static Optional<RowPart> of(ColumnRows rows, SerializableFunction<Object, Object> function) {
+        RecordLoops records = rows.records();
+        return rows.isMapped()
+                ? Optional.empty()
+                : Optional.ofNullable(records.reads().of(function).part())
+                        .map(form -> new RowPart(records, form, function, null))
+                        .or(() -> records.computed(function, rows.columns().length)
+                                .map(more -> new RowPart(records, more.rows().form(), function, more)));
+    }
+
+    /** Whether objects are computed for each row, such as texts. */
+    public boolean makesObjects() {
+        return computed != null && !computed.areNumbers();
+    }
+
+    /** Makes the part of the row at a place of the columns. */
+    public Object make(ColumnRows rows, int place) throws Exception {
+        return computed == null
+                ? records.on(form).row(rows.columns(), place)
+                : function.apply(records.row(rows.columns(), place));
+    }
+
+    /** Makes flat rows of those at some places, one at least; false if they have to be made one by one. */
+    public boolean flatten(ColumnRows rows, int[] places, int count, Batch into) {
+        if (flattening == null || into != target) {
+            flattening = new Flattening(records, form, into);
+            target = into;
+        }
+        Object[] columns = computed == null
+                ? rows.columns()
+                : computed.compute(rows.columns(), rows.batch().size(), places, count);
+        boolean isTaken = columns != null && flattening.take(columns, places, count);
+        into.size(isTaken ? count : 0);
+        return isTaken;
+    }
+}

@@ -1,0 +1,150 @@
+package io.evenkeel.internal.format.scan;
+
+import io.evenkeel.internal.vector.Words;
+
+/**
+ * Reads numbers from bytes where they are written as most are: digits, perhaps with a minus before them and a point among
+ * them. What is written in any other way is left to those who know all ways. Stateless.
+ */
+public final class PlainNumbers {
+
+    /** Says that the bytes are no plain whole number; such a number itself is left to others too. */
+    public static final long NO_WHOLE = Long.MIN_VALUE;
+
+    /** So many digits are a long in any case. */
+    private static final int MOST_DIGITS = 18;
+
+    /** Whole numbers up to here are doubles without loss. */
+    private static final long MOST_EXACT = 1L << 53;
+
+    /** Powers of ten that are doubles without loss. */
+    private static final double[] TENS = {
+        1e0, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17, 1e18, 1e19,
+        1e20, 1e21, 1e22
+    };
+
+    private static final long[] WHOLE_TENS = {1, 10, 100, 1_000, 10_000, 100_000, 1_000_000, 10_000_000, 100_000_000};
+
+    /** With eight digits more it is a double without loss. */
+    private static final long MOST_ABOVE = MOST_EXACT / 100_000_000;
+
+    /** Behind a smaller number another digit has room. */
+    private static final long FULL = 100_000_000_000_000_000L;
+
+    /** Far more than the share by which a remainder is off. */
+    private static final double DOUBT = 0x1p-40;
+
+    private static final long ZEROS = 0x3030303030303030L;
+    private static final long HIGH_BITS = 0x8080808080808080L;
+
+    /** Lifts all that is more than 9 to the high bit of its byte. */
+    private static final long ABOVE_NINE = 0x7676767676767676L;
+
+    private static final long SECOND_BYTES = 0x000000FF000000FFL;
+
+    private PlainNumbers() {}
+
+    /**
+     * The number that up to eight digits are, all at a time: neighbours become one of two digits, these one of four, and these
+     * the number. Below 0 if there is anything else, or less than eight bytes are left.
+     */
+    private static long digits(byte[] bytes, int start, int count) {
+        if (count == 0) {
+            return 0;
+        } else if (start > bytes.length - Long.BYTES) {
+            return -1;
+        }
+        long digits = (Words.get(bytes, start) ^ ZEROS) << (Long.SIZE - Byte.SIZE * count);
+        if ((((digits + ABOVE_NINE) | digits) & HIGH_BITS) != 0) {
+            return -1;
+        }
+        long pairs = digits * 10 + (digits >>> Byte.SIZE);
+        return ((pairs & SECOND_BYTES) * (100 + (1_000_000L << Integer.SIZE))
+                        + (pairs >>> Short.SIZE & SECOND_BYTES) * (1 + (10_000L << Integer.SIZE)))
+                >>> Integer.SIZE;
+    }
+
+    /** Where the point stands, or the end. */
+    private static int point(byte[] bytes, int start, int end) {
+        int at = start;
+        while (at < end && bytes[at] != '.') {
+            at++;
+        }
+        return at;
+    }
+
+    /** The whole number, or {@link #NO_WHOLE}. */
+    public static long whole(byte[] bytes, int start, int length) {
+        boolean isNegative = length > 0 && bytes[start] == '-';
+        int at = isNegative ? start + 1 : start;
+        int end = start + length;
+        if (at == end || end - at > MOST_DIGITS) {
+            return NO_WHOLE;
+        }
+        long few = end - at <= Long.BYTES ? digits(bytes, at, end - at) : -1;
+        if (few >= 0) {
+            return isNegative ? -few : few;
+        }
+        long number = 0;
+        for (; at < end; at++) {
+            int digit = bytes[at] - '0';
+            if (digit < 0 || digit > 9) {
+                return NO_WHOLE;
+            }
+            number = 10 * number + digit;
+        }
+        return isNegative ? -number : number;
+    }
+
+    /**
+     * The number nearest to what is written, or NaN. A quotient of two numbers without loss is rounded once, as it should be.
+     *
+     * @param mayHavePoint whether a point stands before the decimals here
+     */
+    public static double decimal(byte[] bytes, int start, int length, boolean mayHavePoint) {
+        boolean isNegative = length > 0 && bytes[start] == '-';
+        int first = isNegative ? start + 1 : start;
+        int end = start + length;
+        int split = mayHavePoint ? point(bytes, first, end) : end;
+        if (split - first <= Long.BYTES && end - split <= Long.BYTES + 1 && end - first > 1) {
+            int behind = Math.max(0, end - split - 1);
+            long above = digits(bytes, first, split - first);
+            long below = digits(bytes, split + 1, behind);
+            if (above >= 0 && below >= 0 && above <= MOST_ABOVE) {
+                double quotient = (above * WHOLE_TENS[behind] + below) / TENS[behind];
+                return isNegative ? -quotient : quotient;
+            }
+        }
+        int point = -1;
+        long number = 0;
+        for (int at = first; at < end; at++) {
+            int digit = bytes[at] - '0';
+            if (digit >= 0 && digit <= 9 && number < FULL) {
+                number = 10 * number + digit;
+            } else if (bytes[at] == '.' && point < 0 && mayHavePoint) {
+                point = at;
+            } else {
+                return Double.NaN;
+            }
+        }
+        int digits = end - first - (point < 0 ? 0 : 1);
+        int behind = point < 0 ? 0 : end - point - 1;
+        if (digits == 0 || behind >= TENS.length) {
+            return Double.NaN;
+        }
+        double quotient = number <= MOST_EXACT ? number / TENS[behind] : quotient(number, TENS[behind]);
+        return isNegative ? -quotient : quotient;
+    }
+
+    /**
+     * Of a number that is no double without loss: the quotient of the nearest one, mended by the remainder, which a fused
+     * multiplication gives exactly. NaN where that is so near the middle of two doubles that its own rounding could decide.
+     */
+    private static double quotient(long number, double divisor) {
+        double near = (double) number;
+        double rough = near / divisor;
+        double rest = (Math.fma(-rough, divisor, near) + (double) (number - (long) near)) / divisor;
+        double mended = rough + rest * (1 + DOUBT);
+        return mended == rough + rest * (1 - DOUBT) ? mended : Double.NaN;
+    }
+}

@@ -1,0 +1,43 @@
+package io.evenkeel.internal.vector;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+
+/** Eight bytes of an array at a time, the first one lowest. Stateless. */
+public final class Words {
+
+    /** A 1 in each byte. */
+    public static final long ONES = 0x0101010101010101L;
+
+    /** The bit of each byte that ASCII does not have. */
+    public static final long HIGH_BITS = 0x8080808080808080L;
+
+    private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+    private Words() {}
+
+    public static long get(byte[] bytes, int at) {
+        return (long) WORD.get(bytes, at);
+    }
+
+    public static void set(byte[] bytes, int at, long word) {
+        WORD.set(bytes, at, word);
+    }
+
+    /** The high bit of each byte that is 0. */
+    public static long zeros(long word) {
+        return ~((word & ~HIGH_BITS) + ~HIGH_BITS | word) & HIGH_BITS;
+    }
+
+    /** Whether some bytes are ASCII, behind which the array has eight more. */
+    public static boolean isAscii(byte[] bytes, int start, int end) {
+        long all = 0;
+        int at = start;
+        for (; at <= end - Long.BYTES; at += Long.BYTES) {
+            all |= get(bytes, at);
+        }
+        all |= get(bytes, at) & ~(-1L << (Byte.SIZE * (end - at)));
+        return (all & HIGH_BITS) == 0;
+    }
+}

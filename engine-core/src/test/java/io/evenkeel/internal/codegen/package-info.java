@@ -1,0 +1,4 @@
+@NullMarked
+package io.evenkeel.internal.codegen;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.evenkeel.internal.column;
-
-import org.jspecify.annotations.NullMarked;

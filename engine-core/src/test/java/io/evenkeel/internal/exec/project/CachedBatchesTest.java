@@ -1,0 +1,210 @@
+package io.evenkeel.internal.exec.project;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.record.Pair;
+import io.evenkeel.testing.Seeds;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import jdk.net.UnixDomainPrincipal;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Rows come out of columns as they went in, whatever they are. */
+@SuppressWarnings("NullAway") // pairs may hold null, which their type does not say
+class CachedBatchesTest {
+
+    private static final int SEEDS = 60;
+
+    record Mixed(
+            boolean truth,
+            byte small,
+            short shorter,
+            char letter,
+            int number,
+            float fraction,
+            long large,
+            double amount,
+            @Nullable String word,
+            @Nullable Long boxed,
+            @Nullable LocalDate day,
+            List<Integer> list,
+            @Nullable Object anything) {}
+
+    /** A record whose constructor changes what it is given: to make it of its components again would change it again. */
+    record Counted(int times) {
+        Counted {
+            times++;
+        }
+    }
+
+    /** A record whose constructor puts its arguments elsewhere. */
+    record Swapped(int first, int second) {
+        @SuppressWarnings("InconsistentRecordConstructor")
+        Swapped(int first, int second) {
+            this.first = second;
+            this.second = first;
+        }
+    }
+
+    record Empty() {}
+
+    record Word(@Nullable String word) {}
+
+    @Test
+    void rowsComeOutAsTheyWentIn() {
+        Seeds.each("CachedBatchesTest#rowsComeOutAsTheyWentIn", SEEDS, seed -> {
+            SplittableRandom random = new SplittableRandom(seed);
+            int words = 1 << random.nextInt(18);
+            int strangers = random.nextInt(3) == 0 ? 10_000 : Integer.MAX_VALUE;
+            List<@Nullable Object> rows = new ArrayList<>();
+            int count = 1 + random.nextInt(1 << random.nextInt(1, 16));
+            for (int i = 0; i < count; i++) {
+                rows.add(random.nextInt(strangers) == 0 ? stranger(random) : mixed(random, words));
+            }
+            assertThat(read(rows, random)).isEqualTo(rows);
+        });
+    }
+
+    /** Pairs say nothing of what they hold: it is found by looking, and may be missing or something else later on. */
+    @Test
+    void whatIsInPairsComesOutAsItWentIn() {
+        Seeds.each("CachedBatchesTest#whatIsInPairsComesOutAsItWentIn", SEEDS, seed -> {
+            SplittableRandom random = new SplittableRandom(seed);
+            List<Supplier<@Nullable Object>> kinds = List.of(
+                    () -> null,
+                    () -> random.nextLong(),
+                    () -> random.nextInt(),
+                    () -> random.nextBoolean(),
+                    () -> (char) random.nextInt(),
+                    () -> random.nextInt(9) == 0 ? Double.NaN : random.nextInt(9) == 0 ? -0.0 : random.nextDouble(),
+                    () -> "text " + random.nextInt(1000),
+                    () -> LocalDate.ofEpochDay(random.nextInt(10_000)),
+                    () -> new Word("word " + random.nextInt()),
+                    () -> new Word(null),
+                    () -> new Counted(random.nextInt()),
+                    () -> Pair.of(random.nextInt(2) == 0 ? null : random.nextInt(), new Word("inner")),
+                    () -> mixed(random, 100),
+                    () -> List.of(random.nextInt()));
+            Supplier<@Nullable Object> key = kinds.get(random.nextInt(kinds.size()));
+            Supplier<@Nullable Object> left = kinds.get(random.nextInt(kinds.size()));
+            Supplier<@Nullable Object> right = kinds.get(random.nextInt(kinds.size()));
+            int others = random.nextInt(3) == 0 ? 3_000 : Integer.MAX_VALUE;
+            int missing = random.nextInt(3) == 0 ? 100 : Integer.MAX_VALUE;
+            List<@Nullable Object> rows = new ArrayList<>();
+            for (int count = 1 + random.nextInt(1 << random.nextInt(1, 15)); count > 0; count--) {
+                Object last = random.nextInt(others) == 0
+                        ? kinds.get(random.nextInt(kinds.size())).get()
+                        : right.get();
+                Object value = random.nextInt(missing) == 0 ? null : Pair.of(left.get(), last);
+                rows.add(random.nextInt(missing) == 0 ? null : Pair.of(key.get(), value));
+            }
+            assertThat(read(rows, random)).isEqualTo(rows);
+        });
+    }
+
+    @Test
+    void veryWideRowsComeOutAsTheyWentIn() throws Exception {
+        SplittableRandom random = new SplittableRandom(7);
+        List<@Nullable Object> rows = new ArrayList<>();
+        for (int i = 0; i < 3_000; i++) {
+            Object row = mixed(random, 100);
+            for (int records = 1; records < 12; records++) {
+                row = Pair.of(row, i % 1_000 == 999 ? null : mixed(random, 100));
+            }
+            rows.add(row);
+        }
+        assertThat(read(rows, random)).isEqualTo(rows);
+    }
+
+    @Test
+    void numbersAndRecordsInPairsTakeNoObjects() {
+        CachedBatches batches = new CachedBatches(new ObjectSizes());
+        int rows = 100_000;
+        for (int i = 0; i < rows; i++) {
+            batches.add(Pair.of(Pair.of((long) i, "word " + i % 10), i % 3 == 0 ? null : (Object) (double) i));
+        }
+        assertThat(batches.bytes())
+                .as("a number of eight bytes, one of a dictionary, another number, and whether it is there")
+                .isBetween(21L * rows, 24L * rows);
+    }
+
+    private static Mixed mixed(SplittableRandom random, int words) {
+        int word = random.nextInt(words);
+        return new Mixed(
+                random.nextBoolean(),
+                (byte) random.nextInt(),
+                (short) random.nextInt(),
+                (char) random.nextInt(),
+                random.nextInt(),
+                Float.intBitsToFloat(random.nextInt() | 1),
+                random.nextLong(),
+                random.nextInt(5) == 0 ? -0.0 : random.nextInt(5) == 0 ? Double.NaN : random.nextDouble(),
+                word == 0 ? null : "word " + word,
+                word % 7 == 0 ? null : (Long) (long) word,
+                word % 5 == 0 ? null : LocalDate.ofEpochDay(word),
+                List.of(word, word + 1),
+                word % 3 == 0 ? "text" : word % 3 == 1 ? (Object) word : new Word("of " + word));
+    }
+
+    private static @Nullable Object stranger(SplittableRandom random) {
+        return random.nextBoolean() ? null : "stranger " + random.nextInt();
+    }
+
+    /** By place, or pushed and interrupted at random. */
+    private static List<@Nullable Object> read(List<@Nullable Object> rows, SplittableRandom random) throws Exception {
+        CachedBatches builder = new CachedBatches(new ObjectSizes());
+        rows.forEach(builder::add);
+        List<@Nullable Object> read = new ArrayList<>();
+        for (RowBatch batch : builder.finish()) {
+            int next = 0;
+            while (next < batch.size()) {
+                if (random.nextInt(4) == 0) {
+                    read.add(batch.row(next++));
+                } else {
+                    int pause = random.nextInt(1, 5000);
+                    next = batch.push(next, row -> {
+                        read.add(row);
+                        return read.size() % pause != 0;
+                    });
+                    next = next < 0 ? ~next : next;
+                }
+            }
+        }
+        return read;
+    }
+
+    @Test
+    void aConstructorThatDoesMoreIsNotCalledAgain() throws Exception {
+        List<@Nullable Object> rows = List.of(new Counted(1), new Counted(5), new Swapped(1, 2), new Empty());
+        for (Object row : rows) {
+            assertThat(read(List.of(row, row), new SplittableRandom(1))).containsExactly(row, row);
+        }
+    }
+
+    /** A package that is exported may be closed to reflection all the same. */
+    @Test
+    void recordsOfAClosedModuleAreKeptAsTheyAre() throws Exception {
+        Object row = new UnixDomainPrincipal(() -> "user", () -> "group");
+        assertThat(read(List.of(row, row), new SplittableRandom(1))).containsExactly(row, row);
+    }
+
+    @Test
+    void valuesThatComeAgainAreKeptOnce() {
+        CachedBatches few = new CachedBatches(new ObjectSizes());
+        CachedBatches many = new CachedBatches(new ObjectSizes());
+        int rows = 100_000;
+        for (int i = 0; i < rows; i++) {
+            few.add(new Word("a word that is rather long " + i % 100));
+            many.add(new Word("a word that is rather long " + i));
+        }
+        assertThat(few.bytes()).isBetween(4L * rows, 5L * rows);
+        assertThat(many.bytes()).as("one behind the other").isBetween(36L * rows, 50L * rows);
+        assertThat(few.finish().get(5).row(7))
+                .isEqualTo(new Word("a word that is rather long " + (5 * 8192 + 7) % 100));
+    }
+}

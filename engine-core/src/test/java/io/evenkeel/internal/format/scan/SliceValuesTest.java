@@ -1,0 +1,83 @@
+package io.evenkeel.internal.format.scan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.internal.exec.project.RowBatch;
+import io.evenkeel.internal.vector.ValueColumn;
+import io.evenkeel.testing.Seeds;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Texts that come as bytes are the same in columns: with numbers, packed, or as objects, kept or not. */
+class SliceValuesTest {
+
+    record Word(@Nullable String word) {}
+
+    private final Slices slices = new Slices(Slices.MOST_ROWS);
+    private final @Nullable String[] texts = new String[Slices.MOST_ROWS];
+
+    private void draw(SplittableRandom random, int count) {
+        int different = 1 << random.nextInt(20);
+        String odd = List.of("", "", "\0", "é", "語", "x".repeat(random.nextInt(20) == 0 ? 300_000 : 300))
+                .get(random.nextInt(6));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        for (int row = 0; row < count; row++) {
+            int number = random.nextInt(different);
+            String text = number == 1 ? "" : "a".repeat(number % 19) + number + (random.nextInt(50) == 0 ? odd : "");
+            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+            texts[row] = random.nextInt(40) == 0 ? null : text;
+            slices.starts()[row] = out.size();
+            slices.lengths()[row] = texts[row] == null ? Slices.ABSENT : bytes.length;
+            out.writeBytes(bytes);
+            out.write(random.nextInt());
+        }
+        slices.lieIn(Arrays.copyOf(out.toByteArray(), out.size() + Slices.SLACK));
+    }
+
+    @Test
+    void columnsHaveTheTextsOfTheBytes() {
+        Seeds.each("SliceValuesTest", 10, seed -> {
+            SplittableRandom random = new SplittableRandom(seed);
+            OpenRecords open = OpenRecords.of(Word.class).orElseThrow();
+            SliceValues values = new SliceValues(slices, row -> texts[row], String.class, 100);
+            boolean isKept = random.nextBoolean();
+            for (int batch = 0; batch < 10; batch++) {
+                List<Word> expected = new ArrayList<>();
+                ValueColumn column = (ValueColumn) open.column(0);
+                while (open.room() > 0) {
+                    int count = Math.min(open.room(), 1 + random.nextInt(Slices.MOST_ROWS));
+                    draw(random, count);
+                    if (batch == 4) {
+                        Arrays.setAll(texts, SliceValuesTest::crowded);
+                        Arrays.stream(texts, 0, count).forEach(column::add);
+                    } else {
+                        assertThat(column.takesBytes() ? values.addTexts(column, count) : values.addTo(column, count))
+                                .isEqualTo(count);
+                    }
+                    int taken = count - random.nextInt(2);
+                    column.truncate(open.size() + taken);
+                    open.added(taken);
+                    Arrays.stream(texts, 0, taken).forEach(text -> expected.add(new Word(text)));
+                }
+                assertThat(column.takesBytes()).isEqualTo(batch >= 4);
+                RowBatch rows = open.take(isKept);
+                assertThat(IntStream.range(0, rows.size()).mapToObj(rows::row).toList())
+                        .isEqualTo(expected);
+            }
+        });
+    }
+
+    /** Texts of one hash code, at which a dictionary gives up. */
+    private static String crowded(int number) {
+        return Integer.toBinaryString(Slices.MOST_ROWS + number)
+                .replace("0", "Aa")
+                .replace("1", "BB");
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.evenkeel.internal.format.scan;
+
+import org.jspecify.annotations.NullMarked;
