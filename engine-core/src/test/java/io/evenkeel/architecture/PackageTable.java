@@ -53,12 +53,13 @@ final class PackageTable {
         "exec.aggregate: combine lambda rule spill hash vector column sort storage memory codec config stats " + BASE,
         "aggregate: lambda codec combine exec.aggregate column " + BASE,
         // between two stages
-        "shuffle: sketch combine exec.aggregate spill storage memory codec config stats " + BASE,
+        "shuffle: sketch spill storage memory codec config stats " + BASE,
         "shuffle.format: compression shuffle storage memory codec config stats " + BASE,
         "shuffle.segment: shuffle.format shuffle storage memory codec config stats " + BASE,
-        "read: shuffle.format shuffle combine exec.aggregate sort storage memory codec config stats " + BASE,
+        "read: shuffle.format shuffle sort storage memory codec config stats " + BASE,
         // within a stage
         "operator: lambda column codec config stats " + BASE,
+        "exec.exchange: lambda column spill hash vector operator sketch read shuffle sort memory codec stats " + BASE,
         "store: " + BASE,
         "packing: compression store " + BASE,
         "file: packing compression store operator storage codec config stats " + BASE,
@@ -73,7 +74,7 @@ final class PackageTable {
         // what is to be done, and the part of it that an executor does
         "plan: lambda rule operator combine exec.aggregate shuffle storage event codec config stats " + BASE,
         "plan.adapt: plan operator sketch combine exec.aggregate shuffle storage event codec config stats " + BASE,
-        "task: lambda rule spill hash vector column broadcast plan.adapt plan operator sketch combine exec.aggregate read shuffle.format shuffle sort storage.block"
+        "task: exec.exchange lambda rule spill hash vector column broadcast plan.adapt plan operator sketch combine exec.aggregate read shuffle.format shuffle sort storage.block"
                 + " storage memory codec config event stats "
                 + BASE,
         "optimizer: rule lambda plan checkpoint file packing operator combine exec.aggregate column storage " + BASE,
@@ -98,7 +99,7 @@ final class PackageTable {
         // in Apache Spark's own jobs
         "spark: skew.spark",
         // the scheduler
-        "scheduler.dag: task plan.adapt plan operator combine exec.aggregate shuffle storage codec config event "
+        "scheduler.dag: exec.exchange task plan.adapt plan operator combine exec.aggregate shuffle storage codec config event "
                 + BASE,
         "scheduler.task: scheduler.dag task plan.adapt plan shuffle event config stats " + BASE,
         "scheduler.job: scheduler.task scheduler.dag task plan.adapt plan sketch shuffle storage.block codec config"
@@ -122,7 +123,7 @@ final class PackageTable {
                 + BASE,
         "packages: command",
         // programs
-        "perf.**: perf.** column aggregate command examples.** parquet skew.** scheduler.task scheduler.dag dataset task"
+        "perf.**: exec.exchange perf.** column aggregate command examples.** parquet skew.** scheduler.task scheduler.dag dataset task"
                 + " plan.adapt plan jdbc csv json text file operator combine exec.aggregate spill hash vector read shuffle.format shuffle sort sketch"
                 + " broadcast storage.block storage memory codec config event stats "
                 + BASE,

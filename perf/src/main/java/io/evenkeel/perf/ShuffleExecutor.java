@@ -92,7 +92,7 @@ final class ShuffleExecutor implements AutoCloseable {
                             ATTEMPT, directories, files, groups, task, settings, RawQuota.none(), new TaskCounters()));
             out.layout(LAYOUT);
             for (int i = 0; i < count; i++) {
-                out.write(rows.reducer(i, reducers), rows.bytes(), rows.offset(i), ShuffleRows.BYTES);
+                out.write(rows.reducer(i, reducers), rows.bytes(), rows.offset(i), ShuffleRows.BYTES, 1);
             }
             MapOutput output = out.commit();
             return new MapStatus(

@@ -103,7 +103,7 @@ record ShuffleRun(
         try {
             writer.layout(new RecordLayout("bytes", "bytes"));
             for (long row = 0; row < count; row++) {
-                writer.write(rows.reducer(row, reducers), bytes, rows.offset(row), ShuffleRows.BYTES);
+                writer.write(rows.reducer(row, reducers), bytes, rows.offset(row), ShuffleRows.BYTES, 1);
             }
             return writer.commit();
         } catch (Throwable e) {

@@ -14,19 +14,9 @@ public record RecordLayout(String keyCodec, String valueCodec) implements Serial
     /** Stands before the codec of values where the records lie column by column. */
     public static final String COLUMNS = "columns:";
 
-    /** The layout of blocks that have such records column by column. */
-    public RecordLayout inColumns() {
-        return new RecordLayout(keyCodec, COLUMNS + valueCodec);
-    }
-
-    /** Whether it is that of blocks. */
-    public boolean isInColumns() {
-        return valueCodec.startsWith(COLUMNS);
-    }
-
-    /** The layout of the same records one behind the other. */
-    public RecordLayout inRows() {
-        return isInColumns() ? new RecordLayout(keyCodec, valueCodec.substring(COLUMNS.length())) : this;
+    /** Returns the type of the pairs. */
+    public RowType rowType(CodecRegistry codecs) {
+        return RowType.pair(RowType.of(codecs.fromDescriptor(keyCodec)), RowType.of(codecs.fromDescriptor(valueCodec)));
     }
 
     /** Written out, as for {@link io.evenkeel.id identifiers}. */

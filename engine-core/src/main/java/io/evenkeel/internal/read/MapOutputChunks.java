@@ -57,7 +57,7 @@ final class MapOutputChunks implements Closeable {
                 addPieces(
                         pieces,
                         reader.dataFile(row, reducer),
-                        row.inReadingOrder(reader.index().layouts()),
+                        row.inReadingOrder(reader.index().layouts().size()),
                         before,
                         range);
                 before += row.records();

@@ -1,28 +1,21 @@
 package io.evenkeel.internal.shuffle;
 
-import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.RecordLayout;
 import java.io.IOException;
-import java.util.Optional;
 
-/** Takes encoded records for reducers. Confined to the task's thread. */
+/**
+ * Takes serialised batches for reducers. It treats them as opaque bytes: a chunk is a sequence of whole batches with one layout.
+ * Confined to the task's thread.
+ */
 public interface ShuffleRecords {
 
-    /** Says how the records that follow are encoded; called before the first one, and again when the encoding changes. */
+    /** Sets the layout of the batches that follow. Called before the first one. */
     void layout(RecordLayout layout) throws IOException;
 
-    /** Takes one encoded record; the bytes are copied. */
-    void write(int reducer, byte[] bytes, int offset, int length) throws IOException;
-
-    /** What takes blocks of records in place of single ones, if this writer can. */
-    default Optional<Blocks> blocks() {
-        return Optional.empty();
-    }
-
-    /** Takes records that lie column by column. */
-    @FunctionalInterface
-    interface Blocks {
-        /** Makes a chunk of a block, behind all that its reducer got before; the bytes are copied. */
-        void write(int reducer, RecordLayout layout, ByteWriter block, int records) throws IOException;
-    }
+    /**
+     * Appends a batch to a reducer's output. The bytes are copied.
+     *
+     * @param rows how many rows the batch has, from 1 to 2<sup>20</sup>
+     */
+    void write(int reducer, byte[] bytes, int offset, int length, int rows) throws IOException;
 }

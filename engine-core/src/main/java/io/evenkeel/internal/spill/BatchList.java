@@ -1,7 +1,6 @@
 package io.evenkeel.internal.spill;
 
 import io.evenkeel.error.Closing;
-import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.memory.MemoryConsumer;
@@ -70,14 +69,15 @@ public final class BatchList implements MemoryConsumer, Closeable {
 
     /** Appends a copy of a batch. Not allowed after {@link #read}. */
     public void add(Batch batch) throws IOException {
+        encoder.encode(batch, this::addSerialized);
+    }
+
+    /** Appends a copy of a batch of {@code count} rows that {@link BatchSerde} has serialised. */
+    public void addSerialized(ByteWriter block, int count) throws IOException {
         if (isRead || isClosed) {
             throw new IllegalStateException("rows cannot be added to a list that was read or closed");
         }
-        encoder.encode(batch, this::addBlock);
-        rows += batch.size();
-    }
-
-    private void addBlock(ByteWriter block, int count) throws IOException {
+        rows += count;
         int length = block.position();
         if (file == null && capacity - used < length) {
             addPage(length);
@@ -166,7 +166,7 @@ public final class BatchList implements MemoryConsumer, Closeable {
                 return null;
             }
             Block block = blocks.get(nextBlock++);
-            serde.read(new ByteReader(copy(block, bytes).array()), block.rows(), 0, block.rows(), batch);
+            serde.deserialize(copy(block, bytes), batch);
             return batch;
         }
     }

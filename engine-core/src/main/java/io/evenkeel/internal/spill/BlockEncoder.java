@@ -38,7 +38,7 @@ final class BlockEncoder {
         for (int from = 0; from < rows.size(); ) {
             int to = blockEnd(rows, from);
             block.reset();
-            serde.write(rows, positions, from, to, block);
+            serde.serialize(rows, positions, from, to, block);
             target.write(block, to - from);
             from = to;
         }

@@ -206,7 +206,7 @@ public final class Spiller implements Closeable {
             }
             Entry entry = nextEntry();
             load(entry, block);
-            serde.read(new ByteReader(block.array()), entry.rows(), 0, entry.rows(), batch);
+            serde.deserialize(block, batch);
             return batch;
         }
     }

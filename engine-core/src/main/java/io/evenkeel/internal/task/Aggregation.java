@@ -9,6 +9,8 @@ import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.GroupTable;
 import io.evenkeel.internal.exec.aggregate.MergedGroups;
 import io.evenkeel.internal.exec.aggregate.SpillingObjectAggregator;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.exchange.ShuffleCursor;
 import io.evenkeel.internal.exec.project.BatchReader;
 import io.evenkeel.internal.plan.MergeOperator.KeyedSide;
 import io.evenkeel.internal.record.Detachable;

@@ -9,12 +9,17 @@ import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
 import io.evenkeel.internal.exec.aggregate.GroupTable;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
+import io.evenkeel.internal.exec.exchange.ExchangeWriter;
+import io.evenkeel.internal.exec.exchange.KeyTracker;
+import io.evenkeel.internal.exec.exchange.PartitionFunction;
+import io.evenkeel.internal.exec.exchange.RowOutput;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.RowPart;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Detachable;
+import io.evenkeel.internal.shuffle.ShuffleRecords;
 import io.evenkeel.internal.shuffle.ShuffleWriter;
 import io.evenkeel.internal.spill.SpillContext;
 import java.io.IOException;
@@ -51,12 +56,14 @@ final class CombiningOutput implements RowOutput, ColumnSink {
     CombiningOutput(
             StageOutput.ToShuffle output,
             Combiner<Object, Object> combiner,
-            RowPartitioner partitioner,
-            ShuffleWriter writer,
+            ExchangeWriter flat,
+            PartitionFunction partitioner,
+            ShuffleWriter shuffle,
             CodecRegistry codecs,
             SpillContext spills,
             long combineBytes,
-            KeyWatch keys) {
+            KeyTracker keys) {
+        ShuffleRecords writer = PlainOutput.asBatches(shuffle);
         this.key = output.key();
         this.value = output.value();
         this.inputs = CombinerInputs.of(combiner).orElse(null);
@@ -64,8 +71,8 @@ final class CombiningOutput implements RowOutput, ColumnSink {
         RecordEncoder encoder = new RecordEncoder(codecs, false, true);
         numbers.ifPresent(encoder::prefer);
         this.objects = new ObjectCombiningOutput(
-                combiner, codecs.tagged(), spills, new PlainOutput(key, value, partitioner, encoder, writer, keys));
-        this.longs = (Combiner<?, ?>) combiner instanceof LongCombiner<?> known && partitioner.usesHashOnly()
+                combiner, codecs.tagged(), spills, new PlainOutput(partitioner, encoder, writer, keys));
+        this.longs = (Combiner<?, ?>) combiner instanceof LongCombiner<?> known && !partitioner.isCustom()
                 ? new LongCombiningOutput(
                         known.kind(),
                         partitioner,
@@ -75,13 +82,12 @@ final class CombiningOutput implements RowOutput, ColumnSink {
                         combineBytes,
                         keys)
                 : null;
-        if (inputs == null || numbers.isEmpty() || !partitioner.usesHashOnly()) {
+        if (inputs == null || numbers.isEmpty() || partitioner.isCustom()) {
             this.tables = null;
             return;
         }
         RowWork work = new RowWork(List.of(), key, value, inputs, RowWork.NO_COMPONENT);
-        FlatOutput flat = new FlatOutput(
-                partitioner, output.rule().partitions(), writer, keys, spills.memory(), combineBytes / 4);
+
         this.tables = () -> new TableCombiningOutput(work, combiner, codecs, flat, spills.memory(), combineBytes);
     }
 

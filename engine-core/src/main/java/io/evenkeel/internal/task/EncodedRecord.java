@@ -3,7 +3,6 @@ package io.evenkeel.internal.task;
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.StructuralHash;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Where the key and the value of a shuffled record lie, without decoding them: for keys that are equal if their bytes are.
@@ -12,15 +11,13 @@ import org.jspecify.annotations.Nullable;
 final class EncodedRecord {
 
     private final Codec<Object> keyCodec;
-    private final @Nullable ChosenKeys chosen;
+
     private byte[] array = new byte[0];
     private int start;
     private int keyLength;
 
-    /** @param chosen which keys are taken; null for all */
-    EncodedRecord(Codec<Object> keyCodec, @Nullable ChosenKeys chosen) {
+    EncodedRecord(Codec<Object> keyCodec) {
         this.keyCodec = keyCodec;
-        this.chosen = chosen;
     }
 
     /** Skips the key of the record that is next; false if its key is not one of those that are taken. */
@@ -29,7 +26,7 @@ final class EncodedRecord {
         start = in.position();
         keyCodec.skip(in);
         keyLength = in.position() - start;
-        return chosen == null || chosen.takes(array, start, start + keyLength);
+        return true;
     }
 
     /** The array with the key, and right behind it the value. */

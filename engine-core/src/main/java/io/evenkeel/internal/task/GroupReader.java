@@ -11,13 +11,14 @@ import io.evenkeel.internal.combine.HotKeys;
 import io.evenkeel.internal.combine.KeyGroups;
 import io.evenkeel.internal.combine.RecordGrouper;
 import io.evenkeel.internal.combine.WordGroups;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.exchange.ShuffleCursor;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads shuffles, one for each side, and groups their records by key. Keys of all sides are brought to one codec, the
@@ -30,14 +31,14 @@ final class GroupReader {
     private final Codec<Object> keyCodec;
     private final List<Codec<Object>> valueCodecs;
     private final ByteWriter encoded = new ByteWriter(256);
-    private final @Nullable ChosenKeys chosen;
+
     private final HotKeys hotKeys;
 
     private GroupReader(ReduceInputs inputs, Codec<Object> keyCodec, List<Codec<Object>> valueCodecs) {
         this.inputs = inputs;
         this.keyCodec = keyCodec;
         this.valueCodecs = valueCodecs;
-        this.chosen = inputs.chosen(keyCodec);
+
         this.hotKeys = new HotKeys(inputs.spills(), valueCodecs.size(), keyCodec.canonical() ? inputs.joinBytes() : 0);
     }
 
@@ -108,7 +109,7 @@ final class GroupReader {
     /** Groups one side in memory, and by the grouper where that does not hold it. */
     private static GroupedSides readFlat(ReduceInputs inputs, RowType pairs) throws IOException {
         try (BatchSource shuffle = inputs.openFlat(0, pairs)) {
-            HeldInput held = inputs.hold(shuffle, pairs);
+            HeldInput held = new HeldInput(shuffle, pairs, inputs.spills().memory(), inputs.heldBytes());
             try {
                 Optional<HeldGroups> groups = held.fill() ? HeldGroups.of(held.rows(), held) : Optional.empty();
                 return groups.isPresent()
@@ -126,7 +127,7 @@ final class GroupReader {
     private GroupedSides readWords() throws IOException {
         WordGroups<Object> words = new WordGroups<>(inputs.spills().memory(), keyCodec, inputs.joinBytes());
         try (ShuffleCursor cursor = inputs.open(0)) {
-            EncodedRecord record = new EncodedRecord(keyCodec, chosen);
+            EncodedRecord record = new EncodedRecord(keyCodec);
             while (cursor.next()) {
                 ByteReader in = cursor.in();
                 boolean isTaken = record.skipKey(in);
@@ -188,7 +189,7 @@ final class GroupReader {
 
     private void addAll(ShuffleCursor cursor, RecordGrouper<Object> grouper, int side) throws IOException {
         Codec<Object> valueCodec = valueCodecs.get(side);
-        EncodedRecord record = new EncodedRecord(keyCodec, chosen);
+        EncodedRecord record = new EncodedRecord(keyCodec);
         while (cursor.next()) {
             if (cursor.keyCodec() == keyCodec && cursor.valueCodec() == valueCodec && keyCodec.canonical()) {
                 ByteReader in = cursor.in();
@@ -208,9 +209,7 @@ final class GroupReader {
             throws IOException {
         Object key = cursor.keyCodec().read(cursor.in());
         Object value = cursor.valueCodec().read(cursor.in());
-        if (chosen != null && !chosen.takes(key)) {
-            return;
-        }
+
         encoded.reset();
         keyCodec.write(key, encoded);
         int keyLength = encoded.position();

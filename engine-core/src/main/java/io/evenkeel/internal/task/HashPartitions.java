@@ -3,6 +3,7 @@ package io.evenkeel.internal.task;
 import io.evenkeel.error.Cleanup;
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.hash.RowsByKey;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
@@ -71,7 +72,8 @@ final class HashPartitions implements Records<Object> {
 
     /** Opens the rows that these give, or spills them. */
     private void begin(List<BatchSource> all, int heldSide) throws Exception {
-        HeldInput smaller = inputs.hold(all.get(heldSide), sides.get(heldSide));
+        HeldInput smaller = new HeldInput(
+                all.get(heldSide), sides.get(heldSide), inputs.spills().memory(), inputs.heldBytes());
         held = smaller;
         List<BatchSource> again = new ArrayList<>(all);
         again.set(heldSide, smaller);

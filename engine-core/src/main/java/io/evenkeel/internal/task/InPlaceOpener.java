@@ -1,6 +1,8 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.error.Closing;
+import io.evenkeel.internal.exec.exchange.LocalShuffle;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.operator.MapOperator;
 import io.evenkeel.internal.plan.MergeOperator.KeyedSide;
 import io.evenkeel.internal.plan.ReduceOperator;
@@ -62,9 +64,9 @@ record InPlaceOpener(List<MergedRows.Part> parts, List<KeyedSide> sides, ReduceI
         List<LocalShuffle> kept = new ArrayList<>();
         try {
             for (int side = 0; side < sides.size(); side++) {
-                kept.add(new LocalShuffle(inputs.spills()));
+                kept.add(new LocalShuffle(inputs.spills(), inputs.codecs()));
                 try (Records<Object> rows = parts.get(side).open()) {
-                    inputs.add(rows, sides.get(side), kept.get(side));
+                    inputs.add(rows, sides.get(side).key(), sides.get(side).value(), kept.get(side));
                 }
             }
             return ReduceOpener.open(operator, inputs);

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.project.BatchReader;
 import io.evenkeel.internal.hash.RowsByKey;
 import io.evenkeel.internal.plan.ReduceOperator;

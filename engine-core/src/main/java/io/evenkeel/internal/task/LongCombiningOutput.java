@@ -9,7 +9,9 @@ import io.evenkeel.internal.exec.aggregate.CombineGauge;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.exec.aggregate.RecentKeys;
 import io.evenkeel.internal.exec.aggregate.ShortKeys;
-import io.evenkeel.internal.shuffle.ShuffleWriter;
+import io.evenkeel.internal.exec.exchange.KeyTracker;
+import io.evenkeel.internal.exec.exchange.PartitionFunction;
+import io.evenkeel.internal.shuffle.ShuffleRecords;
 import io.evenkeel.internal.spill.SpillContext;
 import java.io.Closeable;
 import java.io.IOException;
@@ -32,10 +34,10 @@ final class LongCombiningOutput implements Closeable {
     private static final int MOST_WAITING = 64;
 
     private final LongCombiner.Kind kind;
-    private final RowPartitioner partitioner;
+    private final PartitionFunction partitioner;
     private final RecordEncoder encoder;
-    private final ShuffleWriter writer;
-    private final KeyWatch keys;
+    private final ShuffleRecords writer;
+    private final KeyTracker keys;
 
     /** How much memory both tables may take. */
     private final long mapBytes;
@@ -67,12 +69,12 @@ final class LongCombiningOutput implements Closeable {
     /** @param mapBytes how much memory combining may take: the rest is the writer's */
     LongCombiningOutput(
             LongCombiner.Kind kind,
-            RowPartitioner partitioner,
+            PartitionFunction partitioner,
             RecordEncoder encoder,
-            ShuffleWriter writer,
+            ShuffleRecords writer,
             SpillContext spills,
             long mapBytes,
-            KeyWatch keys) {
+            KeyTracker keys) {
         this.kind = kind;
         this.partitioner = partitioner;
         this.encoder = encoder;
@@ -222,7 +224,7 @@ final class LongCombiningOutput implements Closeable {
 
     private void write(ByteWriter record, int keyBytes, long hash) throws Exception {
         keys.saw(hash, encoder.keyCodec(), record, keyBytes);
-        writer.write(partitioner.reducer(null, hash), record.array(), 0, record.position());
+        writer.write(partitioner.partition(0, hash), record.array(), 0, record.position(), 1);
     }
 
     /** Writes what it holds, and holds nothing any more. */

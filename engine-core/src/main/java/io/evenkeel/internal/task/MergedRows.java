@@ -1,6 +1,7 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.error.Closing;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.PulledRows;
@@ -35,7 +36,10 @@ final class MergedRows {
             return CartesianRows.of(parts.get(0), parts.get(1), context, spills);
         } else if (operator instanceof MergeOperator.ReduceInPlace reduce) {
             return reduce.operator()
-                    .accept(new InPlaceOpener(parts, reduce.sides(), new ReduceInputs(context, services, spills)));
+                    .accept(new InPlaceOpener(
+                            parts,
+                            reduce.sides(),
+                            new ReduceInputs(context, services.chunks(), spills, services.combineBytes())));
         }
         return openBoth(operator, parts);
     }

@@ -2,6 +2,7 @@ package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.project.BatchReader;
 import io.evenkeel.internal.hash.RowsByKey;
 import io.evenkeel.internal.record.Records;

@@ -1,11 +1,11 @@
 package io.evenkeel.internal.task;
 
-import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.exec.exchange.HashesOfKeys;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.project.BatchReader;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.ReduceVisitor;
 import io.evenkeel.internal.record.Records;
-import java.util.Optional;
 
 /** Opens the reduce side of exchanges. Confined to the task's thread. */
 record ReduceOpener(ReduceInputs inputs) implements ReduceVisitor<Records<Object>> {
@@ -16,15 +16,12 @@ record ReduceOpener(ReduceInputs inputs) implements ReduceVisitor<Records<Object
 
     @Override
     public Records<Object> rows(ReduceOperator.Rows operator) throws Exception {
-        return new RowsOfShuffle(inputs.open(0), false);
+        return new BatchReader(inputs.batchesAsWritten(0).values());
     }
 
     @Override
     public Records<Object> pairs(ReduceOperator.Pairs operator) throws Exception {
-        Optional<RowType> keys = inputs.hasBlocks(0) ? inputs.flatKeys() : Optional.empty();
-        return keys.isPresent()
-                ? new BatchReader(inputs.openFlat(0, inputs.flatPairs(keys.get(), 0)))
-                : new RowsOfShuffle(inputs.open(0), true);
+        return new BatchReader(inputs.batchesAsWritten(0));
     }
 
     @Override
@@ -54,6 +51,6 @@ record ReduceOpener(ReduceInputs inputs) implements ReduceVisitor<Records<Object
 
     @Override
     public Records<Object> keyHashes(ReduceOperator.KeyHashes operator) {
-        return new HashesOfKeys(inputs.open(0));
+        return new HashesOfKeys(inputs.batchesAsWritten(0));
     }
 }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.id.ShuffleId;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.adapt.KeyChoice;
@@ -26,7 +27,7 @@ final class ReduceStepOpener {
     }
 
     Records<Object> open(Step.ReduceStep step, int partition) throws Exception {
-        ReduceInputs inputs = new ReduceInputs(task, services, spills);
+        ReduceInputs inputs = new ReduceInputs(task, services.chunks(), spills, services.combineBytes());
         List<ShufflePartitionSpec> shares = description.shares();
         if (step.operator() instanceof ReduceOperator.Aggregate
                 && step.shuffles().size() == 2) {
@@ -42,7 +43,7 @@ final class ReduceStepOpener {
         }
         KeyChoice choice = description.choice();
         if (choice != null) {
-            inputs.choose(choice);
+            inputs.filter(choice.keys(), choice.only());
         }
         boolean isOfParts = choice != null && choice.only();
         return ReduceOpener.open(isOfParts ? operatorOfParts(step.operator(), shares) : step.operator(), inputs);

@@ -3,6 +3,13 @@ package io.evenkeel.internal.task;
 import io.evenkeel.id.MapIndex;
 import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.exchange.ExchangeWriter;
+import io.evenkeel.internal.exec.exchange.KeyTracker;
+import io.evenkeel.internal.exec.exchange.PartitionFunction;
+import io.evenkeel.internal.exec.exchange.PartitionRule;
+import io.evenkeel.internal.exec.exchange.PartitionedOutput;
+import io.evenkeel.internal.exec.exchange.RowOutput;
+import io.evenkeel.internal.exec.exchange.SortedRoundRobinOutput;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.lambda.PartsRead;
@@ -54,9 +61,10 @@ final class ShuffleTask {
                 .choose(output.spec())
                 .factory()
                 .open(output.spec(), new MapIndex(context.partition().value()), means);
-        boolean isOfParts = output.spec().shuffle().isOfParts();
-        KeyWatch keys =
-                isOfParts ? KeyWatch.none() : new KeyWatch(services.sketches().keys());
+        boolean isKeyless = output.rule() instanceof PartitionRule.ByOrdinal;
+        KeyTracker keys = isKeyless || output.spec().shuffle().isOfParts()
+                ? KeyTracker.none()
+                : new KeyTracker(services.sketches().keys());
         try {
             try (RowOutput encoding = open(output, writer, context, services, spills, keys)) {
                 push(rows, encoding, context);
@@ -124,31 +132,29 @@ final class ShuffleTask {
             TaskContext context,
             ExecutorServices services,
             SpillContext spills,
-            KeyWatch keys) {
+            KeyTracker keys) {
         PartitionRule rule = output.rule();
-        RowPartitioner partitioner = RowPartitioner.of(rule, context.partition().value(), services.codecs());
-        if (rule instanceof PartitionRule.ByOrdinal ordinal && ordinal.sorted()) {
-            return new SortedOutput(output.value(), partitioner, services.codecs(), writer, spills);
-        }
+        PartitionFunction partitioner =
+                PartitionFunction.of(rule, context.partition().value(), services.codecs());
         Combiner<Object, Object> combiner = output.combiner();
+        long bufferBytes = services.combineBytes() / (combiner == null ? 2 : 4);
+        ExchangeWriter exchange =
+                new ExchangeWriter(partitioner, writer, keys, services.codecs(), spills.memory(), bufferBytes);
+        if (rule instanceof PartitionRule.ByOrdinal ordinal && ordinal.sorted()) {
+            return new SortedRoundRobinOutput(output.value(), exchange, services.codecs(), spills);
+        }
         if (combiner != null) {
             return new CombiningOutput(
-                    output, combiner, partitioner, writer, services.codecs(), spills, services.combineBytes(), keys);
-        }
-        if (partitioner.takesColumns()) {
-            return new ColumnOutput(
-                    output.key(),
-                    output.value(),
+                    output,
+                    combiner,
+                    exchange,
                     partitioner,
-                    rule.partitions(),
                     writer,
-                    keys,
-                    services,
-                    spills.memory());
+                    services.codecs(),
+                    spills,
+                    services.combineBytes(),
+                    keys);
         }
-        boolean keyless = rule instanceof PartitionRule.ByOrdinal;
-        RecordEncoder encoder = new RecordEncoder(services.codecs(), keyless, partitioner.usesHash());
-        KeyWatch watch = keyless ? KeyWatch.none() : keys;
-        return new PlainOutput(output.key(), output.value(), partitioner, encoder, writer, watch);
+        return new PartitionedOutput(output.key(), output.value(), exchange);
     }
 }

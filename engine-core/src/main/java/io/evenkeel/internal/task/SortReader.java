@@ -2,6 +2,7 @@ package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.project.BatchReader;
 import io.evenkeel.internal.hash.RowsInOrder;
 import io.evenkeel.internal.memory.MemoryLease;

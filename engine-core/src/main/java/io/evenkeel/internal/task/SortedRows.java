@@ -6,6 +6,8 @@ import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.exchange.ShuffleCursor;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.sort.ExternalSorter;

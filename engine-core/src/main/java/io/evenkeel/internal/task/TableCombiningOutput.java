@@ -10,6 +10,7 @@ import io.evenkeel.internal.exec.aggregate.CombineGauge;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.GroupTable;
 import io.evenkeel.internal.exec.aggregate.SeparateRows;
+import io.evenkeel.internal.exec.exchange.ExchangeWriter;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnWork;
 import io.evenkeel.internal.exec.project.RowPart;
@@ -39,7 +40,7 @@ final class TableCombiningOutput implements Closeable {
     private final CodecRegistry codecs;
     private final Codec<Object> numbers;
     private final RecordEncoder encoder;
-    private final FlatOutput output;
+    private final ExchangeWriter output;
     private final MemoryLease memory;
     private final long mostBytes;
     private final CombineGauge gauge = new CombineGauge();
@@ -72,7 +73,7 @@ final class TableCombiningOutput implements Closeable {
             RowWork described,
             Combiner<Object, Object> combiner,
             CodecRegistry codecs,
-            FlatOutput output,
+            ExchangeWriter output,
             TaskMemory memory,
             long mostBytes) {
         this.described = described;

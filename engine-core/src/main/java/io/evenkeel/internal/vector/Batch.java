@@ -47,6 +47,19 @@ public final class Batch {
         return new Batch(RowType.pair(RowType.of(keys), RowType.of(values)));
     }
 
+    /** Returns pairs that share the columns of keys and values, which have the same size. */
+    public static Batch pairs(Batch keys, Batch values) {
+        return pairs(RowType.pair(keys.rowType, values.rowType), keys, values);
+    }
+
+    static Batch pairs(RowType pairType, Batch keys, Batch values) {
+        Leaf[] both = Arrays.copyOf(keys.leaves, keys.leaves.length + values.leaves.length);
+        System.arraycopy(values.leaves, 0, both, keys.leaves.length, values.leaves.length);
+        Batch pairs = new Batch(pairType, both);
+        pairs.size = keys.size;
+        return pairs;
+    }
+
     private int addLeaves(RowType part, int first) {
         int next = first;
         switch (part.kind()) {

@@ -20,6 +20,8 @@ import java.nio.ByteOrder;
 public final class BatchSerde {
     private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
+    private static final int MIN_COLUMNAR_ROWS = 16;
+
     private final Vector picked = new Vector();
     private final Vector lengths = new Vector();
 
@@ -31,6 +33,53 @@ public final class BatchSerde {
 
     private long least;
     private long most;
+
+    /**
+     * Appends the rows at {@code positions[from..to)} as a self-delimiting batch: the row count (varint), then the columns, or the
+     * encoded rows if there are too few to pay for the column headers.
+     */
+    public void serialize(Batch rows, int[] positions, int from, int to, ByteWriter out) {
+        out.writeVarInt(to - from);
+        if (to - from >= MIN_COLUMNAR_ROWS) {
+            write(rows, positions, from, to, out);
+        } else {
+            for (int i = from; i < to; i++) {
+                rows.write(positions[i], out);
+            }
+        }
+    }
+
+    /** Replaces the rows of a batch with the one batch that a buffer holds. */
+    public void deserialize(ByteWriter serialized, Batch into) {
+        ByteReader in = new ByteReader();
+        in.reset(serialized.array(), 0, serialized.position());
+        deserialize(in, into);
+    }
+
+    /** Replaces the rows of a batch with the next serialised one. Small batches that follow each other are read as one. */
+    public void deserialize(ByteReader in, Batch into) {
+        int count = in.readVarInt();
+        if (count >= MIN_COLUMNAR_ROWS) {
+            read(in, count, 0, count, into);
+            return;
+        }
+        int start = in.position();
+        into.size(0);
+        while (true) {
+            for (int row = 0; row < count; row++) {
+                into.read(in);
+            }
+            count = in.remaining() == 0 ? -1 : in.array()[in.position()]; // a small count is one byte
+            if (count < 0
+                    || count >= MIN_COLUMNAR_ROWS
+                    || into.size() + count > Batch.MOST_ROWS
+                    || in.position() - start > Batch.MOST_BYTES) {
+                into.settle();
+                return;
+            }
+            in.skip(1);
+        }
+    }
 
     /** Writes the rows at the places between two. */
     public void write(Batch rows, int[] places, int from, int to, ByteWriter out) {
@@ -139,7 +188,7 @@ public final class BatchSerde {
                 int length = in.readInt();
                 ValuePool pool = new ValuePool(values, length);
                 pool.addAll(in, length, lengths, values);
-                into.column(column).use(pool);
+                into.column(column).own(pool);
             }
             readNumbers(in, rows, from, to, into.column(column));
         }

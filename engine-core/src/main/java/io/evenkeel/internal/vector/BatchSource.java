@@ -10,6 +10,22 @@ public interface BatchSource extends Closeable {
     @Nullable
     Batch next() throws IOException;
 
+    /** Returns the values of these pairs. Closing the result closes this source. */
+    default BatchSource values() {
+        return new BatchSource() {
+            @Override
+            public @Nullable Batch next() throws IOException {
+                Batch pairs = BatchSource.this.next();
+                return pairs == null ? null : pairs.values();
+            }
+
+            @Override
+            public void close() throws IOException {
+                BatchSource.this.close();
+            }
+        };
+    }
+
     @Override
     default void close() throws IOException {}
 }

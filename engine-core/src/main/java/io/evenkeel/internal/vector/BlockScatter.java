@@ -45,11 +45,14 @@ public final class BlockScatter {
         }
         System.arraycopy(partitionsOfThese, 0, partitionsOfRows, gathered.size(), rows.size());
         gathered.append(rows);
-        // arrays are up to twice as long as they need be
-        if (size >= (long) partitions * Batch.MOST_ROWS * 3 / 4
-                || 2 * (gathered.bytes() + 2L * Integer.BYTES * size) >= mostBytes) {
+        if (size >= (long) partitions * Batch.MOST_ROWS * 3 / 4 || bytes() >= mostBytes) {
             flush();
         }
+    }
+
+    /** Returns the memory that the buffered rows take, given that arrays are up to twice as long as needed. */
+    public long bytes() {
+        return 2 * (gathered.bytes() + 2L * Integer.BYTES * gathered.size());
     }
 
     /** Hands on all that it has. */
@@ -60,7 +63,7 @@ public final class BlockScatter {
             for (int from = starts[partition]; from < starts[partition + 1]; from += most) {
                 int to = Math.min(starts[partition + 1], from + most);
                 block.reset();
-                blocks.write(gathered, order, from, to, block);
+                blocks.serialize(gathered, order, from, to, block);
                 target.write(partition, block, to - from);
             }
         }

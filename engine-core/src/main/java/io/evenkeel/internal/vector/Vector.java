@@ -84,7 +84,11 @@ public final class Vector {
 
     /** Begins a pool of its own; the one before stays as it is for those who refer to it. */
     public ValuePool renewPool() {
-        ValuePool own = new ValuePool();
+        return own(new ValuePool());
+    }
+
+    /** Takes over a pool, which counts towards its size. */
+    ValuePool own(ValuePool own) {
         pool = own;
         ownsPool = true;
         copiedFrom = null;

@@ -56,7 +56,7 @@ public final class PlainShuffleWriterFactory implements ShuffleWriterFactory {
     }
 
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-    private record Entry(int layout, byte[] bytes) {}
+    private record Entry(int layout, byte[] bytes, int rows) {}
 
     private static final class PlainShuffleWriter implements ShuffleWriter {
 
@@ -85,10 +85,10 @@ public final class PlainShuffleWriterFactory implements ShuffleWriterFactory {
         }
 
         @Override
-        public void write(int reducer, byte[] bytes, int offset, int length) {
+        public void write(int reducer, byte[] bytes, int offset, int length, int rows) {
             reducers.get(reducer)
-                    .add(new Entry(layouts.numberOf(layout), Arrays.copyOfRange(bytes, offset, offset + length)));
-            records++;
+                    .add(new Entry(layouts.numberOf(layout), Arrays.copyOfRange(bytes, offset, offset + length), rows));
+            records += rows;
         }
 
         @Override
@@ -99,7 +99,7 @@ public final class PlainShuffleWriterFactory implements ShuffleWriterFactory {
                 ReducerWriter out = new ReducerWriter(commit.data(), encoder);
                 for (List<Entry> entries : reducers) {
                     for (Entry entry : entries) {
-                        out.record(entry.layout(), entry.bytes(), 0, entry.bytes().length);
+                        out.batch(entry.layout(), entry.bytes(), 0, entry.bytes().length, entry.rows());
                     }
                     commit.row(out.finish());
                 }

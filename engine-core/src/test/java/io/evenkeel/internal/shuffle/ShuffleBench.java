@@ -252,7 +252,7 @@ public final class ShuffleBench implements AutoCloseable {
                 layout = record.layout();
                 writer().layout(layout);
             }
-            writer().write(record.reducer(), record.encoded(), 0, record.encoded().length);
+            writer().write(record.reducer(), record.encoded(), 0, record.encoded().length, 1);
         }
 
         public void writeAll(List<TestRecord> records) throws IOException {

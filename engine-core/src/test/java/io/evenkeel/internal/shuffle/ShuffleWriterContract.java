@@ -169,7 +169,7 @@ public abstract class ShuffleWriterContract {
                     Attempt task = bench.begin(0, 0)) {
                 task.writer().layout(TestRecord.A);
                 for (int i = 0; i < 1_000; i++) {
-                    task.writer().write(i % 2, new byte[5], 5, 0);
+                    task.writer().write(i % 2, new byte[5], 5, 0, 1);
                 }
                 MapOutput output = task.writer().commit();
                 assertThat(output.reducerRecords()).containsExactly(500, 500, 0);
@@ -205,12 +205,12 @@ public abstract class ShuffleWriterContract {
             ShuffleWriter writer = task.writer();
             writer.layout(new RecordLayout("said", "but never used"));
             writer.layout(TestRecord.B);
-            writer.write(1, new byte[3], 0, 3);
+            writer.write(1, new byte[3], 0, 3, 1);
             writer.layout(new RecordLayout("also", "never used"));
             writer.layout(TestRecord.A);
-            writer.write(1, new byte[3], 0, 3);
+            writer.write(1, new byte[3], 0, 3, 1);
             writer.layout(TestRecord.B);
-            writer.write(0, new byte[3], 0, 3);
+            writer.write(0, new byte[3], 0, 3, 1);
             assertThat(writer.commit().layouts()).containsExactlyInAnyOrder(TestRecord.A, TestRecord.B);
         }
     }
@@ -311,16 +311,17 @@ public abstract class ShuffleWriterContract {
         try (ShuffleBench bench = bench(2, Compression.LZ4, PLENTY, FaultyBlockFiles.counting());
                 Attempt task = bench.begin(0, 0)) {
             ShuffleWriter writer = task.writer();
-            assertThatThrownBy(() -> writer.write(0, new byte[1], 0, 1))
+            assertThatThrownBy(() -> writer.write(0, new byte[1], 0, 1, 1))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("layout");
             writer.layout(TestRecord.A);
             for (int reducer : new int[] {-1, 2, Integer.MAX_VALUE}) {
-                assertThatThrownBy(() -> writer.write(reducer, new byte[1], 0, 1))
+                assertThatThrownBy(() -> writer.write(reducer, new byte[1], 0, 1, 1))
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessageContaining(String.valueOf(reducer));
             }
-            assertThatThrownBy(() -> writer.write(0, new byte[1], 1, 1)).isInstanceOf(IndexOutOfBoundsException.class);
+            assertThatThrownBy(() -> writer.write(0, new byte[1], 1, 1, 1))
+                    .isInstanceOf(IndexOutOfBoundsException.class);
             assertThat(writer.commit().reducerRecords()).containsOnly(0);
         }
     }

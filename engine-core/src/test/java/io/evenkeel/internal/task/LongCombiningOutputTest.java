@@ -11,6 +11,9 @@ import io.evenkeel.internal.codec.EncodedLongs;
 import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
+import io.evenkeel.internal.exec.exchange.KeyTracker;
+import io.evenkeel.internal.exec.exchange.PartitionFunction;
+import io.evenkeel.internal.exec.exchange.PartitionRule;
 import io.evenkeel.internal.memory.MemoryMode;
 import io.evenkeel.internal.shuffle.MapOutput;
 import io.evenkeel.internal.shuffle.ShuffleWriter;
@@ -59,7 +62,7 @@ final class LongCombiningOutputTest {
         }
 
         @Override
-        public void write(int reducer, byte[] bytes, int offset, int length) {
+        public void write(int reducer, byte[] bytes, int offset, int length, int rows) {
             ByteReader in = new ByteReader(Arrays.copyOfRange(bytes, offset, offset + length));
             Object key = keys.read(in);
             if (reducer != StructuralHash.reducer(StructuralHash.hash(key), REDUCERS)) {
@@ -167,11 +170,11 @@ final class LongCombiningOutputTest {
     private LongCombiningOutput output(LongCombiner.Kind kind, ShuffleWriter writer, SpillScene scene, long mapBytes) {
         return new LongCombiningOutput(
                 kind,
-                RowPartitioner.of(new PartitionRule.ByHash(REDUCERS), 0, codecs),
+                PartitionFunction.of(new PartitionRule.ByHash(REDUCERS), 0, codecs),
                 new RecordEncoder(codecs, false, true),
                 writer,
                 scene.context(),
                 mapBytes,
-                KeyWatch.none());
+                KeyTracker.none());
     }
 }

@@ -11,6 +11,9 @@ import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
+import io.evenkeel.internal.exec.exchange.KeyTracker;
+import io.evenkeel.internal.exec.exchange.PartitionFunction;
+import io.evenkeel.internal.exec.exchange.PartitionRule;
 import io.evenkeel.internal.shuffle.MapOutput;
 import io.evenkeel.internal.shuffle.ShuffleWriter;
 import io.evenkeel.internal.sketch.KeySketch;
@@ -62,7 +65,7 @@ final class ObjectCombiningOutputTest {
         private final SpillScene task;
         private final Random random;
         private final int often;
-        private final KeyWatch watch = new KeyWatch(256);
+        private final KeyTracker watch = new KeyTracker(256);
         private final ObjectCombiningOutput output;
         private final Map<@Nullable Object, List<Object>> written = new HashMap<>();
         private int records;
@@ -74,9 +77,7 @@ final class ObjectCombiningOutputTest {
             this.random = random;
             this.often = often;
             PlainOutput plain = new PlainOutput(
-                    row -> row,
-                    row -> row,
-                    RowPartitioner.of(new PartitionRule.ByHash(REDUCERS), 0, codecs),
+                    PartitionFunction.of(new PartitionRule.ByHash(REDUCERS), 0, codecs),
                     new RecordEncoder(codecs, false, false),
                     this,
                     watch);
@@ -101,7 +102,7 @@ final class ObjectCombiningOutputTest {
         }
 
         @Override
-        public void write(int reducer, byte[] bytes, int offset, int length) throws IOException {
+        public void write(int reducer, byte[] bytes, int offset, int length, int rows) throws IOException {
             disturb();
             ByteReader in = new ByteReader();
             in.reset(bytes, offset, length);

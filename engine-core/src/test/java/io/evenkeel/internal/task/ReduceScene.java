@@ -15,6 +15,8 @@ import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.broadcast.DriverBroadcasts;
 import io.evenkeel.internal.broadcast.ExecutorBroadcasts;
 import io.evenkeel.internal.codegen.ColumnRules;
+import io.evenkeel.internal.exec.exchange.PartitionRule;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.StorageEvictor;
 import io.evenkeel.internal.memory.TaskMemory;
@@ -148,7 +150,7 @@ final class ReduceScene implements AutoCloseable {
 
     /** Opens the reduce side anew; the caller closes it. */
     Records<Object> open(ReduceOperator operator) throws Exception {
-        ReduceInputs opened = new ReduceInputs(task, services, spills);
+        ReduceInputs opened = new ReduceInputs(task, services.chunks(), spills, services.combineBytes());
         for (int shuffle = 0; shuffle < inputs.size(); shuffle++) {
             opened.add(inputs.get(shuffle), new ShuffleId(shuffle), ShufflePartitionSpec.of(0));
         }

@@ -91,7 +91,10 @@ final class BatchSerdeTest {
     private static List<Object> read(RowType rowType, ByteWriter block, int count, int from, int to) {
         Batch rows = new Batch(rowType);
         ByteReader in = new ByteReader(block.toByteArray());
-        new BatchSerde().read(in, count, from, to, rows);
+        Batch all = new Batch(rowType);
+        new BatchSerde().deserialize(in, all);
+        assertThat(all.size()).isEqualTo(count);
+        rows.pick(all, IntStream.range(from, to).toArray(), 0, to - from);
         assertThat(in.remaining()).isZero();
         List<Object> values =
                 IntStream.range(0, to - from).mapToObj(rows::value).toList();

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.project;
 
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.vector.Batch;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class BatchReader implements Records<Object> {
     private final BatchSource input;
     private @Nullable TypedColumns typed;
+    private @Nullable RowType typedAs;
     private RowBatch batch = new ObjectBatch(new Object[0], 0);
     private int next;
     private long given;
@@ -87,7 +89,8 @@ public final class BatchReader implements Records<Object> {
             Arrays.setAll(pairs, rows::value);
             batch = new ObjectBatch(pairs, pairs.length);
         } else {
-            typed = typed == null ? new TypedColumns(rows.rowType()) : typed;
+            typed = typed == null || !rows.rowType().equals(typedAs) ? new TypedColumns(rows.rowType()) : typed;
+            typedAs = rows.rowType();
             batch = typed.of(rows, reader);
             partial = reader == null ? null : rows;
         }

@@ -95,9 +95,9 @@ public final class ChunkEncoder implements Closeable {
         return records;
     }
 
-    /** Whether the begun chunk takes another record, of this layout and length. */
-    boolean takes(int recordLayout, int length) {
-        return recordLayout == layout && length <= chunkBytes - rawLength && records < MAX_RECORDS;
+    /** Whether the begun chunk takes another batch. */
+    boolean takes(int recordLayout, int length, int rows) {
+        return recordLayout == layout && length <= chunkBytes - rawLength && rows <= MAX_RECORDS - records;
     }
 
     void begin(FileAppender out, int chunkLayout) {
@@ -114,7 +114,7 @@ public final class ChunkEncoder implements Closeable {
         crc.reset();
     }
 
-    void add(FileAppender out, byte[] bytes, int from, int length) throws IOException {
+    void add(FileAppender out, byte[] bytes, int from, int length, int rows) throws IOException {
         int position = from;
         int rest = length;
         while (rest > 0) {
@@ -135,7 +135,7 @@ public final class ChunkEncoder implements Closeable {
             }
         }
         rawLength = Math.addExact(rawLength, length);
-        records++;
+        records += rows;
     }
 
     /**

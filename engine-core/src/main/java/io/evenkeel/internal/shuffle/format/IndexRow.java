@@ -5,7 +5,6 @@ import io.evenkeel.id.ShuffleId;
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.MalformedEncodingException;
-import io.evenkeel.internal.codec.RecordLayout;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -65,21 +64,17 @@ public record IndexRow(int file, List<ChunkEntry> chunks) {
     }
 
     /**
-     * The chunks in the order they are read in: by their codecs, and those of the same codecs in the order they were written, be they
-     * blocks of columns or not. Which layouts alternate how often in a file depends on when memory was short; this order does not, so
+     * The chunks in the order they are read in: by their codecs, and those of the same codecs in the order they were written. Which layouts alternate how often in a file depends on when memory was short; this order does not, so
      * that a map that runs again over the same rows gives the same rows in the same order.
      *
-     * @param layouts by their numbers
+     * @param layouts how many layouts the map output has
      */
-    public List<ChunkEntry> inReadingOrder(List<RecordLayout> layouts) {
-        if (layouts.size() == 1) {
-            return chunks;
-        }
-        List<RecordLayout> codecs = layouts.stream().map(RecordLayout::inRows).toList();
-        int[] ranks = codecs.stream().mapToInt(codecs::indexOf).toArray();
-        return chunks.stream()
-                .sorted(Comparator.comparingInt(chunk -> ranks[chunk.layout()]))
-                .toList();
+    public List<ChunkEntry> inReadingOrder(int layouts) {
+        return layouts == 1
+                ? chunks
+                : chunks.stream()
+                        .sorted(Comparator.comparingInt(ChunkEntry::layout))
+                        .toList();
     }
 
     public long records() {

@@ -40,19 +40,19 @@ public final class ReducerWriter {
     }
 
     /**
-     * Adds a record of the current reducer. A record that is larger than a chunk gets one of its own.
+     * Adds a batch of the current reducer. A batch that is larger than a chunk gets one of its own.
      *
      * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT} above {@link #MAX_RECORD_BYTES}
      */
-    public void record(int layout, byte[] bytes, int offset, int length) throws IOException {
+    public void batch(int layout, byte[] bytes, int offset, int length, int rows) throws IOException {
         checkLength(length);
-        if (encoder.isOpen() && (encoder.records() >= mostRecords || !encoder.takes(layout, length))) {
+        if (encoder.isOpen() && (encoder.records() >= mostRecords || !encoder.takes(layout, length, rows))) {
             seal();
         }
         if (!encoder.isOpen()) {
             encoder.begin(out, layout);
         }
-        encoder.add(out, bytes, offset, length);
+        encoder.add(out, bytes, offset, length, rows);
     }
 
     /**

@@ -22,11 +22,6 @@ final class Lane {
         layout = newLayout;
     }
 
-    @Nullable
-    ReducerBuffer[] byReducer() {
-        return byReducer;
-    }
-
     ReducerBuffer of(int reducer) {
         ReducerBuffer buffer = byReducer[reducer];
         if (buffer == null) {

@@ -16,20 +16,16 @@ final class ReducerBuffer {
     private int filled;
     private int records;
 
-    /** Takes a row if there is room. */
-    boolean add(byte[] source, int offset, int length) {
-        if (length > bytes.length - filled || records == ChunkEncoder.MAX_RECORDS) {
-            return false;
-        }
+    /** Appends a batch for which there is room. */
+    void add(byte[] source, int offset, int length, int rows) {
         System.arraycopy(source, offset, bytes, filled, length);
         filled += length;
-        records++;
-        return true;
+        records += rows;
     }
 
-    /** Whether a row of this length fits into the same chunk. */
-    boolean takes(int length, int chunkBytes) {
-        return length <= chunkBytes - filled && records < ChunkEncoder.MAX_RECORDS;
+    /** Returns whether a batch fits into the same chunk. */
+    boolean takes(int length, int rows, int chunkBytes) {
+        return length <= chunkBytes - filled && rows <= ChunkEncoder.MAX_RECORDS - records;
     }
 
     /**

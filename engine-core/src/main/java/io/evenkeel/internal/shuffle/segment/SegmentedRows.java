@@ -1,6 +1,5 @@
 package io.evenkeel.internal.shuffle.segment;
 
-import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.memory.MemoryConsumer;
 import io.evenkeel.internal.shuffle.ShuffleSettings;
@@ -28,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * behind whatever was written there before. Later ones are compressed and stay in memory as long as there is some; else they go
  * to the {@link SegmentSink}, reducer by reducer, so that each reducer's lie together.
  *
- * <p>Rows of many reducers go to their buffers by way of a {@link RowStage}. Rows of one reducer and layout keep the order they came in,
- * also among blocks.
+ * <p>Large batches become chunks without being buffered. Rows of one reducer and layout keep the order they came in.
  *
  * <p>Memory: what encoding and committing need is acquired at the start, with a little for buffers, so that a row can
  * always be taken. Buffers and chunks acquire as they come. Acquiring can call {@link #spill} on this very object; nothing
@@ -64,9 +62,6 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
     private State state = State.OPEN;
     private @Nullable RecordLayout announced;
     private @Nullable Lane lane;
-    private @Nullable ReducerBuffer @Nullable [] current;
-    private @Nullable RowStage stage;
-    private long stageFrom;
 
     private long records;
     private long chunks;
@@ -88,7 +83,6 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         this.placed = new PlacedChunks(sink, encoder);
         this.scratch = new ChunkScratch(context.settings());
         this.memory = new SegmentMemory(context.memory(), this, forecast.firstBytes(spec.shuffle()));
-        this.stageFrom = RowStage.suitsFrom(spec.reducers());
     }
 
     /**
@@ -125,48 +119,12 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
     public void layout(RecordLayout layout) {
         checkOpen();
         announced = layout;
-        current = null;
     }
 
-    /** Takes one encoded row; the bytes are copied. */
-    public void write(int reducer, byte[] bytes, int offset, int length) throws IOException {
+    /** Takes a serialised batch of {@code count} rows; the bytes are copied. */
+    public void write(int reducer, byte[] bytes, int offset, int length, int count) throws IOException {
         checkOpen();
         Objects.checkFromIndexSize(offset, length, bytes.length);
-        @Nullable ReducerBuffer[] buffers = current;
-        if (buffers != null && reducer >= 0 && reducer < buffers.length) {
-            RowStage rowStage = stage;
-            if (rowStage != null) {
-                if (rowStage.add(reducer, bytes, offset, length)) {
-                    records++;
-                    return;
-                }
-            } else if (add(buffers[reducer], bytes, offset, length)) {
-                records++;
-                return;
-            }
-        }
-        writeSlowly(reducer, bytes, offset, length);
-    }
-
-    /** Takes rows that are a chunk as they are. */
-    public void writeBlock(int reducer, RecordLayout layout, ByteWriter block, int count) throws IOException {
-        checkOpen();
-        try {
-            drain();
-            memory.settleEntries(chunks);
-            writeAlone(layouts.numberOf(layout), reducer, block.array(), 0, block.position(), count);
-            records += count;
-        } catch (IOException | RuntimeException | Error e) {
-            state = State.FAILED;
-            throw e;
-        }
-    }
-
-    private static boolean add(@Nullable ReducerBuffer buffer, byte[] bytes, int offset, int length) {
-        return buffer != null && buffer.add(bytes, offset, length);
-    }
-
-    private void writeSlowly(int reducer, byte[] bytes, int offset, int length) throws IOException {
         boolean noLayout = lane == null && announced == null;
         if (noLayout || reducer < 0 || reducer >= spec.reducers()) {
             throw new IllegalArgumentException(
@@ -176,39 +134,13 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         }
         try {
             ReducerWriter.checkLength(length);
-            drain();
             Lane taken = takeUpLayout();
             memory.settleEntries(chunks);
-            put(taken, reducer, bytes, offset, length);
-            records++;
-            if (memory.usedBytes() >= stageFrom) {
-                stage();
-            }
+            put(taken, reducer, bytes, offset, length, count);
+            records += count;
         } catch (IOException | RuntimeException | Error e) {
             state = State.FAILED;
             throw e;
-        }
-    }
-
-    /** From now on rows are staged, unless there is no memory for it. */
-    private void stage() throws IOException {
-        stageFrom = Long.MAX_VALUE;
-        if (memory.acquire(RowStage.memoryBytes(spec.reducers()))) {
-            stage = new RowStage(spec.reducers());
-        }
-    }
-
-    /** Puts staged rows where they belong. */
-    private void drain() throws IOException {
-        RowStage rowStage = stage;
-        Lane taken = lane;
-        if (rowStage != null && taken != null) {
-            rowStage.drain((reducer, from, to) -> {
-                for (int place = rowStage.fill(taken.of(reducer), from, to); place < to; place++) {
-                    memory.settleEntries(chunks);
-                    put(taken, reducer, rowStage.bytes(), rowStage.offset(place), rowStage.length(place));
-                }
-            });
         }
     }
 
@@ -218,7 +150,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         if (announced != null || taken == null) {
             taken = laneOf(layouts.numberOf(Objects.requireNonNull(announced)));
             lane = taken;
-            current = taken.byReducer();
+
             announced = null;
         }
         return taken;
@@ -235,15 +167,20 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
         return found;
     }
 
-    private void put(Lane taken, int reducer, byte[] bytes, int offset, int length) throws IOException {
+    private void put(Lane taken, int reducer, byte[] bytes, int offset, int length, int count) throws IOException {
+        if (count > 1 && length >= chunkBytes / 4 && placed.takesNext()) {
+            writeAlone(taken.layout(), reducer, bytes, offset, length, count);
+            return;
+        }
         ReducerBuffer buffer = taken.of(reducer);
-        if (!buffer.takes(length, chunkBytes)) {
+        if (!buffer.takes(length, count, chunkBytes)) {
             seal(taken, reducer);
         }
         boolean hasRoom = length <= buffer.capacity() - buffer.filled();
-        boolean fits = length <= chunkBytes && (hasRoom || grow(buffer, length));
-        if (!fits || !buffer.add(bytes, offset, length)) {
-            writeAlone(taken.layout(), reducer, bytes, offset, length, 1);
+        if (length <= chunkBytes && (hasRoom || grow(buffer, length))) {
+            buffer.add(bytes, offset, length, count);
+        } else {
+            writeAlone(taken.layout(), reducer, bytes, offset, length, count);
         }
     }
 
@@ -424,17 +361,10 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
      *
      * @throws IllegalStateException if it has failed or ended
      */
-    public void end() throws IOException {
+    public void end() {
         checkOpen();
-        try {
-            drain();
-        } catch (IOException | RuntimeException | Error e) {
-            state = State.FAILED;
-            throw e;
-        }
         forecast.ended(spec.shuffle(), lanes.bytes() / spec.reducers(), chunkBytes);
         state = State.ENDED;
-        current = null;
     }
 
     /**
@@ -490,9 +420,7 @@ public final class SegmentedRows implements MemoryConsumer, AutoCloseable {
     public void close() {
         if (state != State.CLOSED) {
             state = State.CLOSED;
-            current = null;
             lane = null;
-            stage = null;
             lanes.clear();
             Arrays.fill(segments, null);
             encoder.close();

@@ -119,7 +119,7 @@ final class ChunkTest {
             out.write(new byte[7], 0, 7);
             ReducerWriter writer = new ReducerWriter(out, encoder);
             for (byte[] record : records) {
-                writer.record(0, record, 0, record.length);
+                writer.batch(0, record, 0, record.length, 1);
             }
             row = writer.finish();
             out.flush();

@@ -81,7 +81,7 @@ final class CommitCountTest {
         public void layout(RecordLayout layout) {}
 
         @Override
-        public void write(int reducer, byte[] bytes, int offset, int length) {}
+        public void write(int reducer, byte[] bytes, int offset, int length, int rows) {}
 
         @Override
         public MapOutput commit() throws IOException {

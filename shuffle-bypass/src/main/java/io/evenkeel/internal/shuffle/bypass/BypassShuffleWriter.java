@@ -14,7 +14,6 @@ import io.evenkeel.internal.shuffle.segment.SegmentedRows;
 import io.evenkeel.internal.storage.ReadableFile;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -56,13 +55,8 @@ final class BypassShuffleWriter implements ShuffleWriter {
     }
 
     @Override
-    public void write(int reducer, byte[] bytes, int offset, int length) throws IOException {
-        rows.write(reducer, bytes, offset, length);
-    }
-
-    @Override
-    public Optional<Blocks> blocks() {
-        return Optional.of(rows::writeBlock);
+    public void write(int reducer, byte[] bytes, int offset, int length, int count) throws IOException {
+        rows.write(reducer, bytes, offset, length, count);
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.evenkeel.internal.shuffle.segment.BufferForecast;
 import io.evenkeel.internal.shuffle.segment.SegmentedRows;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Writes each reducer's rows to a data file of its own, which stays; the index says where in the files this output's chunks
@@ -71,13 +70,8 @@ final class HashShuffleWriter implements ShuffleWriter {
     }
 
     @Override
-    public void write(int reducer, byte[] bytes, int offset, int length) throws IOException {
-        rows.write(reducer, bytes, offset, length);
-    }
-
-    @Override
-    public Optional<Blocks> blocks() {
-        return Optional.of(rows::writeBlock);
+    public void write(int reducer, byte[] bytes, int offset, int length, int count) throws IOException {
+        rows.write(reducer, bytes, offset, length, count);
     }
 
     @Override

@@ -14,7 +14,7 @@ import java.util.Arrays;
  * in its pages fit into 27 bits.
  *
  * <pre>
- * page of many:  int length, bytes, int length, bytes, ...
+ * page of many:  int length, int rows, bytes, int length, int rows, bytes, ...
  * page of one:   bytes
  * </pre>
  *
@@ -31,11 +31,16 @@ final class LayoutPages {
     /** No page, or no record. */
     static final int NONE = -1;
 
+    private static final int HEADER_BYTES = 2 * Integer.BYTES;
+
     private final Pages pages;
     private int[] layouts = new int[16];
 
     /** By page: the length of the record that has it alone; {@link #NONE} where there are many. */
     private int[] alone = new int[16];
+
+    /** By page: the row count of the record that has it alone. */
+    private int[] rowsAlone = new int[16];
 
     /** A record that was copied from outside the heap. */
     private byte[] copy = new byte[0];
@@ -112,7 +117,7 @@ final class LayoutPages {
 
     /** Whether the page being filled takes a record of this length. */
     boolean hasRoom(int length) {
-        return filling != NONE && length <= capacity - filled - Integer.BYTES;
+        return filling != NONE && length <= capacity - filled - HEADER_BYTES;
     }
 
     /** The size of page that fits how much there is: small tasks take little, large ones need few pages. */
@@ -123,7 +128,7 @@ final class LayoutPages {
 
     /** Whether a record of this length gets a page of its own. */
     boolean isLarge(int length) {
-        return length > pageBytes() - Integer.BYTES;
+        return length > pageBytes() - HEADER_BYTES;
     }
 
     /** Adds an empty page of a size, which becomes the one that is filled; false if the memory can't be had. */
@@ -152,11 +157,12 @@ final class LayoutPages {
      *
      * @return the page's number; {@link #NONE} if the memory can't be had
      */
-    int putAlone(byte[] source, int offset, int length) throws IOException {
+    int putAlone(byte[] source, int offset, int length, int rows) throws IOException {
         if (!pages.add(length, length)) {
             return NONE;
         }
         int page = added(length);
+        rowsAlone[page] = rows;
         pages.put(page, 0, source, offset, length);
         return page;
     }
@@ -166,11 +172,12 @@ final class LayoutPages {
      *
      * @return its offset in {@link #filling}
      */
-    int put(byte[] source, int offset, int length) {
+    int put(byte[] source, int offset, int length, int rows) {
         int at = filled;
         pages.putInt(filling, at, length);
-        pages.put(filling, at + Integer.BYTES, source, offset, length);
-        filled += Integer.BYTES + length;
+        pages.putInt(filling, at + Integer.BYTES, rows);
+        pages.put(filling, at + HEADER_BYTES, source, offset, length);
+        filled += HEADER_BYTES + length;
         return at;
     }
 
@@ -183,21 +190,22 @@ final class LayoutPages {
     void write(int page, int offset, ReducerWriter out) throws IOException {
         boolean isAlone = alone[page] != NONE;
         int length = isAlone ? alone[page] : pages.getInt(page, offset);
-        int start = isAlone ? 0 : offset + Integer.BYTES;
+        int rows = isAlone ? rowsAlone[page] : pages.getInt(page, offset + Integer.BYTES);
+        int start = isAlone ? 0 : offset + HEADER_BYTES;
         byte[] source = pages.array(page);
         if (source != null) {
-            out.record(layouts[page], source, start, length);
+            out.batch(layouts[page], source, start, length, rows);
         } else {
-            writeCopy(page, start, length, out);
+            writeCopy(page, start, length, rows, out);
         }
     }
 
-    private void writeCopy(int page, int start, int length, ReducerWriter out) throws IOException {
+    private void writeCopy(int page, int start, int length, int rows, ReducerWriter out) throws IOException {
         if (copy.length < length) {
             copy = new byte[Math.max(length, 2 * Math.min(copy.length, MAX_PAGE_BYTES))];
         }
         pages.get(page, start, copy, 0, length);
-        out.record(layouts[page], copy, 0, length);
+        out.batch(layouts[page], copy, 0, length, rows);
     }
 
     /** Forgets all pages and gives their memory back. */
@@ -218,6 +226,7 @@ final class LayoutPages {
         if (page == layouts.length) {
             layouts = Arrays.copyOf(layouts, 2 * page);
             alone = Arrays.copyOf(alone, 2 * page);
+            rowsAlone = Arrays.copyOf(rowsAlone, 2 * page);
         }
         if (!holds(layout)) {
             if (layoutCount == layoutsInMemory.length) {

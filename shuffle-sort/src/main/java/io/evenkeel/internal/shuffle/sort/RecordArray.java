@@ -70,13 +70,13 @@ final class RecordArray implements MemoryConsumer {
         return phase == Phase.INSERTING;
     }
 
-    /** How many records were inserted. */
+    /** Returns how many rows were inserted. */
     long records() {
         return records;
     }
 
-    /** Takes a record; its bytes are copied. */
-    void insert(int reducer, int recordLayout, byte[] bytes, int offset, int length) throws IOException {
+    /** Takes a record, which is a batch of some rows; its bytes are copied. */
+    void insert(int reducer, int recordLayout, byte[] bytes, int offset, int length, int rows) throws IOException {
         if (recordLayout != layout) {
             select(recordLayout);
         }
@@ -85,11 +85,11 @@ final class RecordArray implements MemoryConsumer {
         }
         if (pages.hasRoom(length) || makeRoom(length)) {
             int page = pages.filling();
-            pointers.add(reducer, page, pages.put(bytes, offset, length));
+            pointers.add(reducer, page, pages.put(bytes, offset, length, rows));
         } else {
-            insertLarge(reducer, bytes, offset, length);
+            insertLarge(reducer, bytes, offset, length, rows);
         }
-        records++;
+        records += rows;
     }
 
     private void select(int newLayout) throws IOException {
@@ -138,15 +138,15 @@ final class RecordArray implements MemoryConsumer {
     }
 
     /** Gives a record a page of its own, or a spill of its own if memory has no place for it. */
-    private void insertLarge(int reducer, byte[] bytes, int offset, int length) throws IOException {
+    private void insertLarge(int reducer, byte[] bytes, int offset, int length, int rows) throws IOException {
         ReducerWriter.checkLength(length);
-        int page = pages.putAlone(bytes, offset, length);
+        int page = pages.putAlone(bytes, offset, length, rows);
         if (page != LayoutPages.NONE) {
             pointers.add(reducer, page, 0);
             return;
         }
         spillAll(); // what came before has to stay before
-        spillSource(new SingleRecord(reducer, layout, bytes, offset, length));
+        spillSource(new SingleRecord(reducer, layout, bytes, offset, length, rows));
     }
 
     /** Spills only when that gives memory back: the fixed part stays. */

@@ -11,9 +11,11 @@ final class SingleRecord implements ReducerSource {
     private final byte[] bytes;
     private final int offset;
     private final int length;
+    private final int rows;
     private boolean written;
 
-    SingleRecord(int reducer, int layout, byte[] bytes, int offset, int length) {
+    SingleRecord(int reducer, int layout, byte[] bytes, int offset, int length, int rows) {
+        this.rows = rows;
         this.reducer = reducer;
         this.layout = layout;
         this.bytes = bytes;
@@ -28,7 +30,7 @@ final class SingleRecord implements ReducerSource {
 
     @Override
     public void write(ReducerWriter out) throws IOException {
-        out.record(layout, bytes, offset, length);
+        out.batch(layout, bytes, offset, length, rows);
         written = true;
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts encoded records into a {@link RecordArray}, and at the end merges what was spilled, by copying chunks, with what
+ * Puts serialised batches, each as one record, into a {@link RecordArray}, and at the end merges what was spilled, by copying chunks, with what
  * is in memory; with nothing spilled the records go straight to the data file.
  *
  * <p>Records of one reducer and layout keep the order they came in.
@@ -106,7 +106,7 @@ final class SortShuffleWriter implements ShuffleWriter {
     }
 
     @Override
-    public void write(int reducer, byte[] bytes, int offset, int length) throws IOException {
+    public void write(int reducer, byte[] bytes, int offset, int length, int rows) throws IOException {
         checkOpen();
         Objects.checkFromIndexSize(offset, length, bytes.length);
         boolean noLayout = layout == NO_LAYOUT && announced == null;
@@ -121,7 +121,7 @@ final class SortShuffleWriter implements ShuffleWriter {
             announced = null;
         }
         try {
-            array.insert(reducer, layout, bytes, offset, length);
+            array.insert(reducer, layout, bytes, offset, length, rows);
         } catch (IOException | RuntimeException | Error e) {
             state = State.FAILED;
             throw e;

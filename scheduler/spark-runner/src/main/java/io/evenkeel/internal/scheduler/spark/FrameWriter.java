@@ -16,7 +16,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -86,20 +85,23 @@ final class FrameWriter implements ShuffleWriter {
     }
 
     @Override
-    public void write(int reducer, byte[] bytes, int offset, int length) {
+    public void write(int reducer, byte[] bytes, int offset, int length, int rows) {
         Layout layout = Objects.requireNonNull(current, "no layout was set");
         if (counts[reducer] > 0
                 && (layouts[reducer].fingerprint() != layout.fingerprint()
                         || length > chunkBytes - lengths[reducer]
-                        || counts[reducer] == ChunkEncoder.MAX_RECORDS)) {
+                        || rows > ChunkEncoder.MAX_RECORDS - counts[reducer])) {
             flush(reducer);
+        }
+        if (counts[reducer] == 0 && rows > 1 && length >= chunkBytes / 4) {
+            emit(reducer, layout, Arrays.copyOfRange(bytes, offset, offset + length), length, rows);
+            return;
         }
         if (length > buffers[reducer].length - lengths[reducer]) {
             grow(reducer, length);
         }
-        if (counts[reducer]++ == 0) {
-            layouts[reducer] = layout;
-        }
+        layouts[reducer] = layout;
+        counts[reducer] += rows;
         System.arraycopy(bytes, offset, buffers[reducer], lengths[reducer], length);
         lengths[reducer] += length;
     }
@@ -119,14 +121,6 @@ final class FrameWriter implements ShuffleWriter {
         long first = sequences[reducer] == 0 ? FIRST_BUFFER_BYTES : maxBufferedBytes / buffers.length;
         long doubled = Math.min(chunkBytes, Math.max(first, 2L * buffers[reducer].length));
         return (int) Math.max(doubled, lengths[reducer] + more);
-    }
-
-    @Override
-    public Optional<Blocks> blocks() {
-        return Optional.of((reducer, layout, block, records) -> {
-            flush(reducer);
-            emit(reducer, new Layout(layout, fingerprint(layout)), block.toByteArray(), block.position(), records);
-        });
     }
 
     private void flushAll() {

@@ -42,15 +42,13 @@ final class KnownLayouts implements Serializable {
                 .toList();
     }
 
-    /** Returns the layouts that readers accept. Whether a map writes rows or columns depends on its memory, so both count. */
+    /** Returns the layouts by their fingerprints. */
     Map<Long, RecordLayout> byFingerprint() {
         Map<Long, RecordLayout> known = new HashMap<>();
         for (RecordLayout layout : layouts) {
-            for (RecordLayout variant : List.of(layout.inRows(), layout.inRows().inColumns())) {
-                RecordLayout other = known.put(fingerprint(variant), variant);
-                if (other != null && !other.equals(variant)) {
-                    throw new IllegalStateException(variant + " and " + other + " have the same fingerprint");
-                }
+            RecordLayout other = known.put(fingerprint(layout), layout);
+            if (other != null) {
+                throw new IllegalStateException(layout + " and " + other + " have the same fingerprint");
             }
         }
         return known;

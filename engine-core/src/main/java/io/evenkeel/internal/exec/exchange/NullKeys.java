@@ -1,4 +1,4 @@
-package io.evenkeel.internal.task;
+package io.evenkeel.internal.exec.exchange;
 
 /** What becomes of rows without a key where rows go to a reducer by their key. */
 public enum NullKeys {

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.task;
+package io.evenkeel.internal.exec.exchange;
 
 import io.evenkeel.function.Partitioner;
 import io.evenkeel.internal.codec.EncodedRows;

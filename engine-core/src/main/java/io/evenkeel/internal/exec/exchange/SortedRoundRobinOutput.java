@@ -1,44 +1,42 @@
-package io.evenkeel.internal.task;
+package io.evenkeel.internal.exec.exchange;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
-import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.record.Detachable;
-import io.evenkeel.internal.shuffle.ShuffleWriter;
 import io.evenkeel.internal.sort.ExternalSorter;
 import io.evenkeel.internal.sort.SortedRecords;
 import io.evenkeel.internal.spill.SpillContext;
+import io.evenkeel.internal.vector.Batch;
 import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * Puts rows in the order of their bytes before they are dealt out by their ordinal: when the rows come in another order
- * at a second computation, each still goes to the reducer it went to before. Confined to the task's thread.
+ * Sorts rows by their encodings before they are distributed round-robin. If a recomputed task produces its rows in another order,
+ * each row still goes to the same reducer (SPARK-23207). Confined to the task's thread.
  */
-final class SortedOutput implements RowOutput {
+public final class SortedRoundRobinOutput implements RowOutput {
 
     private final SerializableFunction<Object, Object> value;
-    private final RowPartitioner partitioner;
-    private final Codec<Object> valueCodec;
-    private final RecordLayout layout;
-    private final ShuffleWriter writer;
+    private final Codec<Object> codec;
+    private final ExchangeWriter writer;
     private final ExternalSorter sorter;
+    private final Batch pairs;
     private final ByteWriter encoded = new ByteWriter(256);
 
-    SortedOutput(
+    /** Takes over the writer. */
+    public SortedRoundRobinOutput(
             SerializableFunction<Object, Object> value,
-            RowPartitioner partitioner,
+            ExchangeWriter writer,
             CodecRegistry codecs,
-            ShuffleWriter writer,
             SpillContext spills) {
         this.value = value;
-        this.partitioner = partitioner;
-        this.valueCodec = codecs.tagged();
-        this.layout = new RecordLayout(codecs.none().descriptor(), valueCodec.descriptor());
+        this.codec = codecs.tagged();
         this.writer = writer;
+        this.pairs = Batch.ofPairs(codecs.none(), codec);
         this.sorter = new ExternalSorter(
                 spills,
                 (left, leftOffset, leftLength, right, rightOffset, rightLength) -> Arrays.compareUnsigned(
@@ -46,10 +44,10 @@ final class SortedOutput implements RowOutput {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // the codec that takes anything takes null
+    @SuppressWarnings("NullAway") // the tagged codec accepts null
     public boolean accept(Object row) throws Exception {
         encoded.reset();
-        valueCodec.write(Detachable.detach(value.apply(row)), encoded);
+        codec.write(Detachable.detach(value.apply(row)), encoded);
         long prefix = StructuralHash.hashBytes(encoded.array(), 0, encoded.position());
         sorter.insert(prefix, encoded.array(), 0, encoded.position());
         return true;
@@ -57,16 +55,27 @@ final class SortedOutput implements RowOutput {
 
     @Override
     public void finish() throws Exception {
-        writer.layout(layout);
+        ByteReader in = new ByteReader();
+        long bytes = 0;
         try (SortedRecords sorted = sorter.sorted()) {
             while (sorted.next()) {
-                writer.write(partitioner.reducer(null, 0), sorted.array(), sorted.offset(), sorted.length());
+                in.reset(sorted.array(), sorted.offset(), sorted.length());
+                pairs.read(in);
+                bytes += sorted.length();
+                if (pairs.size() == Batch.MOST_ROWS || bytes >= Batch.MOST_BYTES) {
+                    writer.write(pairs);
+                    pairs.size(0);
+                    bytes = 0;
+                }
             }
         }
+        writer.write(pairs);
+        writer.flush();
     }
 
     @Override
     public void close() throws IOException {
+        writer.close();
         sorter.close();
     }
 }

@@ -1,0 +1,209 @@
+package io.evenkeel.internal.exec.exchange;
+
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.RecordLayout;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.memory.MemoryLease;
+import io.evenkeel.internal.memory.TaskMemory;
+import io.evenkeel.internal.memory.Unspillable;
+import io.evenkeel.internal.shuffle.ShuffleRecords;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchBuilder;
+import io.evenkeel.internal.vector.BatchHasher;
+import io.evenkeel.internal.vector.BlockScatter;
+import io.evenkeel.internal.vector.PairBatchBuilder;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The map side of every exchange. Takes pairs as batches or as objects, computes their partitions, counts their keys for skew
+ * detection, and passes each reducer's rows to the shuffle writer as serialised batches.
+ *
+ * <p>Rows are buffered so that each reducer gets many at a time; with little memory the serialised batches just get smaller.
+ * The rows of a reducer keep their order, whichever way they arrive.
+ *
+ * <p>Partitions are computed per batch, unless that would mean decoding keys that arrived as objects or calling user code on
+ * them. Such a key is partitioned on arrival, which also attributes a failure to the right row.
+ *
+ * <p>Confined to the task's thread.
+ */
+public final class ExchangeWriter implements Closeable {
+
+    private static final long MAX_BYTES_PER_REDUCER = 1 << 19;
+    private static final long MAX_BYTES = 1 << 25;
+
+    /** The buffer's memory is reserved in steps of at least this size; a buffer smaller than one step is not accounted for. */
+    private static final long RESERVATION_BYTES = 1 << 16;
+
+    private final PartitionFunction function;
+    private final ShuffleRecords shuffle;
+    private final KeyTracker tracker;
+    private final MemoryLease memory;
+    private final long maxBytes;
+    private final PairBatchBuilder builder;
+    private final BatchHasher hasher = new BatchHasher();
+
+    private boolean partitionsOnArrival;
+
+    // per row of the current batch
+    private int[] partitions = {};
+    private long[] hashes = {};
+
+    /** The type of the buffered rows; null if there is no buffer. */
+    private @Nullable RowType bufferedType;
+
+    private @Nullable BlockScatter buffer;
+
+    /** Creates a writer whose buffer takes at most {@code maxBytes}. */
+    public ExchangeWriter(
+            PartitionFunction function,
+            ShuffleRecords shuffle,
+            KeyTracker tracker,
+            CodecRegistry codecs,
+            TaskMemory memory,
+            long maxBytes) {
+        this.function = function;
+        this.shuffle = shuffle;
+        this.tracker = tracker;
+        this.memory = memory.lease(new Unspillable("exchange buffer"));
+        this.maxBytes = Math.min(Math.min(maxBytes, MAX_BYTES), function.partitions() * MAX_BYTES_PER_REDUCER);
+        this.builder = new PairBatchBuilder(
+                function.comparesKeys() ? BatchBuilder.ofKeys(codecs) : BatchBuilder.ofValues(codecs),
+                BatchBuilder.ofValues(codecs));
+    }
+
+    /** Writes one pair. Key and value are copied before this returns. */
+    public void write(@Nullable Object key, @Nullable Object value) throws Exception {
+        if (key == null && function.dropsNullKeys()) {
+            return;
+        }
+        if (!builder.tryAdd(key, value)) {
+            widen(key, value);
+            builder.add(key, value);
+        }
+        if (partitionsOnArrival) {
+            partitionLast(key);
+        }
+        if (builder.isFull()) {
+            drainBuilder();
+        }
+    }
+
+    private void partitionLast(@Nullable Object key) throws Exception {
+        int position = builder.size() - 1;
+        ensureCapacity(position + 1);
+        long hash = function.comparesKeys() ? StructuralHash.hash(key) : tracker.hash(key);
+        hashes[position] = hash;
+        partitions[position] = function.partition(key, hash);
+    }
+
+    /** Writes pairs of any row type. The batch is not retained. */
+    public void write(Batch pairs) throws Exception {
+        drainBuilder();
+        if (pairs.size() > 0) {
+            partitionAndBuffer(pairs);
+        }
+    }
+
+    /** Widens the type that objects are written with, so that it accepts a pair. */
+    void widen(@Nullable Object key, @Nullable Object value) throws Exception {
+        drainBuilder();
+        builder.widen(key, value);
+        partitionsOnArrival = function.needsKeyObjects(builder.rowType().parts().get(0));
+    }
+
+    /** Returns the type that objects are written with; null before the first one. */
+    @Nullable
+    RowType rowType() {
+        return builder.hasRowType() ? builder.rowType() : null;
+    }
+
+    PartitionFunction function() {
+        return function;
+    }
+
+    private void drainBuilder() throws Exception {
+        if (builder.size() == 0) {
+            return;
+        }
+        Batch pairs = builder.build();
+        if (partitionsOnArrival) {
+            buffer(pairs, hashes);
+        } else {
+            partitionAndBuffer(pairs);
+        }
+        builder.clear();
+    }
+
+    private void partitionAndBuffer(Batch pairs) throws Exception {
+        ensureCapacity(pairs.size());
+        Batch keys = pairs.keys();
+        long[] keyHashes = function.comparesKeys() ? hasher.of(keys) : tracker.hashes(keys, hasher);
+        function.partition(keys, keyHashes, partitions);
+        buffer(pairs, keyHashes);
+    }
+
+    private void ensureCapacity(int rows) {
+        if (partitions.length < rows) {
+            partitions = Arrays.copyOf(partitions, Math.max(rows, 2 * partitions.length));
+            hashes = Arrays.copyOf(hashes, partitions.length);
+        }
+    }
+
+    private void buffer(Batch pairs, long[] keyHashes) throws IOException {
+        tracker.add(pairs, keyHashes, partitions);
+        BlockScatter target = bufferFor(pairs.rowType());
+        target.add(pairs, partitions);
+        long needed = target.bytes() / RESERVATION_BYTES * RESERVATION_BYTES;
+        if (needed > memory.bytes() && !memory.growWithin(Math.min(maxBytes, needed + needed / 4), maxBytes)) {
+            target.flush();
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a shortcut for comparing descriptors
+    private BlockScatter bufferFor(RowType type) throws IOException {
+        if (buffer != null
+                && bufferedType != null
+                && (type == bufferedType || layout(type).equals(layout(bufferedType)))) {
+            bufferedType = type;
+            return buffer;
+        }
+        if (buffer != null) {
+            buffer.flush();
+        }
+        shuffle.layout(layout(type));
+        bufferedType = type;
+        buffer = new BlockScatter(
+                type,
+                function.partitions(),
+                maxBytes,
+                (reducer, bytes, rows) -> shuffle.write(reducer, bytes.array(), 0, bytes.position(), rows));
+        return buffer;
+    }
+
+    private static RecordLayout layout(RowType pairs) {
+        return new RecordLayout(
+                pairs.parts().get(0).ownCodec().descriptor(),
+                pairs.parts().get(1).ownCodec().descriptor());
+    }
+
+    /** Passes all rows to the shuffle writer, and releases the buffer. More rows may follow. */
+    public void flush() throws Exception {
+        drainBuilder();
+        if (buffer != null) {
+            buffer.flush();
+        }
+        close();
+    }
+
+    /** Drops buffered rows. Idempotent. */
+    @Override
+    public void close() {
+        bufferedType = null;
+        buffer = null;
+        memory.close();
+    }
+}

@@ -1,0 +1,94 @@
+package io.evenkeel.internal.exec.exchange;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.internal.codec.ByteReader;
+import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.sketch.KeySample;
+import io.evenkeel.internal.sketch.KeySketch;
+import io.evenkeel.internal.sketch.KeySketcher;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchHasher;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Feeds the keys that a map task writes to its hot-key sketch. Confined to the task's thread. */
+public final class KeyTracker {
+
+    private static final long[] NO_HASHES = {};
+
+    /** Null if keys are not tracked, or turned out to have no hash. */
+    private @Nullable KeySketcher sketcher;
+
+    private final ByteWriter encoded = new ByteWriter(0);
+    private int[] rowBytes = {};
+
+    /** Creates a tracker whose sketch has a given resolution; 0 tracks nothing. */
+    public KeyTracker(int keys) {
+        this.sketcher = keys == 0 ? null : new KeySketcher(keys);
+    }
+
+    public static KeyTracker none() {
+        return new KeyTracker(0);
+    }
+
+    /** Counts the pairs that are not dropped. */
+    void add(Batch pairs, long[] hashes, int[] partitions) {
+        KeySketcher counting = sketcher;
+        if (counting == null) {
+            return;
+        }
+        if (rowBytes.length < pairs.size()) {
+            rowBytes = new int[pairs.size()];
+        }
+        pairs.lengths(rowBytes);
+        Batch keys = pairs.keys();
+        for (int row = 0; row < pairs.size(); row++) {
+            if (partitions[row] != PartitionFunction.DROPPED && counting.add(hashes[row], rowBytes[row])) {
+                encoded.reset();
+                keys.write(row, encoded);
+                counting.sample(sample(keys.codec(), encoded.array(), encoded.position()));
+            }
+        }
+    }
+
+    /** Counts an encoded pair that starts with its key. */
+    public void saw(long hash, Codec<Object> codec, ByteWriter pair, int keyBytes) {
+        KeySketcher counting = sketcher;
+        if (counting != null && counting.add(hash, pair.position())) {
+            counting.sample(sample(codec, pair.array(), keyBytes));
+        }
+    }
+
+    /** Hashes sort keys, if they are tracked. Sort keys need no equality; tracking ends at the first that has none. */
+    long[] hashes(Batch keys, BatchHasher hasher) {
+        try {
+            return sketcher == null ? NO_HASHES : hasher.of(keys);
+        } catch (EngineException e) {
+            sketcher = null;
+            return NO_HASHES;
+        }
+    }
+
+    /** Hashes one sort key, as {@link #hashes} does. */
+    long hash(@Nullable Object key) {
+        try {
+            return sketcher == null ? 0 : StructuralHash.hash(key);
+        } catch (EngineException e) {
+            sketcher = null;
+            return 0;
+        }
+    }
+
+    private static KeySample sample(Codec<Object> codec, byte[] key, int length) {
+        return length <= KeySample.MAX_KEY_BYTES
+                ? new KeySample.Whole(codec.descriptor(), Arrays.copyOf(key, length))
+                : new KeySample.Shortened(KeySample.textOf(codec.read(new ByteReader(key))));
+    }
+
+    /** Returns the sketch, which is empty if keys were not tracked. */
+    public KeySketch sketch() {
+        return sketcher == null ? KeySketch.none() : sketcher.finish();
+    }
+}

@@ -1,0 +1,240 @@
+package io.evenkeel.internal.exec.exchange;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
+import io.evenkeel.function.Partitioner;
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.EncodedTexts;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BlockScatter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Applies a {@link PartitionRule} to the rows of one task, in their order. Confined to the task's thread. */
+public abstract class PartitionFunction {
+
+    /** The partition of a row that is not written. */
+    public static final int DROPPED = BlockScatter.NOWHERE;
+
+    private final int partitions;
+
+    private PartitionFunction(int partitions) {
+        this.partitions = partitions;
+    }
+
+    /** Returns the function of one task. Round robin starts at the task's index, so that tasks start with different reducers. */
+    public static PartitionFunction of(PartitionRule rule, int task, CodecRegistry codecs) {
+        if (rule instanceof PartitionRule.ByHash hash) {
+            return new ByHash(hash.partitions(), hash.nullKeys(), task);
+        } else if (rule instanceof PartitionRule.ByOrdinal) {
+            return new RoundRobin(rule.partitions(), task);
+        } else if (rule instanceof PartitionRule.ByFunction function) {
+            return new Custom(function.partitioner());
+        }
+        PartitionRule.ByRange range = (PartitionRule.ByRange) rule;
+        return new ByRange(range.partitions(), range.bounds().decode(codecs), range.isDescending());
+    }
+
+    final int partitions() {
+        return partitions;
+    }
+
+    /**
+     * Returns the partition of the next row, or {@link #DROPPED}.
+     *
+     * @param hash the key's structural hash, if the function {@link #comparesKeys}
+     */
+    public abstract int partition(@Nullable Object key, long hash) throws Exception;
+
+    /** Computes the partitions of the next rows. */
+    abstract void partition(Batch keys, long[] hashes, int[] into) throws Exception;
+
+    /** Returns whether the reducer compares keys for equality, so that each key must have a hash. */
+    public abstract boolean comparesKeys();
+
+    /** Returns whether keys of a type have to be decoded to be partitioned as a batch. */
+    abstract boolean needsKeyObjects(RowType keys);
+
+    /** Returns whether a function of the user computes the partitions. */
+    public boolean isCustom() {
+        return false;
+    }
+
+    /** Returns whether rows have no keys. */
+    boolean isKeyless() {
+        return false;
+    }
+
+    boolean dropsNullKeys() {
+        return false;
+    }
+
+    private static final class ByHash extends PartitionFunction {
+
+        private static final long NULL_HASH = StructuralHash.hash(null);
+
+        private final NullKeys nullKeys;
+        private final RoundRobin spread;
+
+        ByHash(int partitions, NullKeys nullKeys, int task) {
+            super(partitions);
+            this.nullKeys = nullKeys;
+            this.spread = new RoundRobin(partitions, task);
+        }
+
+        @Override
+        public int partition(@Nullable Object key, long hash) {
+            if (key != null || nullKeys == NullKeys.TOGETHER) {
+                return StructuralHash.reducer(hash, partitions());
+            }
+            return nullKeys == NullKeys.DROPPED ? DROPPED : spread.next();
+        }
+
+        @Override
+        void partition(Batch keys, long[] hashes, int[] into) {
+            boolean treatsNull = nullKeys != NullKeys.TOGETHER;
+            for (int row = 0; row < keys.size(); row++) {
+                long hash = hashes[row];
+                into[row] = treatsNull && hash == NULL_HASH // another key may have that hash
+                        ? partition(keys.value(row), hash)
+                        : StructuralHash.reducer(hash, partitions());
+            }
+        }
+
+        @Override
+        public boolean comparesKeys() {
+            return true;
+        }
+
+        @Override
+        boolean needsKeyObjects(RowType keys) {
+            return (keys.kind() == RowType.Kind.ENCODED && !EncodedTexts.isOf(keys))
+                    || keys.parts().stream().anyMatch(this::needsKeyObjects);
+        }
+
+        @Override
+        boolean dropsNullKeys() {
+            return nullKeys == NullKeys.DROPPED;
+        }
+    }
+
+    private static final class RoundRobin extends PartitionFunction {
+
+        private int next;
+
+        RoundRobin(int partitions, int task) {
+            super(partitions);
+            this.next = task % partitions;
+        }
+
+        int next() {
+            int partition = next;
+            next = partition + 1 == partitions() ? 0 : partition + 1;
+            return partition;
+        }
+
+        @Override
+        public int partition(@Nullable Object key, long hash) {
+            return next();
+        }
+
+        @Override
+        void partition(Batch keys, long[] hashes, int[] into) {
+            for (int row = 0; row < keys.size(); row++) {
+                into[row] = next();
+            }
+        }
+
+        @Override
+        public boolean comparesKeys() {
+            return false;
+        }
+
+        @Override
+        boolean needsKeyObjects(RowType keys) {
+            return false;
+        }
+
+        @Override
+        boolean isKeyless() {
+            return true;
+        }
+    }
+
+    private static final class ByRange extends PartitionFunction {
+
+        private final RangeBounds bounds;
+
+        ByRange(int partitions, List<Object> bounds, boolean isDescending) {
+            super(partitions);
+            this.bounds = new RangeBounds(bounds, isDescending);
+        }
+
+        @Override
+        public int partition(@Nullable Object key, long hash) {
+            return bounds.partition(key);
+        }
+
+        @Override
+        void partition(Batch keys, long[] hashes, int[] into) {
+            bounds.partition(keys, into);
+        }
+
+        @Override
+        public boolean comparesKeys() {
+            return false;
+        }
+
+        @Override
+        boolean needsKeyObjects(RowType keys) {
+            return !bounds.comparesWords(keys);
+        }
+    }
+
+    private static final class Custom extends PartitionFunction {
+
+        private final Partitioner<Object> partitioner;
+
+        Custom(Partitioner<Object> partitioner) {
+            super(partitioner.partitions());
+            this.partitioner = partitioner;
+        }
+
+        @Override
+        @SuppressWarnings("NullAway") // keys may be null
+        public int partition(@Nullable Object key, long hash) throws Exception {
+            int partition = partitioner.partition(key);
+            if (partition < 0 || partition >= partitions()) {
+                throw new EngineException(
+                        ErrorCode.INVALID_ARGUMENT,
+                        "the partitioner " + partitioner + " gave partition " + partition + " for key " + key
+                                + "; it must be from 0 to below " + partitions());
+            }
+            return partition;
+        }
+
+        @Override
+        void partition(Batch keys, long[] hashes, int[] into) throws Exception {
+            for (int row = 0; row < keys.size(); row++) {
+                into[row] = partition(keys.value(row), hashes[row]);
+            }
+        }
+
+        @Override
+        public boolean comparesKeys() {
+            return true;
+        }
+
+        @Override
+        boolean needsKeyObjects(RowType keys) {
+            return true;
+        }
+
+        @Override
+        public boolean isCustom() {
+            return true;
+        }
+    }
+}

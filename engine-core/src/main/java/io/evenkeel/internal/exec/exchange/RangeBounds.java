@@ -1,0 +1,133 @@
+package io.evenkeel.internal.exec.exchange;
+
+import io.evenkeel.internal.codec.ByteReader;
+import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.NaturalOrder;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.PrimitiveKind;
+import io.evenkeel.internal.vector.ValuePool;
+import io.evenkeel.internal.vector.Vector;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the partitions of keys as {@link PartitionRule.ByRange} defines them. Confined to the task's thread. */
+final class RangeBounds {
+
+    private final Object[] bounds;
+    private final Comparator<Object> order;
+
+    /** Per bound: whether the next one is equal. A key equal to such a bound has a partition of its own. */
+    private final boolean[] isRepeated;
+
+    /** Flips a word so that signed comparison gives the requested order. */
+    private final long flip;
+
+    /** The row type that {@link #words} was computed for. */
+    private @Nullable RowType wordType;
+
+    /** The bounds as comparable words; null if they are not all numbers of that type. */
+    private long @Nullable [] words;
+
+    /** The dictionary of the last keys, and each entry's partition plus 1; 0 where it is not computed yet. */
+    private @Nullable ValuePool pool;
+
+    private int[] partitionsOfEntries = {};
+
+    RangeBounds(List<Object> bounds, boolean isDescending) {
+        this.bounds = bounds.toArray();
+        this.order = NaturalOrder.of(isDescending);
+        this.flip = isDescending ? Long.MAX_VALUE : Long.MIN_VALUE;
+        this.isRepeated = new boolean[bounds.size() + 1];
+        for (int i = 0; i + 1 < bounds.size(); i++) {
+            isRepeated[i] = order.compare(bounds.get(i), bounds.get(i + 1)) == 0;
+        }
+    }
+
+    int partition(@Nullable Object key) {
+        int low = 0;
+        int high = bounds.length;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (order.compare(bounds[middle], key) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return isRepeated[low] && order.compare(bounds[low], key) == 0 ? low + 1 : low;
+    }
+
+    void partition(Batch keys, int[] into) {
+        long[] comparable = words(keys.rowType());
+        if (comparable != null) {
+            partitionWords(keys, comparable, into);
+        } else if (keys.rowType().kind() == RowType.Kind.ENCODED) {
+            partitionEntries(keys, into);
+        } else {
+            for (int row = 0; row < keys.size(); row++) {
+                into[row] = partition(keys.value(row));
+            }
+        }
+    }
+
+    /** Returns whether keys of a type are compared with the bounds without creating objects. */
+    boolean comparesWords(RowType keys) {
+        return words(keys) != null;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // only a cache key
+    private long @Nullable [] words(RowType type) {
+        if (type != wordType) {
+            wordType = type;
+            words = null;
+            if (type.kind() == RowType.Kind.NUMBER && Arrays.stream(bounds).allMatch(type.ownCodec()::accepts)) {
+                Batch column = new Batch(type);
+                ByteWriter scratch = new ByteWriter(0);
+                Arrays.stream(bounds).forEach(bound -> column.add(bound, scratch));
+                PrimitiveKind kind = PrimitiveKind.of(type.type());
+                words = IntStream.range(0, bounds.length)
+                        .mapToLong(i -> kind.ordered(column.column(0).get(i)) ^ flip)
+                        .toArray();
+            }
+        }
+        return words;
+    }
+
+    private void partitionWords(Batch keys, long[] comparable, int[] into) {
+        PrimitiveKind kind = PrimitiveKind.of(keys.rowType().type());
+        long[] column = keys.column(0).words(keys.size());
+        for (int row = 0; row < keys.size(); row++) {
+            long key = kind.ordered(column[row]) ^ flip;
+            int low = 0;
+            for (int length = comparable.length; length > 0; length >>>= 1) {
+                int half = (length + 1) >>> 1;
+                low += comparable[low + half - 1] < key ? half : 0;
+            }
+            into[row] = isRepeated[low] && comparable[low] == key ? low + 1 : low;
+        }
+    }
+
+    /** Compares each dictionary entry with the bounds once, however many rows have it. */
+    private void partitionEntries(Batch keys, int[] into) {
+        Vector entries = keys.column(0);
+        ValuePool values = entries.pool();
+        if (values != pool) {
+            pool = values;
+            partitionsOfEntries = new int[values.size()];
+        } else if (partitionsOfEntries.length < values.size()) {
+            partitionsOfEntries = Arrays.copyOf(partitionsOfEntries, 2 * values.size());
+        }
+        ByteReader in = new ByteReader();
+        for (int row = 0; row < keys.size(); row++) {
+            int entry = (int) entries.get(row);
+            if (partitionsOfEntries[entry] == 0) {
+                partitionsOfEntries[entry] = 1 + partition(values.value(entry, keys.codec(), in));
+            }
+            into[row] = partitionsOfEntries[entry] - 1;
+        }
+    }
+}

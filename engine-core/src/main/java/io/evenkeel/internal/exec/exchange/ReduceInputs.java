@@ -1,0 +1,206 @@
+package io.evenkeel.internal.exec.exchange;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.id.ShuffleId;
+import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.RecordLayout;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.read.ChunkSource;
+import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.shuffle.MapStatus;
+import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
+import io.evenkeel.internal.sketch.KeySample;
+import io.evenkeel.internal.spill.SpillContext;
+import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.operator.TaskContext;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The inputs of a reduce-side operator as batches of pairs. An input is a share of a shuffle, or co-partitioned rows that the
+ * task computes itself. Map tasks may have written different row types; an operator sees one type per input, and one key type
+ * for all inputs. Confined to the task's thread.
+ */
+public final class ReduceInputs {
+
+    /** Keeps the arrays of in-memory structures within Java's limits. */
+    private static final long MAX_HELD_BYTES = 1L << 30;
+
+    private record Input(Supplier<BatchSource> batches, Set<RecordLayout> layouts, LongSupplier bytes) {}
+
+    private final TaskContext context;
+    private final ChunkSource shuffles;
+    private final SpillContext spills;
+    private final long operatorBytes;
+    private final List<Input> inputs = new ArrayList<>();
+
+    private @Nullable List<Object> splitKeys;
+    private boolean selectsSplitKeys;
+
+    /** Creates the inputs of an operator that should take at most {@code operatorBytes} of the task's memory. */
+    public ReduceInputs(TaskContext context, ChunkSource shuffles, SpillContext spills, long operatorBytes) {
+        this.context = context;
+        this.shuffles = shuffles;
+        this.spills = spills;
+        this.operatorBytes = operatorBytes;
+    }
+
+    /** Adds a share of a shuffle. */
+    public void add(List<MapStatus> statuses, ShuffleId shuffle, ShufflePartitionSpec share) {
+        Set<RecordLayout> layouts = new LinkedHashSet<>();
+        statuses.forEach(status -> layouts.addAll(status.layouts()));
+        inputs.add(new Input(
+                () -> new ShuffleSource(
+                        shuffles.open(shuffle, share, statuses, context.counters(), spills.memory()), context),
+                layouts,
+                () -> bytes(statuses, share)));
+    }
+
+    private static long bytes(List<MapStatus> statuses, ShufflePartitionSpec share) {
+        long bytes = 0;
+        for (MapStatus status : statuses) {
+            for (int reducer = share.first(); reducer < share.end(); reducer++) {
+                bytes += status.sizes().bytes(reducer);
+            }
+        }
+        return bytes / share.parts();
+    }
+
+    /** Adds co-partitioned rows. They are read into a buffer now; closing the input's batches closes the buffer. */
+    public void add(
+            Records<Object> rows,
+            SerializableFunction<Object, Object> key,
+            SerializableFunction<Object, Object> value,
+            LocalShuffle buffer)
+            throws Exception {
+        PartitionFunction single = PartitionFunction.of(new PartitionRule.ByHash(1), 0, codecs());
+        ExchangeWriter writer =
+                new ExchangeWriter(single, buffer, KeyTracker.none(), codecs(), spills.memory(), operatorBytes / 2);
+        try (PartitionedOutput output = new PartitionedOutput(key, value, writer)) {
+            rows.forEachRemaining(output);
+            output.finish();
+        }
+        inputs.add(new Input(() -> buffer, buffer.layouts(), buffer::bytes));
+    }
+
+    /** Restricts all inputs to the rows of some keys if {@code only}, and otherwise to the rows of all other keys. */
+    public void filter(List<KeySample.Whole> keys, boolean only) {
+        splitKeys = keys.stream().map(key -> key.decode(codecs())).toList();
+        selectsSplitKeys = only;
+    }
+
+    /** Returns the number of inputs. */
+    public int count() {
+        return inputs.size();
+    }
+
+    /** Returns the narrowest type that accepts the keys of all inputs. */
+    public RowType keyType() {
+        return RowType.of(covering(
+                inputs.stream().flatMap(input -> input.layouts().stream()).map(RecordLayout::keyCodec)));
+    }
+
+    /** Returns the type of an input's pairs: {@link #keyType}, and the narrowest type that accepts its values. */
+    public RowType pairType(int input) {
+        return RowType.pair(
+                keyType(),
+                RowType.of(covering(inputs.get(input).layouts().stream().map(RecordLayout::valueCodec))));
+    }
+
+    private Codec<Object> covering(Stream<String> descriptors) {
+        return descriptors
+                .distinct()
+                .map(codecs()::fromDescriptor)
+                .reduce((one, other) -> codecs().covering(one, other).orElse(codecs().tagged()))
+                .orElse(codecs().tagged());
+    }
+
+    /** Opens an input as batches of {@link #pairType}. The caller closes it. */
+    public BatchSource batches(int input) {
+        return batches(input, pairType(input));
+    }
+
+    /** Opens an input as batches of a type that accepts all its pairs. The caller closes it. */
+    public BatchSource batches(int input, RowType pairs) {
+        BatchSource widened = new WidenedSource(batchesAsWritten(input), pairs);
+        return splitKeys == null ? widened : new SplitKeyFilter(widened, pairs, splitKeys, selectsSplitKeys);
+    }
+
+    /** Opens all rows of an input, for an operator that allows the row type to change between batches. The caller closes it. */
+    public BatchSource batchesAsWritten(int input) {
+        return inputs.get(input).batches().get();
+    }
+
+    /** Returns the approximate serialised size of an input. */
+    public long bytes(int input) {
+        return inputs.get(input).bytes().getAsLong();
+    }
+
+    /** Returns how much memory an operator may take that it cannot spill. */
+    public long heldBytes() {
+        return Math.min(operatorBytes, MAX_HELD_BYTES);
+    }
+
+    /** Returns how much memory the separately stored values of hot keys may take. */
+    public long joinBytes() {
+        return operatorBytes / 2;
+    }
+
+    public TaskContext context() {
+        return context;
+    }
+
+    public CodecRegistry codecs() {
+        return context.codecs();
+    }
+
+    public SpillContext spills() {
+        return spills;
+    }
+
+    // The methods below serve operators that still read encoded rows.
+
+    public ShuffleCursor open(int input) {
+        return new ShuffleCursor(
+                batches(input), keyCodec().orElseThrow(), valueCodec(input).orElseThrow());
+    }
+
+    public BatchSource openFlat(int input, RowType pairs) {
+        return batches(input, pairs);
+    }
+
+    public RowType flatPairs(RowType keys, int input) {
+        return RowType.pair(keys, pairType(input).parts().get(1));
+    }
+
+    public Optional<RowType> flatKeys() {
+        return Optional.of(keyType()).filter(keys -> keys.ownCodec().canonical());
+    }
+
+    public boolean hasBlocks(int input) {
+        return !inputs.get(input).layouts().isEmpty();
+    }
+
+    public boolean hasOnlyValuesOf(Codec<Object> codec) {
+        return inputs.stream()
+                .flatMap(input -> input.layouts().stream())
+                .allMatch(layout -> layout.valueCodec().equals(codec.descriptor()));
+    }
+
+    public Optional<Codec<Object>> keyCodec() {
+        return Optional.of(codecs().fromDescriptor(keyType().ownCodec().descriptor()));
+    }
+
+    public Optional<Codec<Object>> valueCodec(int input) {
+        return Optional.of(codecs().fromDescriptor(
+                        pairType(input).parts().get(1).ownCodec().descriptor()));
+    }
+}

@@ -1,0 +1,235 @@
+package io.evenkeel.internal.vector;
+
+import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.RowType;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies Java objects into the columns of a batch. Writers form a tree that mirrors the batch's {@link RowType}. Public only
+ * for {@link RecordSplitter}'s generated subclasses. Confined to the task's thread.
+ */
+public abstract class ColumnWriter {
+
+    /** Returned for a value that the row type does not accept. A sum of sizes stays negative if it includes this. */
+    static final long REJECTED = -(1L << 48);
+
+    ColumnWriter() {}
+
+    /** Returns a writer for all columns of a batch. */
+    static ColumnWriter of(Batch target) {
+        RowType type = target.rowType();
+        return switch (type.kind()) {
+            case NUMBER -> type.type() == long.class ? new OfLongs(target) : new OfNumbers(target);
+            case ENCODED -> new OfEncoded(target);
+            case NULLABLE -> new OfNullable(target);
+            case PARTS -> type.type().isRecord() ? new OfRecords(target) : new ViaCodec(target);
+        };
+    }
+
+    /**
+     * Writes a value as the last row, replacing what a rejected value left at that position.
+     *
+     * @return the number of variable-width bytes written, or a negative number if the value is rejected
+     */
+    public abstract long write(@Nullable Object value, int position);
+
+    /** Writes a primitive record component, as the word that {@link Vector} stores. */
+    public void writeWord(long word, int position) {
+        throw new IllegalStateException("not a primitive column");
+    }
+
+    /** Writes a row that has no value because an enclosing one is null. */
+    abstract void writeAbsent(int position);
+
+    /** Prepares for a new batch. */
+    void reset() {}
+
+    private abstract static class OfColumn extends ColumnWriter {
+
+        final Vector column;
+
+        OfColumn(Batch target) {
+            this.column = target.column(0);
+        }
+
+        @Override
+        public final void writeWord(long word, int position) {
+            column.open(position + 1)[position] = word;
+        }
+
+        @Override
+        void writeAbsent(int position) {
+            writeWord(0, position);
+        }
+    }
+
+    private static final class OfLongs extends OfColumn {
+
+        OfLongs(Batch target) {
+            super(target);
+        }
+
+        @Override
+        public long write(@Nullable Object value, int position) {
+            if (value instanceof Long number) {
+                writeWord(number, position);
+                return 0;
+            }
+            return REJECTED;
+        }
+    }
+
+    private static final class OfNumbers extends OfColumn {
+
+        private final PrimitiveKind kind;
+        private final Class<?> box;
+
+        OfNumbers(Batch target) {
+            super(target);
+            this.kind = PrimitiveKind.of(target.rowType().type());
+            this.box = kind.boxed(0).getClass();
+        }
+
+        @Override
+        public long write(@Nullable Object value, int position) {
+            if (value == null || value.getClass() != box) {
+                return REJECTED;
+            }
+            writeWord(word(value), position);
+            return 0;
+        }
+
+        private long word(Object value) {
+            return switch (kind) {
+                case BOOLEAN -> (Boolean) value ? 1 : 0;
+                case BYTE -> (Byte) value;
+                case SHORT -> (Short) value;
+                case CHAR -> (Character) value;
+                case INT -> (Integer) value;
+                case LONG -> (Long) value;
+                case FLOAT -> Float.floatToIntBits((Float) value);
+                case DOUBLE -> Double.doubleToLongBits((Double) value);
+            };
+        }
+    }
+
+    private static final class OfEncoded extends OfColumn {
+
+        private final Codec<Object> codec;
+
+        OfEncoded(Batch target) {
+            super(target);
+            this.codec = target.codec();
+        }
+
+        @Override
+        @SuppressWarnings("NullAway") // a codec that accepts null writes null
+        public long write(@Nullable Object value, int position) {
+            if (!codec.accepts(value)) {
+                return REJECTED;
+            }
+            ValuePool pool = column.pool();
+            int entry = pool.add(codec, value);
+            writeWord(entry, position);
+            return pool.length(entry);
+        }
+
+        @Override
+        void reset() {
+            column.renewPool();
+        }
+    }
+
+    private static final class OfNullable extends OfColumn {
+
+        private final ColumnWriter present;
+
+        OfNullable(Batch target) {
+            super(target);
+            this.present = of(target.part(0));
+        }
+
+        @Override
+        public long write(@Nullable Object value, int position) {
+            if (value == null) {
+                writeAbsent(position);
+                return 0;
+            }
+            writeWord(1, position);
+            return present.write(value, position);
+        }
+
+        @Override
+        void writeAbsent(int position) {
+            writeWord(0, position);
+            present.writeAbsent(position);
+        }
+
+        @Override
+        void reset() {
+            present.reset();
+        }
+    }
+
+    private static final class OfRecords extends ColumnWriter {
+
+        private final Class<?> type;
+        private final RecordSplitter splitter;
+        private final ColumnWriter[] components;
+
+        OfRecords(Batch target) {
+            this.type = target.rowType().type();
+            this.splitter = RecordSplitter.of(type);
+            this.components = new ColumnWriter[target.rowType().parts().size()];
+            Arrays.setAll(components, component -> of(target.part(component)));
+        }
+
+        @Override
+        public long write(@Nullable Object value, int position) {
+            return value == null || value.getClass() != type ? REJECTED : splitter.split(value, components, position);
+        }
+
+        @Override
+        void writeAbsent(int position) {
+            for (ColumnWriter component : components) {
+                component.writeAbsent(position);
+            }
+        }
+
+        @Override
+        void reset() {
+            for (ColumnWriter component : components) {
+                component.reset();
+            }
+        }
+    }
+
+    /** Handles any row type, by encoding the value and reading the encoding into the columns. */
+    private static final class ViaCodec extends ColumnWriter {
+
+        private final Batch target;
+        private final ByteWriter encoded = new ByteWriter(0);
+
+        ViaCodec(Batch target) {
+            this.target = target;
+        }
+
+        @Override
+        public long write(@Nullable Object value, int position) {
+            if (!target.codec().accepts(value)) {
+                return REJECTED;
+            }
+            target.size(position);
+            target.add(value, encoded);
+            return encoded.position();
+        }
+
+        @Override
+        void writeAbsent(int position) {
+            target.size(position);
+            target.addBlank();
+        }
+    }
+}
