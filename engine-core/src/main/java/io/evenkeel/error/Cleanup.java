@@ -1,5 +1,6 @@
 package io.evenkeel.error;
 
+import java.io.Closeable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,15 @@ public final class Cleanup {
     @FunctionalInterface
     public interface Step {
         void run() throws IOException;
+    }
+
+    /** Closes all resources, and then throws the first failure. */
+    public static void closeAll(Iterable<? extends Closeable> resources) throws IOException {
+        Cleanup cleanup = new Cleanup();
+        for (Closeable resource : resources) {
+            cleanup.run(resource::close);
+        }
+        cleanup.throwFailure();
     }
 
     public void run(Step step) {

@@ -40,7 +40,7 @@ final class PackageTable {
         "storage: memory config stats " + BASE,
         "lambda: codec " + BASE,
         "vector: codec memory " + BASE,
-        "hash: sort vector codec " + BASE,
+        "hash: vector codec " + BASE,
         "spill: compression vector storage memory codec config stats " + BASE,
         "codegen: lambda rule hash vector codec memory config " + BASE,
         "exec.project: codegen lambda hash vector codec memory " + BASE,
@@ -48,7 +48,7 @@ final class PackageTable {
         "storage.block: lambda column spill hash vector storage memory codec config stats " + BASE,
         "broadcast: compression memory codec config " + BASE,
         // structures that grow with data
-        "sort: spill vector compression storage memory codec config stats " + BASE,
+        "sort: hash spill vector compression storage memory codec config stats " + BASE,
         "combine: lambda rule spill hash vector column sort storage memory codec config stats " + BASE,
         "exec.aggregate: combine lambda rule spill hash vector column sort storage memory codec config stats " + BASE,
         "aggregate: lambda codec combine exec.aggregate column " + BASE,
@@ -59,6 +59,8 @@ final class PackageTable {
         "read: shuffle.format shuffle sort storage memory codec config stats " + BASE,
         // within a stage
         "operator: lambda column codec config stats " + BASE,
+        "exec.sort: exec.exchange exec.project sort vector codec " + BASE,
+        "exec.group: exec.exchange exec.project sort spill hash vector memory codec " + BASE,
         "exec.exchange: lambda column spill hash vector operator sketch read shuffle sort memory codec stats " + BASE,
         "store: " + BASE,
         "packing: compression store " + BASE,
@@ -74,7 +76,7 @@ final class PackageTable {
         // what is to be done, and the part of it that an executor does
         "plan: lambda rule operator combine exec.aggregate shuffle storage event codec config stats " + BASE,
         "plan.adapt: plan operator sketch combine exec.aggregate shuffle storage event codec config stats " + BASE,
-        "task: exec.exchange lambda rule spill hash vector column broadcast plan.adapt plan operator sketch combine exec.aggregate read shuffle.format shuffle sort storage.block"
+        "task: exec.group exec.sort exec.exchange lambda rule spill hash vector column broadcast plan.adapt plan operator sketch combine exec.aggregate read shuffle.format shuffle sort storage.block"
                 + " storage memory codec config event stats "
                 + BASE,
         "optimizer: rule lambda plan checkpoint file packing operator combine exec.aggregate column storage " + BASE,

@@ -7,17 +7,27 @@ import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.StageAttempt;
 import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.CodecSettings;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.TaskMemory;
-import io.evenkeel.internal.sort.ExternalSorter;
-import io.evenkeel.internal.sort.SortedRecords;
+import io.evenkeel.internal.sort.SortOrder;
+import io.evenkeel.internal.sort.Sorter;
 import io.evenkeel.internal.spill.SortSettings;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.internal.storage.LocalDirectories;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.record.Pair;
 import io.evenkeel.stats.TaskCounters;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -49,14 +59,19 @@ import org.openjdk.jmh.annotations.Warmup;
 public class SorterBenchmark {
 
     private static final int RECORDS = 500_000;
+    private static final int BATCH_ROWS = 2000;
+    private static final int BODY_BYTES = 92;
     private static final TaskAttemptId ATTEMPT =
             new TaskAttemptId(new StageId(0), new StageAttempt(0), new PartitionIndex(0), new AttemptNumber(0));
 
-    /** Execution memory of the task. The records take 68 MB with their pointers. */
+    /** Execution memory of the task. The rows take about 70 MB. */
     @Param({"256m", "16m", "4m"})
     private String memory = "";
 
-    private final ShuffleRows rows = new ShuffleRows(1);
+    private final RowType arrays =
+            RowType.of(new CodecRegistry(getClass().getClassLoader(), CodecSettings.from(Configuration.empty()))
+                    .forValue(new byte[0]));
+    private final List<Batch> input = new ArrayList<>();
     private @Nullable LocalDirectories directories;
 
     @Setup
@@ -64,27 +79,40 @@ public class SorterBenchmark {
         directories = new LocalDirectories(LocalDirectories.roots(Configuration.empty()), "benchmark");
     }
 
+    @Setup
+    public void makeInput() {
+        SplittableRandom random = new SplittableRandom(1);
+        ByteWriter scratch = new ByteWriter(0);
+        byte[] body = new byte[BODY_BYTES];
+        for (int row = 0; row < RECORDS; row++) {
+            if (row % BATCH_ROWS == 0) {
+                input.add(new Batch(RowType.pair(RowType.LONG, arrays)));
+            }
+            random.nextBytes(body);
+            input.get(input.size() - 1).add(new Pair<>(random.nextLong(), body), scratch);
+        }
+    }
+
     @Benchmark
     @OperationsPerInvocation(RECORDS)
     public long sort() throws IOException {
         MemoryManager manager = new MemoryManager(ByteSize.parse(memory, "m").bytes());
         try (TaskMemory task = manager.forTask(ATTEMPT)) {
-            ExternalSorter sorter = new ExternalSorter(
-                    new SpillContext(
-                            ATTEMPT,
-                            task,
-                            Objects.requireNonNull(directories),
-                            new LocalBlockFiles(),
-                            new TaskCounters(),
-                            SortSettings.from(Configuration.empty())),
-                    null);
-            for (int i = 0; i < RECORDS; i++) {
-                sorter.insert(i * 0x9E3779B97F4A7C15L, rows.bytes(), rows.offset(i), ShuffleRows.BYTES);
-            }
+            SpillContext context = new SpillContext(
+                    ATTEMPT,
+                    task,
+                    Objects.requireNonNull(directories),
+                    new LocalBlockFiles(),
+                    new TaskCounters(),
+                    SortSettings.from(Configuration.empty()));
             long count = 0;
-            try (SortedRecords sorted = sorter.sorted()) {
-                while (sorted.next()) {
-                    count++;
+            try (Sorter sorter = new Sorter(context, SortOrder.natural(RowType.LONG, false), arrays)) {
+                for (Batch pairs : input) {
+                    sorter.add(pairs.keys(), pairs.values());
+                }
+                BatchSource sorted = sorter.sortedValues();
+                for (Batch values = sorted.next(); values != null; values = sorted.next()) {
+                    count += values.size();
                 }
             }
             if (count != RECORDS) {

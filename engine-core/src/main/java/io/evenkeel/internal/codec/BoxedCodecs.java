@@ -7,6 +7,11 @@ final class BoxedCodecs {
 
     private BoxedCodecs() {}
 
+    @SuppressWarnings("unchecked") // codecs are used on objects that they accept
+    static Codec<Object> longs() {
+        return (Codec<Object>) (Codec<?>) new LongCodec();
+    }
+
     static List<LeafCodec<?>> all() {
         return List.of(
                 new BooleanCodec(),

@@ -47,7 +47,13 @@ final class ByteArrayCodec extends LeafCodec<byte[]> {
 
     @Override
     public long orderPrefix(byte[] encoded, int offset) {
+        return orderPrefix(encoded, offset, 0);
+    }
+
+    @Override
+    public long orderPrefix(byte[] encoded, int offset, int skipped) {
         ByteReader content = content(encoded, offset);
+        content.skip(Math.min(skipped, content.remaining()));
         long prefix = 0;
         for (int shift = 56; shift >= 0 && content.remaining() > 0; shift -= 8) {
             prefix |= (content.readByte() & 0xFFL) << shift;

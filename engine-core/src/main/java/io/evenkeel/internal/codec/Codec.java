@@ -83,4 +83,12 @@ public interface Codec<T> {
     default long orderPrefix(byte[] encoded, int offset) {
         return 0;
     }
+
+    /**
+     * Returns the prefix of a value without its first {@code skipped} characters or bytes, to order values that agree in those. A
+     * codec that implements this has one character in each byte of a prefix, pads with 0, and uses 255 for all characters from 255 on.
+     */
+    default long orderPrefix(byte[] encoded, int offset, int skipped) {
+        return skipped == 0 ? orderPrefix(encoded, offset) : 0;
+    }
 }

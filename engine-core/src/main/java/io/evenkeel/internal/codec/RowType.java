@@ -21,6 +21,9 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
     /** What has more stays encoded: the JVM does not compile the method that would put it together. */
     private static final int MOST_COLUMNS = 256;
 
+    /** The type of {@link Long} values. */
+    public static final RowType LONG = of(BoxedCodecs.longs());
+
     /** What a part is. */
     public enum Kind {
         /** A column of primitive values. */

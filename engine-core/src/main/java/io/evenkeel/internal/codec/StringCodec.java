@@ -134,10 +134,15 @@ final class StringCodec extends LeafCodec<String> {
     /** Eight chars in a byte each; a char from 255 on ends what is known, as do all behind it. */
     @Override
     public long orderPrefix(byte[] encoded, int offset) {
+        return orderPrefix(encoded, offset, 0);
+    }
+
+    @Override
+    public long orderPrefix(byte[] encoded, int offset, int skipped) {
         long header = header(encoded, offset);
-        int start = offset + headerLength(header);
-        int length = (int) (header >>> 1);
         boolean wide = (header & 1) != 0;
+        int start = offset + headerLength(header) + (wide ? Character.BYTES * skipped : skipped);
+        int length = (int) (header >>> 1) - skipped;
         if (!wide && length >= Long.BYTES) {
             long chars = (long) LONG.get(encoded, start);
             if (!hasByte255(chars)) {

@@ -131,7 +131,7 @@ public final class ExternalSorter implements MemoryConsumer, AutoCloseable {
                 runs.mergeSome();
             }
         }
-        PointerSort.sort(pointers, count, pages, comparator);
+        sortPointers();
         phase = Phase.READING;
         long[] handedOver = pointers;
         pointers = new long[0];
@@ -149,10 +149,22 @@ public final class ExternalSorter implements MemoryConsumer, AutoCloseable {
 
     private void spillMemory() throws IOException {
         if (count > 0) {
-            PointerSort.sort(pointers, count, pages, comparator);
+            sortPointers();
             runs.spill(pointers, count, pages);
             dropMemory();
         }
+    }
+
+    private void sortPointers() {
+        RecordView a = new RecordView();
+        RecordView b = new RecordView();
+        PointerSort.sort(pointers, 0, count, new long[2 * count], (left, right) -> {
+            a.show(pages, left);
+            b.show(pages, right);
+            return comparator == null
+                    ? 0
+                    : comparator.compare(a.array(), a.offset(), a.length(), b.array(), b.offset(), b.length());
+        });
     }
 
     private void dropMemory() {

@@ -3,13 +3,12 @@ package io.evenkeel.internal.sort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts pairs of a prefix and the address of a record, by prefix (unsigned), then by the records themselves. Stable. Beside the
- * pairs it needs as much room again to work in, and acquires none.
+ * A stable sort of pairs of words: a prefix, compared as an unsigned number, and a reference to a row. It needs as much space again to
+ * work in, and reserves none.
  *
- * <p>Many pairs go through a radix sort on the prefix, one stable pass for each of its first bytes that are not the same
- * everywhere, up to as many as tell that many different pairs apart. Where some are still together that differ behind, these are
- * sorted in the same way by the bytes that are left. What is equal in all of them, and few pairs, goes through a merge sort. So it
- * never takes more than O(n log n) comparisons, and O(n) for n records of one key.
+ * <p>Many pairs are radix-sorted by the leading bytes of their prefixes, with one pass for each byte that is not the same everywhere,
+ * and only as many bytes as are needed to separate that many pairs. Ranges that still differ in later bytes are sorted again in the same
+ * way. Few pairs, and those with equal prefixes, are merge-sorted. So it takes O(n log n) comparisons at most, and O(n) for n equal keys.
  *
  * <p>Confined to one thread.
  */
@@ -18,71 +17,59 @@ public final class PointerSort {
     private static final int FEW = 256;
     private static final int INSERTION = 8;
 
-    /** As many bits more than would do if pairs were spread evenly, so that few are still together by chance. */
+    /** The bits sorted beyond those that evenly spread prefixes need, so that few pairs collide by chance. */
     private static final int SPARE_BITS = 3;
 
     private final long[] pairs;
     private final long[] work;
     private final int workStart;
-    private final @Nullable RecordPages pages;
-    private final @Nullable RecordComparator comparator;
+    private final @Nullable Ties ties;
 
-    /** Two records that are compared, if they are outside the heap. */
-    private final RecordView leftView = new RecordView();
+    /** The order of pairs with equal prefixes. */
+    @FunctionalInterface
+    interface Ties {
+        int compare(long leftReference, long rightReference);
+    }
 
-    private final RecordView rightView = new RecordView();
-
-    private PointerSort(
-            long[] pairs,
-            long[] work,
-            int workStart,
-            @Nullable RecordPages pages,
-            @Nullable RecordComparator comparator) {
+    private PointerSort(long[] pairs, long[] work, int workStart, @Nullable Ties ties) {
         this.pairs = pairs;
         this.work = work;
         this.workStart = workStart;
-        this.pages = pages;
-        this.comparator = comparator;
+        this.ties = ties;
     }
 
     /**
-     * Sorts the first {@code count} pairs, prefix and address each.
+     * Sorts the first {@code count} pairs by their prefixes.
      *
-     * @param pairs at least {@code 4 * count} long; what is behind the pairs is overwritten
+     * @param pairs at least {@code 4 * count} long; the words after the pairs are overwritten
      */
-    public static void sort(long[] pairs, int count, RecordPages pages, @Nullable RecordComparator comparator) {
-        sorted(pairs, count, pages, comparator);
-    }
-
-    /** Sorts by prefix only; whatever the other half of a pair is. */
     public static void sort(long[] pairs, int count) {
-        sorted(pairs, count, null, null);
-    }
-
-    /**
-     * Sorts by prefix only.
-     *
-     * @param pairs at least {@code 2 * count} long
-     * @param work as long; another array, which is overwritten
-     */
-    public static void sort(long[] pairs, int count, long[] work) {
-        if (2L * count > Math.min(pairs.length, work.length)) {
-            throw new IllegalArgumentException(
-                    "no room to sort " + count + " pairs in " + pairs.length + " and " + work.length + " longs");
-        }
-        new PointerSort(pairs, work, 0, null, null).sort(0, count, Long.BYTES);
-    }
-
-    private static void sorted(
-            long[] pairs, int count, @Nullable RecordPages pages, @Nullable RecordComparator comparator) {
         if (4L * count > pairs.length) {
             throw new IllegalArgumentException("no room to sort " + count + " pairs in " + pairs.length + " longs");
         }
-        new PointerSort(pairs, pairs, 2 * count, pages, comparator).sort(0, count, Long.BYTES);
+        new PointerSort(pairs, pairs, 2 * count, null).sort(0, count, Long.BYTES);
     }
 
     /**
-     * Sorts a part of the pairs.
+     * Sorts the first {@code count} pairs by their prefixes.
+     *
+     * @param work another array of at least {@code 2 * count} words, which is overwritten
+     */
+    public static void sort(long[] pairs, int count, long[] work) {
+        sort(pairs, 0, count, work, null);
+    }
+
+    /** Sorts a range of pairs by their prefixes, and then by {@code ties} if that is given. */
+    static void sort(long[] pairs, int from, int to, long[] work, @Nullable Ties ties) {
+        if (2L * to > pairs.length || 2L * (to - from) > work.length) {
+            throw new IllegalArgumentException(
+                    "no room to sort " + (to - from) + " pairs in " + pairs.length + " and " + work.length + " longs");
+        }
+        new PointerSort(pairs, work, 0, ties).sort(from, to, Long.BYTES);
+    }
+
+    /**
+     * Sorts a range of pairs.
      *
      * @param digits how many of the last bytes of the prefixes may differ
      */
@@ -110,11 +97,11 @@ public final class PointerSort {
         sortRest(first, end, rest, isOneKey);
     }
 
-    /** Sorts pairs that are equal but for the last bytes of their prefixes. */
+    /** Sorts pairs whose prefixes differ only in their last bytes. */
     private void sortRest(int start, int end, int digits, boolean isOneKey) {
         if (!isOneKey) {
             sort(start, end, digits);
-        } else if (comparator != null && end - start > 1) {
+        } else if (ties != null && end - start > 1) {
             mergeSort(start, end);
         }
     }
@@ -122,7 +109,7 @@ public final class PointerSort {
     /**
      * Sorts by the first bytes that differ.
      *
-     * @return how many of the last bytes were not looked at; less than {@code digits}
+     * @return the number of trailing bytes that were ignored; less than {@code digits}
      */
     private int radixSort(int start, int end, int digits) {
         long differing = 0;
@@ -235,31 +222,9 @@ public final class PointerSort {
         pairs[right + 1] = address;
     }
 
-    /** Compares a pair of either array with one that is in its place. */
+    /** Compares a pair of either array with one of {@link #pairs}. */
     private int compare(long[] lefts, int left, int right) {
         int byPrefix = Long.compareUnsigned(lefts[left], pairs[right]);
-        if (byPrefix != 0 || comparator == null || pages == null) {
-            return byPrefix;
-        }
-        long a = lefts[left + 1];
-        long b = pairs[right + 1];
-        byte[] first = pages.array(a);
-        byte[] second = pages.array(b);
-        if (first == null || second == null) {
-            return compareCopies(pages, comparator, a, b);
-        }
-        return comparator.compare(first, pages.offset(a), pages.length(a), second, pages.offset(b), pages.length(b));
-    }
-
-    private int compareCopies(RecordPages from, RecordComparator by, long a, long b) {
-        leftView.show(from, a);
-        rightView.show(from, b);
-        return by.compare(
-                leftView.array(),
-                leftView.offset(),
-                leftView.length(),
-                rightView.array(),
-                rightView.offset(),
-                rightView.length());
+        return byPrefix != 0 || ties == null ? byPrefix : ties.compare(lefts[left + 1], pairs[right + 1]);
     }
 }

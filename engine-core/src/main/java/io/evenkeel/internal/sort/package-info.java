@@ -1,4 +1,4 @@
-/** Sorting encoded records by pointers, with spilling. */
+/** The external sort of batches. */
 @NullMarked
 package io.evenkeel.internal.sort;
 

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 final class CartesianRows implements Records<Object> {
 
     private final Records<Object> lefts;
-    private final KeptRows rights;
+    private final ReplayableRows rights;
     private final TaskContext context;
     private @Nullable Object left;
 
     /** The right rows that go with the left one from here on. */
     private @Nullable Records<Object> reading;
 
-    private CartesianRows(Records<Object> lefts, KeptRows rights, TaskContext context) {
+    private CartesianRows(Records<Object> lefts, ReplayableRows rights, TaskContext context) {
         this.lefts = lefts;
         this.rights = rights;
         this.context = context;
@@ -33,7 +33,7 @@ final class CartesianRows implements Records<Object> {
     /** Reads the right part as a whole, then opens the left one. */
     static CartesianRows of(MergedRows.Part left, MergedRows.Part right, TaskContext context, SpillContext spills)
             throws Exception {
-        KeptRows kept = KeptRows.of(right, context, spills);
+        ReplayableRows kept = ReplayableRows.of(right, context, spills);
         try {
             return new CartesianRows(left.open(), kept, context);
         } catch (Throwable e) {

@@ -2,7 +2,9 @@ package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.exec.exchange.HashesOfKeys;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.group.GroupRecords;
 import io.evenkeel.internal.exec.project.BatchReader;
+import io.evenkeel.internal.exec.sort.SortByKey;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.ReduceVisitor;
 import io.evenkeel.internal.record.Records;
@@ -31,12 +33,12 @@ record ReduceOpener(ReduceInputs inputs) implements ReduceVisitor<Records<Object
 
     @Override
     public Records<Object> group(ReduceOperator.Group operator) throws Exception {
-        return new GroupedRows(GroupReader.read(inputs, 1), operator.order(), inputs.spills());
+        return GroupRecords.groupByKey(inputs, operator.order());
     }
 
     @Override
     public Records<Object> sort(ReduceOperator.Sort operator) throws Exception {
-        return SortReader.open(inputs, operator.isDescending());
+        return SortByKey.open(inputs, operator.isDescending());
     }
 
     @Override
@@ -46,7 +48,7 @@ record ReduceOpener(ReduceInputs inputs) implements ReduceVisitor<Records<Object
 
     @Override
     public Records<Object> cogroup(ReduceOperator.Cogroup operator) throws Exception {
-        return new CogroupedRows(GroupReader.read(inputs, operator.sides()));
+        return GroupRecords.cogroup(inputs, operator.sides());
     }
 
     @Override

@@ -44,7 +44,7 @@ final class StepOpener implements Closeable {
     private final ReduceStepOpener reduces;
     private final Map<Place, Serializable> splits = new HashMap<>();
     private final Map<Place, Integer> computed = new HashMap<>();
-    private final Map<Place, KeptRows> kept = new HashMap<>();
+    private final Map<Place, ReplayableRows> kept = new HashMap<>();
 
     /** @param split what the program's sources need, as {@link StageProgram#split} gives it */
     StepOpener(
@@ -81,12 +81,12 @@ final class StepOpener implements Closeable {
      * computed as often as ways lead to it, which doubles from merge to merge.
      */
     private Records<Object> openPart(Place place) throws Exception {
-        KeptRows rows = kept.get(place);
+        ReplayableRows rows = kept.get(place);
         if (rows == null) {
             if (computed.merge(place, 1, Integer::sum) <= MOST_COMPUTED) {
                 return new Path(place).open();
             }
-            rows = KeptRows.of(() -> new Path(place).open(), task, spills);
+            rows = ReplayableRows.of(() -> new Path(place).open(), task, spills);
             kept.put(place, rows);
         }
         return rows.open();

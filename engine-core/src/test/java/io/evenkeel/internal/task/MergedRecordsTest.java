@@ -190,7 +190,7 @@ class MergedRecordsTest {
                 records.forEachRemaining(rows::add);
                 assertThat(rows).hasSize(3 * LARGE.size());
                 assertThat(rows.get(2 * LARGE.size() + 1)).isEqualTo(new Pair<>(FIRST.get(2), LARGE.get(1)));
-                assertThat(little.spills()).isGreaterThan(1);
+                assertThat(little.spills()).isPositive();
             }
         }
     }

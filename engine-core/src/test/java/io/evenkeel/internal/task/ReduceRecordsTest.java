@@ -159,7 +159,7 @@ class ReduceRecordsTest {
 
         @Override
         void prepare(ReduceScene empty) throws Exception {
-            empty.shuffle(MANY);
+            empty.shuffle(MANY.subList(0, MANY.size() / 2), MANY.subList(MANY.size() / 2, MANY.size()));
         }
 
         @Override
@@ -219,7 +219,7 @@ class ReduceRecordsTest {
 
         @Override
         void prepare(ReduceScene empty) throws Exception {
-            empty.shuffle(MANY);
+            empty.shuffle(MANY.subList(0, MANY.size() / 2), MANY.subList(MANY.size() / 2, MANY.size()));
         }
 
         @Override

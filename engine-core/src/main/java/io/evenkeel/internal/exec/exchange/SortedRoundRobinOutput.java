@@ -1,18 +1,17 @@
 package io.evenkeel.internal.exec.exchange;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.codec.ByteReader;
-import io.evenkeel.internal.codec.ByteWriter;
-import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
-import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.record.Detachable;
-import io.evenkeel.internal.sort.ExternalSorter;
-import io.evenkeel.internal.sort.SortedRecords;
+import io.evenkeel.internal.sort.SortOrder;
+import io.evenkeel.internal.sort.Sorter;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchBuilder;
+import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.record.Pair;
 import java.io.IOException;
-import java.util.Arrays;
 
 /**
  * Sorts rows by their encodings before they are distributed round-robin. If a recomputed task produces its rows in another order,
@@ -21,11 +20,9 @@ import java.util.Arrays;
 public final class SortedRoundRobinOutput implements RowOutput {
 
     private final SerializableFunction<Object, Object> value;
-    private final Codec<Object> codec;
     private final ExchangeWriter writer;
-    private final ExternalSorter sorter;
-    private final Batch pairs;
-    private final ByteWriter encoded = new ByteWriter(256);
+    private final BatchBuilder pairs;
+    private final Sorter sorter;
 
     /** Takes over the writer. */
     public SortedRoundRobinOutput(
@@ -34,42 +31,30 @@ public final class SortedRoundRobinOutput implements RowOutput {
             CodecRegistry codecs,
             SpillContext spills) {
         this.value = value;
-        this.codec = codecs.tagged();
         this.writer = writer;
-        this.pairs = Batch.ofPairs(codecs.none(), codec);
-        this.sorter = new ExternalSorter(
-                spills,
-                (left, leftOffset, leftLength, right, rightOffset, rightLength) -> Arrays.compareUnsigned(
-                        left, leftOffset, leftOffset + leftLength, right, rightOffset, rightOffset + rightLength));
+        RowType pairType = RowType.pair(RowType.of(codecs.none()), RowType.of(codecs.tagged()));
+        this.pairs = BatchBuilder.of(codecs, pairType);
+        this.sorter = new Sorter(spills, SortOrder.byContent(pairType));
     }
 
     @Override
-    @SuppressWarnings("NullAway") // the tagged codec accepts null
+    @SuppressWarnings("NullAway") // a row has no key
     public boolean accept(Object row) throws Exception {
-        encoded.reset();
-        codec.write(Detachable.detach(value.apply(row)), encoded);
-        long prefix = StructuralHash.hashBytes(encoded.array(), 0, encoded.position());
-        sorter.insert(prefix, encoded.array(), 0, encoded.position());
+        pairs.add(new Pair<>(null, Detachable.detach(value.apply(row))));
+        if (pairs.isFull()) {
+            sorter.add(pairs.build());
+            pairs.clear();
+        }
         return true;
     }
 
     @Override
     public void finish() throws Exception {
-        ByteReader in = new ByteReader();
-        long bytes = 0;
-        try (SortedRecords sorted = sorter.sorted()) {
-            while (sorted.next()) {
-                in.reset(sorted.array(), sorted.offset(), sorted.length());
-                pairs.read(in);
-                bytes += sorted.length();
-                if (pairs.size() == Batch.MOST_ROWS || bytes >= Batch.MOST_BYTES) {
-                    writer.write(pairs);
-                    pairs.size(0);
-                    bytes = 0;
-                }
-            }
+        sorter.add(pairs.build());
+        BatchSource sorted = sorter.sorted();
+        for (Batch batch = sorted.next(); batch != null; batch = sorted.next()) {
+            writer.write(batch.keys());
         }
-        writer.write(pairs);
         writer.flush();
     }
 

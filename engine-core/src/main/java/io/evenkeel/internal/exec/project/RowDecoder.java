@@ -1,0 +1,99 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.internal.codec.ByteReader;
+import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSource;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates the objects of batches by position. A row may be requested any number of times, and mutable parts are never shared between
+ * the results. Confined to the task's thread.
+ */
+public final class RowDecoder {
+
+    private final RowType rowType;
+    private @Nullable FlatObjects generated;
+    private long rows;
+
+    public RowDecoder(RowType rowType) {
+        this.rowType = rowType;
+    }
+
+    public RowType rowType() {
+        return rowType;
+    }
+
+    /** Returns a function from positions to rows, which stays valid when the batch is reused. */
+    public IntFunction<@Nullable Object> of(Batch batch) {
+        if (generated == null) {
+            rows += batch.size();
+            generated = FlatObjects.of(rowType, (int) Math.min(rows, Integer.MAX_VALUE))
+                    .orElse(null);
+        }
+        return generated != null ? generated.of(batch) : byCodec(batch);
+    }
+
+    /** Returns an iterator over a source that has {@code count} rows. It throws read errors as {@link UncheckedIOException}. */
+    public Iterator<@Nullable Object> iterator(BatchSource source, long count) {
+        return new Iterator<>() {
+            private IntFunction<@Nullable Object> decoded = row -> null;
+            private int position;
+            private int size;
+            private long remaining = count;
+
+            @Override
+            public boolean hasNext() {
+                return remaining > 0;
+            }
+
+            @Override
+            public @Nullable Object next() {
+                if (remaining == 0) {
+                    throw new NoSuchElementException("there are no more values");
+                } else if (position == size) {
+                    Batch batch = nextBatch(source);
+                    decoded = of(batch);
+                    size = batch.size();
+                    position = 0;
+                }
+                remaining--;
+                return decoded.apply(position++);
+            }
+        };
+    }
+
+    private static Batch nextBatch(BatchSource source) {
+        try {
+            return Objects.requireNonNull(source.next());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private IntFunction<@Nullable Object> byCodec(Batch batch) {
+        int[] offsets = new int[batch.size() + 1];
+        batch.lengths(offsets);
+        ByteWriter encoded = new ByteWriter(Arrays.stream(offsets).sum());
+        offsets[0] = 0;
+        for (int row = 0; row < batch.size(); row++) {
+            batch.write(row, encoded);
+            offsets[row + 1] = encoded.position();
+        }
+        Codec<Object> codec = rowType.ownCodec();
+        ByteReader reader = new ByteReader();
+        return row -> {
+            reader.reset(encoded.array(), offsets[row], offsets[row + 1] - offsets[row]);
+            return codec.read(reader);
+        };
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.evenkeel.internal.exec.group;
+
+import org.jspecify.annotations.NullMarked;
