@@ -44,7 +44,7 @@ final class PackageTable {
         "spill: compression vector storage memory codec config stats " + BASE,
         "codegen: lambda rule hash vector codec memory config " + BASE,
         "exec.project: codegen lambda hash vector codec memory " + BASE,
-        "format.scan: exec.project codegen vector codec memory " + BASE,
+        "format.scan: exec.project codegen lambda vector codec memory " + BASE,
         "storage.block: lambda column spill hash vector storage memory codec config stats " + BASE,
         "broadcast: compression memory codec config " + BASE,
         // structures that grow with data

@@ -1,16 +1,16 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.internal.format.scan.ComponentWriter;
 import io.evenkeel.internal.format.scan.NumberedValues;
-import io.evenkeel.internal.format.scan.OpenRecords;
 import io.evenkeel.internal.format.scan.SliceValues;
 import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.format.scan.ValueMaker;
 import io.evenkeel.internal.record.Property;
-import io.evenkeel.internal.vector.ValueColumn;
 import io.evenkeel.internal.vector.Words;
 import java.io.IOException;
-import java.lang.reflect.Array;
+import java.lang.invoke.MethodType;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
@@ -26,7 +26,9 @@ final class ColumnFiller {
     private final PrimitiveTypeName physical;
     private final Property component;
     private final PageValues pages;
+    private final Class<?> unboxed;
     private final boolean isCopied;
+    private final boolean isString;
     private final ScalarConverter converter;
     private @Nullable Object last;
 
@@ -37,10 +39,11 @@ final class ColumnFiller {
     private final Slices slices = new Slices(Slices.MOST_ROWS);
     private final SliceValues plain;
 
-    /** The dictionary and its decoded entries: an array if they are copied, and otherwise {@link NumberedValues}. */
+    /** The dictionary, and the words of its entries: in an array if they are copied, and otherwise once converted. */
     private Slices dictionary = new Slices(0);
 
-    private Object entries = new int[0];
+    private long[] copiedEntries = {};
+    private final NumberedValues convertedEntries = new NumberedValues(this::convertEntry);
 
     /** The index of the next value, and the error if that value was rejected. */
     private int at;
@@ -55,13 +58,12 @@ final class ColumnFiller {
         this.physical = reading.projection().getPrimitiveTypeName();
         this.component = component;
         this.pages = new PageValues(reading.projection(), chunks);
-        this.isCopied =
-                NumberArrays.takes(reading.projection(), component.type().javaClass());
+        this.unboxed =
+                MethodType.methodType(component.type().javaClass()).unwrap().returnType();
+        this.isCopied = NumberArrays.takes(reading.projection(), unboxed);
+        this.isString = unboxed == String.class;
         this.converter = new ScalarConverter(reading.decoding(), reading.place(), value -> last = value);
-        Class<?> made = component.type().javaClass() == Object.class
-                ? Decodings.natural(reading.projection()).orElseThrow()
-                : component.type().javaClass();
-        this.plain = new SliceValues(slices, row -> value(slices, row), made, columns);
+        this.plain = new SliceValues(slices, row -> value(slices, row), columns);
     }
 
     /** Starts the next column chunk. */
@@ -70,14 +72,15 @@ final class ColumnFiller {
     }
 
     /** Reads {@code count} values into a column vector, starting at index {@code from}. */
-    void fill(Object into, int from, int count) throws IOException {
+    void fill(ComponentWriter into, int from, int count) throws IOException {
         at = from;
         while (at < from + count) {
             int rows = pages.take(Math.min(from + count - at, Slices.MOST_ROWS));
             int present = pages.present(marks, rows);
-            int read = into instanceof ValueColumn values
-                    ? objects(values, rows, present)
-                    : primitives(into, present == rows ? rows : beforeNull());
+            boolean isCut = present < rows && component.type().javaClass().isPrimitive();
+            int valid = isCut ? beforeNull() : rows;
+            int values = isCut ? valid : present;
+            int read = isCopied && into.isNumber() ? copy(into, valid, values) : convert(into, valid, values);
             at += read;
             if (read < rows) {
                 throw refusal != null ? refusal : RecordReading.nullIn(reading.place(), component);
@@ -98,37 +101,24 @@ final class ColumnFiller {
         return row;
     }
 
-    private int primitives(Object into, int rows) {
-        boolean isNumbered = readsNumbers(rows);
-        if (!isCopied) {
-            return converted(into, rows, isNumbered);
-        } else if (isNumbered) {
-            NumberArrays.pick(entries, numbers, into, at, rows);
+    private int copy(ComponentWriter into, int rows, int present) {
+        long[] words = into.numbers(at, rows);
+        if (readsNumbers(present)) {
+            NumberArrays.pick(copiedEntries, numbers, words, at, present);
         } else {
-            NumberArrays.copy(pages.plain(rows), physical, into, at, rows);
+            NumberArrays.copy(pages.plain(present), physical, unboxed, words, at, present);
+        }
+        if (present < rows) {
+            NumberArrays.spread(words, Objects.requireNonNull(into.presence(at + rows)), at, marks, present, rows);
         }
         return rows;
     }
 
-    private int converted(Object into, int rows, boolean isNumbered) {
-        if (!isNumbered) {
-            pages.slice(slices, rows);
-        }
-        for (int row = 0; row < rows; row++) {
-            Object value = isNumbered ? value(dictionary, numbers[row]) : value(slices, row);
-            if (value == ValueMaker.REFUSED) {
-                return row;
-            }
-            OpenRecords.set(into, at + row, value);
-        }
-        return rows;
-    }
-
-    private int objects(ValueColumn into, int rows, int present) {
+    private int convert(ComponentWriter into, int rows, int present) {
         if (readsNumbers(present)) {
             requireEntries(present);
             spread(numbers, present, rows, dictionary.starts().length);
-            return ((NumberedValues) entries).addTo(into, numbers, rows);
+            return convertedEntries.write(numbers, rows, dictionary.starts().length + 1, into, at);
         }
         pages.slice(slices, present);
         if (present < rows) {
@@ -139,7 +129,20 @@ final class ColumnFiller {
             spread(slices.lengths(), present, rows, Slices.ABSENT);
             starts[0] = first;
         }
-        return into.takesBytes() ? plain.addTexts(into, rows) : plain.addTo(into, rows);
+        return plain.write(into, at, rows);
+    }
+
+    private boolean convertEntry(int row, ComponentWriter into, int position) {
+        int id = numbers[row];
+        boolean isNull = id == dictionary.starts().length;
+        if (!isNull && isString && into.setAscii(position, dictionary, id)) {
+            return true;
+        }
+        Object value = isNull ? null : value(dictionary, id);
+        if (value != ValueMaker.REFUSED) {
+            into.set(position, value);
+        }
+        return value != ValueMaker.REFUSED;
     }
 
     /** Reads {@code count} dictionary ids, or returns false if the page is not dictionary-encoded. */
@@ -159,11 +162,10 @@ final class ColumnFiller {
     private void use(Slices changed) {
         dictionary = changed;
         int count = changed.starts().length;
+        convertedEntries.clear();
         if (isCopied) {
-            entries = Array.newInstance(component.type().javaClass(), count);
-            NumberArrays.copy(ByteBuffer.wrap(changed.bytes()), physical, entries, 0, count);
-        } else {
-            entries = new NumberedValues(count + 1, number -> number == count ? null : value(changed, number));
+            copiedEntries = new long[count];
+            NumberArrays.copy(ByteBuffer.wrap(changed.bytes()), physical, unboxed, copiedEntries, 0, count);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.evenkeel.parquet;
 
 import io.evenkeel.error.Closing;
+import io.evenkeel.internal.format.scan.ComponentWriter;
 import io.evenkeel.internal.format.scan.OpenRecords;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
@@ -124,7 +125,7 @@ final class GroupColumns implements Closeable {
     }
 
     /** Reads one component of {@code count} rows, and returns the number read successfully. */
-    private int fill(int component, Object column, int from, int count) {
+    private int fill(int component, ComponentWriter column, int from, int count) {
         ColumnFiller filler = fillers[component];
         if (filler == null) {
             return repeat(((FixedReading) components.get(component)).value(), component, column, from, count);
@@ -141,7 +142,7 @@ final class GroupColumns implements Closeable {
     }
 
     /** Fills a column vector with a constant, such as a partition value. */
-    private int repeat(@Nullable Object value, int component, Object column, int from, int count) {
+    private int repeat(@Nullable Object value, int component, ComponentWriter column, int from, int count) {
         if (value == null && types[component].type().javaClass().isPrimitive()) {
             failure = OpenFile.failed(
                     part.file(),
@@ -149,7 +150,7 @@ final class GroupColumns implements Closeable {
                     RecordReading.nullIn(types[component].name(), types[component]));
             return 0;
         }
-        OpenRecords.repeat(value, column, from, count);
+        column.repeat(value, from, count);
         return count;
     }
 

@@ -7,7 +7,7 @@ import org.apache.parquet.schema.LogicalTypeAnnotation.IntLogicalTypeAnnotation;
 import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 
-/** Bulk-copies numbers that need no logical conversion into primitive arrays. Stateless. */
+/** Bulk-copies numbers that need no logical conversion into the words of a vector. Stateless. */
 final class NumberArrays {
 
     private NumberArrays() {}
@@ -23,70 +23,45 @@ final class NumberArrays {
                 && (type == int.class || type == long.class || type == double.class || type == float.class);
     }
 
-    /** Copies plain values. */
-    static void copy(ByteBuffer plain, PrimitiveTypeName physical, Object into, int at, int count) {
+    /** Copies plain values as words of a primitive type. */
+    static void copy(ByteBuffer plain, PrimitiveTypeName physical, Class<?> type, long[] into, int at, int count) {
         plain.order(ByteOrder.LITTLE_ENDIAN);
-        if (into instanceof int[] ints) {
-            plain.asIntBuffer().get(ints, at, count);
-        } else if (into instanceof float[] floats) {
-            plain.asFloatBuffer().get(floats, at, count);
-        } else if (physical == PrimitiveTypeName.INT64) {
-            plain.asLongBuffer().get((long[]) into, at, count);
-        } else if (physical == PrimitiveTypeName.DOUBLE) {
-            plain.asDoubleBuffer().get((double[]) into, at, count);
-        } else if (into instanceof long[] longs) {
-            widen(plain, longs, at, count);
+        if (physical == PrimitiveTypeName.INT64 || physical == PrimitiveTypeName.DOUBLE) {
+            plain.asLongBuffer().get(into, at, count);
+        } else if (type == double.class) {
+            toDoubles(plain, physical == PrimitiveTypeName.FLOAT, into, at, count);
         } else {
-            widen(plain, physical == PrimitiveTypeName.FLOAT, (double[]) into, at, count);
+            widen(plain, plain.position(), into, at, count);
         }
     }
 
-    private static void widen(ByteBuffer plain, long[] into, int at, int count) {
+    private static void widen(ByteBuffer plain, int start, long[] into, int at, int count) {
         for (int i = 0; i < count; i++) {
-            into[at + i] = plain.getInt();
+            into[at + i] = plain.getInt(start + Integer.BYTES * i);
         }
     }
 
-    private static void widen(ByteBuffer plain, boolean areFloats, double[] into, int at, int count) {
+    private static void toDoubles(ByteBuffer plain, boolean areFloats, long[] into, int at, int count) {
         for (int i = 0; i < count; i++) {
-            into[at + i] = areFloats ? (double) plain.getFloat() : (double) plain.getInt();
+            into[at + i] = Double.doubleToRawLongBits(areFloats ? (double) plain.getFloat() : (double) plain.getInt());
         }
     }
 
-    /** Copies the dictionary entries with the given ids into an array of the same type. */
-    static void pick(Object entries, int[] numbers, Object into, int at, int count) {
-        if (into instanceof int[] ints) {
-            pickInts((int[]) entries, numbers, ints, at, count);
-        } else if (into instanceof long[] longs) {
-            pickLongs((long[]) entries, numbers, longs, at, count);
-        } else if (into instanceof double[] doubles) {
-            pickDoubles((double[]) entries, numbers, doubles, at, count);
-        } else {
-            pickFloats((float[]) entries, numbers, (float[]) into, at, count);
-        }
-    }
-
-    private static void pickInts(int[] entries, int[] numbers, int[] into, int at, int count) {
+    /** Copies the words of the dictionary entries with the given ids. */
+    static void pick(long[] entries, int[] ids, long[] into, int at, int count) {
         for (int i = 0; i < count; i++) {
-            into[at + i] = entries[numbers[i]];
+            into[at + i] = entries[ids[i]];
         }
     }
 
-    private static void pickLongs(long[] entries, int[] numbers, long[] into, int at, int count) {
-        for (int i = 0; i < count; i++) {
-            into[at + i] = entries[numbers[i]];
-        }
-    }
-
-    private static void pickDoubles(double[] entries, int[] numbers, double[] into, int at, int count) {
-        for (int i = 0; i < count; i++) {
-            into[at + i] = entries[numbers[i]];
-        }
-    }
-
-    private static void pickFloats(float[] entries, int[] numbers, float[] into, int at, int count) {
-        for (int i = 0; i < count; i++) {
-            into[at + i] = entries[numbers[i]];
+    /** Moves the words of the non-null values to their rows, and sets the null flags from marks of 0 and 1. */
+    static void spread(long[] words, long[] isPresent, int at, int[] marks, int present, int rows) {
+        int next = present;
+        for (int row = rows - 1; row >= next; row--) {
+            int mark = marks[row];
+            next -= mark;
+            words[at + row] = words[at + next] & -mark;
+            isPresent[at + row] = mark;
         }
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,10 @@ public final class CodecRegistry {
 
     /** How deep codecs chosen by a value go: deeper parts are tagged, or a chain of records would become a descriptor. */
     private static final int CHOSEN_DEPTH = 3;
+
+    private static final Map<Class<?>, Codec<Object>> IMMUTABLES = leafCodecs()
+            .filter(leaf -> ConstantClasses.isValue(leaf.type()) && leaf.canonical())
+            .collect(Collectors.toUnmodifiableMap(LeafCodec::type, CodecRegistry::untyped));
 
     private final ClassLoader loader;
     private final CodecSettings settings;
@@ -107,6 +112,11 @@ public final class CodecRegistry {
     @SuppressWarnings("unchecked") // callers ask accepts() first
     private static Codec<Object> untyped(Codec<?> codec) {
         return (Codec<Object>) codec;
+    }
+
+    /** Returns the built-in codec of an immutable class whose equal values have equal bytes. It needs no registry. */
+    public static Optional<Codec<Object>> forImmutable(Class<?> type) {
+        return Optional.ofNullable(IMMUTABLES.get(type));
     }
 
     /** The codec for this value and others like it, by its run-time class; the tagged codec for null. */

@@ -7,7 +7,7 @@ import io.evenkeel.internal.codegen.RowForm.Made;
 import io.evenkeel.internal.codegen.RowForm.Perhaps;
 import io.evenkeel.internal.codegen.RowForm.Unread;
 import io.evenkeel.internal.lambda.Primitives;
-import io.evenkeel.internal.vector.ValueColumn;
+import io.evenkeel.internal.vector.Vector;
 import java.lang.invoke.MethodType;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
@@ -18,12 +18,22 @@ import org.objectweb.asm.Type;
 /** Makes rows of one form of the columns, by code that is written for the form. Stateless. */
 public abstract class ColumnCode {
 
-    private static final String VALUES = Type.getInternalName(ValueColumn.class);
+    private static final String VECTOR = Type.getInternalName(Vector.class);
+
+    /** The columns that it reads. */
+    private int[] inputs = {};
 
     protected ColumnCode() {}
 
     /** The row at a place. */
-    public abstract Object make(Object[] columns, int at);
+    public abstract Object make(Vector[] columns, int at);
+
+    /** Loads the lazy vectors that it reads. Call this before a loop over many rows. */
+    public final void preload(Vector[] columns) {
+        for (int input : inputs) {
+            columns[input].preload();
+        }
+    }
 
     /** What is there, or null. */
     public static @Nullable Object perhaps(Object value, boolean isThere) {
@@ -33,11 +43,15 @@ public abstract class ColumnCode {
     /** Generates the code. Columns outside {@code wanted} read as null or 0; null stands for all columns. */
     public static ColumnCode of(RowForm form, @Nullable BitSet wanted, ColumnRules rules) {
         RecordCode made = new RecordCode(ColumnCode.class);
-        made.method("make", MethodType.methodType(Object.class, Object[].class, int.class), code -> {
+        made.method("make", MethodType.methodType(Object.class, Vector[].class, int.class), code -> {
             new Writing(made, code, wanted, rules.poisons()).load(form, Object.class);
             code.visitInsn(Opcodes.ARETURN);
         });
-        return (ColumnCode) made.instance();
+        ColumnCode code = (ColumnCode) made.instance();
+        code.inputs = form.columns().stream()
+                .filter(column -> wanted == null || wanted.get(column))
+                .toArray();
+        return code;
     }
 
     /** Code that is being written: the columns are variable 1, and the place is variable 2. */
@@ -95,11 +109,11 @@ public abstract class ColumnCode {
             if (wanted != null && !wanted.get(column.number())) {
                 nothing(argument);
             } else if (type.isPrimitive()) {
-                array(column.number(), type);
-                code.visitVarInsn(Opcodes.ILOAD, 2);
-                code.visitInsn(Type.getType(type).getOpcode(Opcodes.IALOAD));
+                read(column.number(), "get", "(I)J");
+                fromWord(type);
             } else {
-                value(column.number(), RecordCode.known(type));
+                read(column.number(), "value", "(I)Ljava/lang/Object;");
+                code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(RecordCode.known(argument)));
             }
             if (isBoxed && (wanted == null || wanted.get(column.number()))) {
                 String box = Type.getInternalName(Primitives.box(type));
@@ -108,31 +122,23 @@ public abstract class ColumnCode {
             }
         }
 
-        private void array(int column, Class<?> type) {
+        private void read(int column, String method, String descriptor) {
             code.visitVarInsn(Opcodes.ALOAD, 1);
             code.visitIntInsn(Opcodes.SIPUSH, column);
             code.visitInsn(Opcodes.AALOAD);
-            code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(type.arrayType()));
+            code.visitVarInsn(Opcodes.ILOAD, 2);
+            code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, VECTOR, method, descriptor, false);
         }
 
-        /** What stands in an array of its class need not be looked at to know its own. */
-        private void value(int column, Class<?> type) {
-            code.visitVarInsn(Opcodes.ALOAD, 1);
-            code.visitIntInsn(Opcodes.SIPUSH, column);
-            code.visitInsn(Opcodes.AALOAD);
-            code.visitTypeInsn(Opcodes.CHECKCAST, VALUES);
-            if (type == String.class) {
-                code.visitVarInsn(Opcodes.ILOAD, 2);
-                code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, VALUES, "text", "(I)Ljava/lang/String;", false);
-                return;
+        private void fromWord(Class<?> type) {
+            if (type == double.class) {
+                code.visitMethodInsn(Opcodes.INVOKESTATIC, "java/lang/Double", "longBitsToDouble", "(J)D", false);
+            } else if (type != long.class) {
+                code.visitInsn(Opcodes.L2I);
+                if (type == float.class) {
+                    code.visitMethodInsn(Opcodes.INVOKESTATIC, "java/lang/Float", "intBitsToFloat", "(I)F", false);
+                }
             }
-            code.visitInsn(Opcodes.DUP);
-            code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, VALUES, "array", "()[Ljava/lang/Object;", false);
-            code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(type.arrayType()));
-            code.visitInsn(Opcodes.SWAP);
-            code.visitVarInsn(Opcodes.ILOAD, 2);
-            code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, VALUES, "place", "(I)I", false);
-            code.visitInsn(Opcodes.AALOAD);
         }
 
         private void nothing(Class<?> type) {

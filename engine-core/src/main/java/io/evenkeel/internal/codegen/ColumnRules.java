@@ -3,6 +3,9 @@ package io.evenkeel.internal.codegen;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.internal.rule.OptimizerSettings;
 import io.evenkeel.internal.rule.RuleName;
+import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.PrimitiveKind;
+import io.evenkeel.internal.vector.Vector;
 
 /**
  * The optimizer rules that apply inside tasks. Immutable.
@@ -20,6 +23,20 @@ public record ColumnRules(boolean vectorizes, boolean prunes, boolean eliminates
 
     /** Fits every numeric type. As a boolean, the poison is true. */
     static final byte POISON_NUMBER = 113;
+
+    /** Returns a vector that stands in for a pruned column in tests. */
+    public static Vector poison(Class<?> type) {
+        Vector column = new Vector();
+        if (type == String.class) {
+            column.use(Dictionary.flat(null, 1, 0));
+            column.fill(column.dictionary().addObject(POISON_STRING));
+        } else if (type == boolean.class || type == char.class) {
+            column.fill(type == boolean.class ? 1 : POISON_NUMBER);
+        } else if (type.isPrimitive()) {
+            column.fill(PrimitiveKind.of(type).word(POISON_NUMBER));
+        }
+        return column;
+    }
 
     public static ColumnRules from(Configuration configuration) {
         OptimizerSettings settings = OptimizerSettings.from(configuration);

@@ -6,7 +6,7 @@ import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Made;
 import io.evenkeel.internal.codegen.RowForm.Perhaps;
 import io.evenkeel.internal.lambda.Primitives;
-import io.evenkeel.internal.vector.ValueColumn;
+import io.evenkeel.internal.vector.VectorWriter;
 import java.lang.invoke.MethodType;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Label;
@@ -17,7 +17,7 @@ import org.objectweb.asm.Type;
 /** Takes rows of one form apart, into the columns that they can be made of again, by code that is written for the form. Stateless. */
 public abstract class ComponentStore {
 
-    private static final String VALUES = Type.getInternalName(ValueColumn.class);
+    private static final String WRITER = Type.getInternalName(VectorWriter.class);
 
     protected ComponentStore() {}
 
@@ -25,7 +25,7 @@ public abstract class ComponentStore {
     public abstract boolean takes(@Nullable Object row);
 
     /** Puts the parts of a row that it {@link #takes} to a place. */
-    public abstract void store(Object row, Object[] columns, int at);
+    public abstract void store(Object row, VectorWriter[] columns, int at);
 
     /** Whether a value is there, and of a class. */
     public static boolean is(@Nullable Object value, Class<?> type) {
@@ -43,7 +43,7 @@ public abstract class ComponentStore {
             code.visitInsn(Opcodes.ICONST_0);
             code.visitInsn(Opcodes.IRETURN);
         });
-        made.method("store", MethodType.methodType(void.class, Object.class, Object[].class, int.class), code -> {
+        made.method("store", MethodType.methodType(void.class, Object.class, VectorWriter[].class, int.class), code -> {
             new Writing(made, code).store(new Part(null, null, 0), form);
             code.visitInsn(Opcodes.RETURN);
         });
@@ -134,7 +134,7 @@ public abstract class ComponentStore {
                 store(part, perhaps.form());
                 code.visitJumpInsn(Opcodes.GOTO, end);
                 behind(code, nothing);
-                putNothing(perhaps.form());
+                putNothing(perhaps);
                 behind(code, end);
             } else if (form instanceof Column column) {
                 put(column, () -> {
@@ -146,15 +146,10 @@ public abstract class ComponentStore {
             }
         }
 
-        /** Columns of numbers have 0 where nothing is put; others have to be filled place by place. */
+        /** Clears the words of a missing part, since vectors are reused. */
         private void putNothing(RowForm form) {
-            if (form instanceof Made record) {
-                record.parts().forEach(this::putNothing);
-            } else if (form instanceof Perhaps perhaps) {
-                putNothing(perhaps.form());
-            } else if (!((Column) form).type().isPrimitive()) {
-                put((Column) form, () -> code.visitInsn(Opcodes.ACONST_NULL));
-            }
+            form.columns().stream()
+                    .forEach(column -> put(new Column(column, long.class), () -> code.visitInsn(Opcodes.LCONST_0)));
         }
 
         private void put(Column column, Runnable value) {
@@ -162,13 +157,24 @@ public abstract class ComponentStore {
             code.visitVarInsn(Opcodes.ALOAD, 2);
             code.visitIntInsn(Opcodes.SIPUSH, column.number());
             code.visitInsn(Opcodes.AALOAD);
-            code.visitTypeInsn(Opcodes.CHECKCAST, type.isPrimitive() ? Type.getInternalName(type.arrayType()) : VALUES);
             code.visitVarInsn(Opcodes.ILOAD, 3);
             value.run();
             if (type.isPrimitive()) {
-                code.visitInsn(Type.getType(type).getOpcode(Opcodes.IASTORE));
+                toWord(type);
+                code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, WRITER, "setWord", "(IJ)V", false);
             } else {
-                code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, VALUES, "put", "(ILjava/lang/Object;)V", false);
+                code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, WRITER, "set", "(ILjava/lang/Object;)V", false);
+            }
+        }
+
+        private void toWord(Class<?> type) {
+            if (type == double.class) {
+                code.visitMethodInsn(Opcodes.INVOKESTATIC, "java/lang/Double", "doubleToRawLongBits", "(D)J", false);
+            } else if (type != long.class) {
+                if (type == float.class) {
+                    code.visitMethodInsn(Opcodes.INVOKESTATIC, "java/lang/Float", "floatToRawIntBits", "(F)I", false);
+                }
+                code.visitInsn(Opcodes.I2L);
             }
         }
 

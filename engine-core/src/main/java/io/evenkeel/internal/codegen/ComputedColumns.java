@@ -6,10 +6,10 @@ import io.evenkeel.internal.codec.TemplateClass;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Made;
 import io.evenkeel.internal.codegen.RowForm.Unread;
-import io.evenkeel.internal.vector.Dictionary;
-import io.evenkeel.internal.vector.ValueColumn;
+import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.vector.Vector;
+import io.evenkeel.internal.vector.VectorWriter;
 import java.lang.invoke.MethodHandles;
-import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -77,21 +77,31 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
         return types.stream().allMatch(Class::isPrimitive);
     }
 
-    /**
-     * The columns with the new ones, which are filled at some places.
-     *
-     * @return null if the function failed: it does so again when it is called for row after row, where that can be told
-     */
-    public Object @Nullable [] compute(Object[] columns, int rows, int[] places, int count) {
-        Object[] all = Arrays.copyOf(columns, columns.length + types.size());
+    /** Returns the writers that {@link #compute} fills, which the caller reuses for all batches. */
+    public VectorWriter[] newWriters(int columns) {
+        VectorWriter[] writers = new VectorWriter[columns + types.size()];
         for (int i = 0; i < types.size(); i++) {
-            Class<?> type = types.get(i);
-            all[columns.length + i] = type.isPrimitive()
-                    ? Array.newInstance(type, rows)
-                    : ValueColumn.of(type, null, Dictionary.array(type, rows));
+            writers[columns + i] = new VectorWriter(types.get(i), VectorWriter.Usage.FLAT, new ObjectSizes());
+        }
+        return writers;
+    }
+
+    /**
+     * Returns the columns followed by the new ones, which are filled at the given positions.
+     *
+     * @return null if the function failed: it does so again when it is called row by row, which reports the row
+     */
+    public Vector @Nullable [] compute(Vector[] columns, int rows, int[] places, int count, VectorWriter[] writers) {
+        Vector[] all = Arrays.copyOf(columns, writers.length);
+        for (int i = columns.length; i < all.length; i++) {
+            writers[i].nextBatch(rows);
+            all[i] = writers[i].vector();
+            if (count < rows) {
+                Arrays.fill(all[i].open(rows), 0, rows, 0);
+            }
         }
         try {
-            loops.run(all, places, count);
+            loops.run(columns, places, count, writers);
             return all;
         } catch (Exception e) {
             return null;
@@ -100,7 +110,7 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
 
     /** The loop, which is a class of its own for each function, as {@link WorkLoops} are. */
     abstract static class Loops {
-        abstract void run(Object[] columns, int[] places, int count) throws Exception;
+        abstract void run(Vector[] columns, int[] places, int count, VectorWriter[] writers) throws Exception;
     }
 
     /** What each class of loops is a copy of. */
@@ -115,9 +125,10 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
                 TemplateClass.constant(MethodHandles.lookup(), 2, ComponentStore.class);
 
         @Override
-        void run(Object[] columns, int[] places, int count) throws Exception {
+        void run(Vector[] columns, int[] places, int count, VectorWriter[] writers) throws Exception {
+            MAKE.preload(columns);
             for (int row = 0; row < count; row++) {
-                STORE.store(FUNCTION.apply(MAKE.make(columns, places[row])), columns, places[row]);
+                STORE.store(FUNCTION.apply(MAKE.make(columns, places[row])), writers, places[row]);
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.codegen;
 
-import io.evenkeel.internal.vector.ValueColumn;
+import io.evenkeel.internal.vector.PrimitiveKind;
+import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 
 /**
@@ -10,9 +11,10 @@ import java.util.Arrays;
  * @param key the component that keys are, or {@link #NONE}
  * @param keyType the class of keys; {@code Object} for those of a column of objects
  * @param inputs the components that inputs are, each of them {@link #NONE} if it is not copied
+ * @param types the types of all columns
  */
 @SuppressWarnings("ArrayRecordComponent") // nobody changes it
-public record CopiedParts(int key, Class<?> keyType, int[] inputs) {
+public record CopiedParts(int key, Class<?> keyType, int[] inputs, Class<?>[] types) {
 
     static final int NONE = -1;
 
@@ -21,32 +23,33 @@ public record CopiedParts(int key, Class<?> keyType, int[] inputs) {
     }
 
     /** Copies what belongs to the rows that are left. */
-    public void copy(Object[] columns, RowValues into) {
+    public void copy(Vector[] columns, RowValues into) {
         if (key != NONE) {
             copyKeys(columns[key], into);
         }
         for (int input = 0; input < inputs.length; input++) {
             if (inputs[input] != NONE && into.longs(input).length > 0) {
-                PickedRows.words(columns[inputs[input]], into.places, into.size, into.longs(input));
+                columns[inputs[input]].gather(into.places, 0, into.size, into.longs(input));
             } else if (inputs[input] != NONE) {
-                PickedRows.decimals(columns[inputs[input]], into.places, into.size, into.doubles(input));
+                columns[inputs[input]].gather(into.places, 0, into.size, into.scratch());
+                PrimitiveKind.of(types[inputs[input]]).toDoubles(into.scratch(), into.size, into.doubles(input));
             }
         }
     }
 
-    private void copyKeys(Object column, RowValues into) {
+    private void copyKeys(Vector column, RowValues into) {
         int[] places = into.places;
         byte kind = keyType == Integer.class
                 ? RowValues.INTEGER
                 : keyType == Long.class ? RowValues.LONG : RowValues.OBJECT;
         Arrays.fill(into.keyKinds, 0, into.size, kind);
-        if (column instanceof ValueColumn values) {
+        if (!types[key].isPrimitive()) {
             for (int row = 0; row < into.size; row++) {
-                into.keyObjects[row] = values.get(places[row]);
+                into.keyObjects[row] = column.value(places[row]);
             }
             return;
         }
-        PickedRows.words(column, places, into.size, into.keyNumbers);
+        column.gather(places, 0, into.size, into.keyNumbers);
         into.integerKeys = kind == RowValues.INTEGER ? into.size : 0;
         into.longKeys = kind == RowValues.LONG ? into.size : 0;
     }

@@ -2,6 +2,7 @@ package io.evenkeel.internal.codegen;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.TemplateClass;
+import io.evenkeel.internal.vector.Vector;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ public abstract class InputLoops {
     }
 
     /** Takes the numbers of the rows that are left. */
-    public abstract void run(Object[] columns, RowValues into, int input, RowWork.Kind kind) throws FailedRowException;
+    public abstract void run(Vector[] columns, RowValues into, int input, RowWork.Kind kind) throws FailedRowException;
 
     /** What each class of loops is a copy of. */
     static final class Template extends InputLoops {
@@ -32,7 +33,8 @@ public abstract class InputLoops {
                 TemplateClass.constant(MethodHandles.lookup(), 1, SerializableFunction.class);
 
         @Override
-        public void run(Object[] columns, RowValues into, int input, RowWork.Kind kind) throws FailedRowException {
+        public void run(Vector[] columns, RowValues into, int input, RowWork.Kind kind) throws FailedRowException {
+            MAKE.preload(columns);
             int row = 0;
             try {
                 if (kind == RowWork.Kind.DOUBLE) {

@@ -9,6 +9,8 @@ import io.evenkeel.internal.lambda.ClassScopedCache;
 import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.lambda.LastUsed;
 import io.evenkeel.internal.record.Sink;
+import io.evenkeel.internal.vector.Vector;
+import io.evenkeel.record.Pair;
 import java.lang.invoke.MethodHandles;
 import java.util.BitSet;
 import java.util.List;
@@ -35,7 +37,7 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
     private static final ClassScopedCache<Optional<WorkPlan>> WORKS = new ClassScopedCache<>();
 
     private static final ClassScopedCache<RecordLoops> OTHER_FORMS = new ClassScopedCache<>();
-    private static final ClassScopedCache<StepLoops> STEPS = new ClassScopedCache<>();
+    private static final ClassScopedCache<WorkLoops> STEPS = new ClassScopedCache<>();
     private static final ClassScopedCache<Optional<ComputedColumns>> COMPUTED = new ClassScopedCache<>();
 
     private static final int MAX_MAKERS = 64;
@@ -54,9 +56,11 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
         return KNOWN.get(type);
     }
 
-    /** Those of rows that are kept in a form. */
-    public static Optional<RecordLoops> of(Made form) {
-        return of(form.shape().type()).map(loops -> loops.on(form));
+    /** Returns the loops for rows of a form. */
+    public static RecordLoops of(RowForm form) {
+        return of(form instanceof Made made ? made.shape().type() : Pair.class)
+                .orElseThrow()
+                .on(form);
     }
 
     private static Optional<RecordLoops> define(Class<?> type) {
@@ -106,10 +110,10 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
      *
      * @param given makes the rows that go on, null for what the last step gave
      */
-    public Optional<StepLoops> steps(List<RowWork.Step> wanted, @Nullable ColumnCode given) {
+    public Optional<WorkLoops> steps(List<RowWork.Step> wanted, @Nullable ColumnCode given) {
         return RowWork.identity(wanted)
                 .map(identity -> STEPS.get(
-                        List.of(this, identity, Optional.ofNullable(given)), () -> StepLoops.of(wanted, given)));
+                        List.of(this, identity, Optional.ofNullable(given)), () -> WorkLoops.ofSteps(wanted, given)));
     }
 
     /** Makes records of which somebody looks at some components only: the others are empty, or 0. */
@@ -150,17 +154,17 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
     public ComponentStore store() {
         ComponentStore known = store;
         if (known == null) {
-            known = ComponentStore.of((Made) form());
+            known = ComponentStore.of(form());
             store = known;
         }
         return known;
     }
 
     /** Makes the row at a place. */
-    public abstract Object row(Object[] columns, int at);
+    public abstract Object row(Vector[] columns, int at);
 
-    /** Makes and gives records as {@code RowBatch.push} does. */
-    public abstract int push(Object[] columns, int from, int to, Sink<? super Object> sink) throws Exception;
+    /** Passes rows to a sink. Returns the position after the last one, or its complement if the sink wants no more. */
+    public abstract int push(Vector[] columns, int from, int to, Sink<? super Object> sink) throws Exception;
 
     /** What each class of loops is a copy of. */
     static final class Template extends RecordLoops {
@@ -187,12 +191,13 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
         }
 
         @Override
-        public Object row(Object[] columns, int at) {
+        public Object row(Vector[] columns, int at) {
             return CODE.make(columns, at);
         }
 
         @Override
-        public int push(Object[] columns, int from, int to, Sink<? super Object> sink) throws Exception {
+        public int push(Vector[] columns, int from, int to, Sink<? super Object> sink) throws Exception {
+            CODE.preload(columns);
             for (int at = from; at < to; at++) {
                 if (!sink.accept(row(columns, at))) {
                     return ~(at + 1);

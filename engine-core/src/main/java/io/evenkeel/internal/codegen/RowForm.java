@@ -59,6 +59,13 @@ public sealed interface RowForm extends InputShape {
     /** The same of columns that stand so many places further on. */
     RowForm moved(int by);
 
+    /** Returns the type of each column by its number; null for those that are not used. */
+    default Class<?>[] types() {
+        Class<?>[] all = new Class<?>[columns().length()];
+        addTypes(all);
+        return all;
+    }
+
     /** Puts the type of each column to its place. */
     void addTypes(Class<?>[] all);
 

@@ -5,6 +5,7 @@ import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -45,6 +46,7 @@ public final class RowValues {
 
     private final int mostRows;
     private int combined;
+    private long[] scratch = {};
     public int size;
     int integerKeys;
     int longKeys;
@@ -55,7 +57,7 @@ public final class RowValues {
     Dictionary dictionary;
 
     private Map<Integer, LateValues> late = Map.of();
-    private Object[] columns = {};
+    private Vector[] columns = {};
 
     private @Nullable KeyNumbers numbers;
     private SerializableFunction<Integer, Object> keyAt = place -> place;
@@ -74,6 +76,12 @@ public final class RowValues {
             longs.add(new long[input.kind() == RowWork.Kind.LONG ? mostRows : 0]);
             doubles.add(new double[input.kind() == RowWork.Kind.DOUBLE ? mostRows : 0]);
         }
+    }
+
+    /** Returns a buffer with a word for each row. */
+    long[] scratch() {
+        scratch = scratch.length < mostRows ? new long[mostRows] : scratch;
+        return scratch;
     }
 
     /** Forgets all rows. */
@@ -97,9 +105,10 @@ public final class RowValues {
     }
 
     /** Some inputs were not taken, and are to be made of these columns. */
-    public void leave(Map<Integer, LateValues> inputs, Object[] ofRows) {
+    public void leave(Map<Integer, LateValues> inputs, Vector[] ofRows) {
         late = inputs;
         columns = ofRows;
+        inputs.values().forEach(input -> input.maker().preload(ofRows));
     }
 
     /** How an input is made that was not taken; null if it was. */
@@ -108,7 +117,7 @@ public final class RowValues {
     }
 
     /** What {@link #late} values are made of. */
-    public Object[] columns() {
+    public Vector[] columns() {
         return columns;
     }
 

@@ -1,11 +1,11 @@
 package io.evenkeel.internal.codegen;
 
+import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Made;
 import io.evenkeel.internal.codegen.RowForm.Perhaps;
 import io.evenkeel.internal.lambda.Primitives;
-import io.evenkeel.internal.vector.Dictionary;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +77,9 @@ public final class SeenForm {
             return parts(shape, unknown, value, depth);
         }
         Class<?> number = Primitives.unbox(type);
-        return new Column(0, number.isPrimitive() ? number : Dictionary.takes(type) ? type : declared);
+        return new Column(
+                0,
+                number.isPrimitive() ? number : CodecRegistry.forImmutable(type).isPresent() ? type : declared);
     }
 
     private static Made parts(RecordShape shape, List<RowForm> forms, Object record, int depth) {

@@ -1,10 +1,10 @@
 package io.evenkeel.internal.codegen;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.ComponentSelection;
-import io.evenkeel.internal.vector.ValueColumn;
-import java.lang.reflect.Array;
+import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.PrimitiveKind;
+import io.evenkeel.internal.vector.Vector;
 import java.util.BitSet;
 import org.objectweb.asm.Type;
 
@@ -39,12 +39,17 @@ public record SomeComponents(String record, BitSet read)
             return row;
         }
         RecordLoops loops = RecordLoops.of(row.getClass()).orElseThrow();
-        Object[] columns = new Object[loops.shape().components().size()];
+        Class<?>[] types = loops.form().types();
+        Vector[] columns = new Vector[types.length];
         read.stream().forEach(i -> {
-            RecordShape.Component component = loops.shape().components().get(i);
-            Object one = Array.newInstance(component.type(), 1);
-            Array.set(one, 0, component.valueOf(row));
-            columns[i] = one instanceof Object[] values ? ValueColumn.of(component.type(), null, values) : one;
+            Object value = loops.shape().components().get(i).valueOf(row);
+            columns[i] = new Vector();
+            if (value != null && types[i].isPrimitive()) {
+                columns[i].fill(PrimitiveKind.of(types[i]).word(value));
+            } else if (value != null) {
+                columns[i].use(Dictionary.flat(null, 1, 0));
+                columns[i].fill(columns[i].dictionary().addObject(value));
+            }
         });
         return loops.maker(read).make(columns, 0);
     }

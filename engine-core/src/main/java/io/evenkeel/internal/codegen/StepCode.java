@@ -2,6 +2,7 @@ package io.evenkeel.internal.codegen;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.vector.Vector;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,11 @@ record StepCode(List<RowWork.Step> steps, List<Optional<ColumnCode>> makers) {
         this(
                 steps,
                 steps.stream().map(step -> Optional.ofNullable(step.maker())).toList());
+    }
+
+    /** Loads the lazy vectors that the steps read. */
+    void preload(Vector[] columns) {
+        makers.forEach(maker -> maker.ifPresent(code -> code.preload(columns)));
     }
 
     int count() {

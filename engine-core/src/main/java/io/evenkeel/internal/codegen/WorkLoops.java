@@ -4,7 +4,8 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codec.TemplateClass;
 import io.evenkeel.internal.record.Detachable;
-import io.evenkeel.internal.vector.ValueColumn;
+import io.evenkeel.internal.record.Sink;
+import io.evenkeel.internal.vector.Vector;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +33,28 @@ public abstract class WorkLoops {
                 List.of(Optional.ofNullable(given), work, called, new StepCode(work.steps())));
     }
 
-    /** Goes through the rows from one place up to another, and leaves what it got of them. */
-    public abstract void run(Object[] columns, int from, int to, RowValues into) throws FailedRowException;
+    /** Returns the loop that only applies steps and passes the remaining rows to a sink. */
+    static WorkLoops ofSteps(List<RowWork.Step> steps, @Nullable ColumnCode given) {
+        RowWork work = new RowWork(steps, row -> row, row -> row, List.of(), RowWork.NO_COMPONENT);
+        return of(work, new WorkPlan.Called(false, false, List.of(), true), given);
+    }
+
+    /** Stores the positions, keys and inputs of the rows in a range that pass the steps. */
+    public final void run(Vector[] columns, int from, int to, RowValues into) throws FailedRowException {
+        loop(columns, from, to, into, null);
+    }
+
+    /**
+     * Passes the rows in a range through the steps of {@link #ofSteps} to a sink.
+     *
+     * @return the position after the last row, or its complement if the sink wants no more
+     */
+    public final int push(Vector[] columns, int from, int to, Sink<? super Object> sink) throws FailedRowException {
+        return loop(columns, from, to, null, sink);
+    }
+
+    abstract int loop(Vector[] columns, int from, int to, @Nullable RowValues into, @Nullable Sink<? super Object> sink)
+            throws FailedRowException;
 
     /** What each class of loops is a copy of. It names each function, since elements of lists are no constants. */
     @SuppressWarnings("NullAway") // rows may be null; functions are not, where there are so many
@@ -49,6 +70,7 @@ public abstract class WorkLoops {
         private static final StepCode STEP = TemplateClass.constant(MethodHandles.lookup(), 3, StepCode.class);
         private static final int STEPS = STEP.count();
         private static final int INPUTS = WORK.inputs().size();
+        private static final boolean PUSHES = CALLED.pushes();
         private static final int KEY_COMPONENT = WORK.keyComponent();
         private static final SerializableFunction<Object, Object> KEY = WORK.key();
         private static final SerializableFunction<Object, Object> VALUE = WORK.value();
@@ -98,15 +120,20 @@ public abstract class WorkLoops {
         }
 
         private static long[] longs(RowValues into, int input) {
-            return into.longs.get(Math.min(input, INPUTS - 1));
+            return INPUTS == 0 ? null : into.longs.get(Math.min(input, INPUTS - 1));
         }
 
         private static double[] doubles(RowValues into, int input) {
-            return into.doubles.get(Math.min(input, INPUTS - 1));
+            return INPUTS == 0 ? null : into.doubles.get(Math.min(input, INPUTS - 1));
         }
 
         @Override
-        public void run(Object[] columns, int from, int to, RowValues into) throws FailedRowException {
+        int loop(Vector[] columns, int from, int to, RowValues into, Sink<? super Object> sink)
+                throws FailedRowException {
+            STEP.preload(columns);
+            if (GIVEN != null && (PUSHES || HAS_KEY || HAS_VALUE)) {
+                GIVEN.preload(columns);
+            }
             long[] longs0 = longs(into, 0);
             double[] doubles0 = doubles(into, 0);
             long[] longs1 = longs(into, 1);
@@ -119,7 +146,7 @@ public abstract class WorkLoops {
             double[] doubles4 = doubles(into, 4);
             long[] longs5 = longs(into, 5);
             double[] doubles5 = doubles(into, 5);
-            ValueColumn keys = KEY_COMPONENT < 0 ? null : (ValueColumn) columns[KEY_COMPONENT];
+            Vector keys = KEY_COMPONENT < 0 ? null : columns[KEY_COMPONENT];
             if (keys != null) {
                 into.dictionary = keys.dictionary();
             }
@@ -176,14 +203,20 @@ public abstract class WorkLoops {
                             row = FUNCTION3.apply(row);
                         }
                     }
-                    if (GIVEN != null) {
+                    if (GIVEN != null && (PUSHES || HAS_KEY || HAS_VALUE)) {
                         row = GIVEN.make(columns, at);
+                    }
+                    if (PUSHES) {
+                        if (!sink.accept(row)) {
+                            return ~(at + 1);
+                        }
+                        continue;
                     }
                     into.places[count] = at;
                     if (HAS_KEY) {
                         Object key = KEY.apply(row);
-                        if (KEY_COMPONENT >= 0 && keys.code(at) >= 0 && key == keys.get(at)) {
-                            putNumber(keys.code(at), RowValues.CODE, into, count);
+                        if (KEY_COMPONENT >= 0 && !into.dictionary.isFlat() && key == keys.value(at)) {
+                            putNumber(keys.get(at), RowValues.CODE, into, count);
                             into.codedKeys++;
                         } else {
                             putKey(key, into, count);
@@ -213,7 +246,10 @@ public abstract class WorkLoops {
             } catch (Throwable e) {
                 throw new FailedRowException(at, e);
             }
-            into.size = count;
+            if (!PUSHES) {
+                into.size = count;
+            }
+            return to;
         }
 
         /** Takes the number out of its object first: as long as nothing else asks for the object, it is not made. */

@@ -30,8 +30,9 @@ public record WorkPlan(
      * What the loop has to give, beside telling which rows are left.
      *
      * @param inputs by their places
+     * @param pushes whether the remaining rows go to a sink instead
      */
-    record Called(boolean key, boolean value, List<Boolean> inputs) {}
+    record Called(boolean key, boolean value, List<Boolean> inputs, boolean pushes) {}
 
     /**
      * The way to do it; empty if a function is not pure, or if there is more than the loops can hold.
@@ -74,11 +75,15 @@ public record WorkPlan(
                 further.add(new Further(i, input.kind(), InputLoops.of(maker, input.function())));
             }
         }
-        Called rest = new Called(!areKeysNumbered && !isKeyCopied, called.contains(true), called);
+        Called rest = new Called(!areKeysNumbered && !isKeyCopied, called.contains(true), called, false);
         boolean hasLoops = !work.steps().isEmpty() || rest.key() || rest.value();
         return Optional.of(new WorkPlan(
                 hasLoops ? WorkLoops.of(work, rest, isMapped ? null : maker(records, work, rest, values)) : null,
-                new CopiedParts(isKeyCopied ? key.copied() : CopiedParts.NONE, key.given(), copied),
+                new CopiedParts(
+                        isKeyCopied ? key.copied() : CopiedParts.NONE,
+                        key.given(),
+                        copied,
+                        records.form().types()),
                 further,
                 Map.copyOf(late)));
     }

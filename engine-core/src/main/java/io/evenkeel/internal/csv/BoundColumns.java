@@ -1,6 +1,7 @@
 package io.evenkeel.internal.csv;
 
 import io.evenkeel.error.EngineException;
+import io.evenkeel.internal.format.scan.ComponentWriter;
 import io.evenkeel.internal.format.scan.OpenRecords;
 import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.format.scan.ValueMaker;
@@ -89,7 +90,7 @@ final class BoundColumns {
         } else if (isText && !isWanted) {
             return rows.isAscii() ? count : checkTexts(component, place, count);
         }
-        Object column = into.column(component);
+        ComponentWriter column = into.column(component);
         rows.slice(place, count, slices);
         if (columns[component].wantsBare(column)) {
             if (isText) {
@@ -108,7 +109,7 @@ final class BoundColumns {
         if (value == ValueMaker.REFUSED) {
             return 0;
         } else if (into.isWanted(component)) {
-            OpenRecords.repeat(value, into.column(component), into.size(), count);
+            into.column(component).repeat(value, into.size(), count);
         }
         return count;
     }

@@ -37,7 +37,7 @@ final class BinaryKeyTable implements KeyTable {
         for (int column = 0; column < words.length; column++) {
             RowType leaf = leaves.get(column);
             if (leaf.kind() == RowType.Kind.ENCODED) {
-                values[column] = new DistinctValues();
+                values[column] = new DistinctValues(leaf.ownCodec());
             } else if (normalises && leaf.kind() == RowType.Kind.NUMBER && KeyKind.of(leaf) == KeyKind.NORMALISED) {
                 floating[column] = new FloatingColumn(leaf.type() == float.class);
             }
@@ -103,7 +103,7 @@ final class BinaryKeyTable implements KeyTable {
     public int rowsAtATime() {
         long longest = 1;
         for (DistinctValues distinct : values) {
-            longest += distinct == null ? 0 : distinct.pool().longest();
+            longest += distinct == null ? 0 : distinct.dictionary().longest();
         }
         return Batch.rowsAtATime(longest);
     }
@@ -159,7 +159,7 @@ final class BinaryKeyTable implements KeyTable {
             FloatingColumn numbers = floating[column];
             Vector vector = keys.column(column);
             if (distinct != null) {
-                vector = distinct.numbers(vector, keys.size(), adds);
+                vector = distinct.ids(vector, keys.size(), adds);
             } else if (numbers != null) {
                 vector = numbers.normalise(vector, keys.size());
             }
@@ -178,7 +178,7 @@ final class BinaryKeyTable implements KeyTable {
             } else {
                 numbers.originals(groups, count, into.column(column));
             }
-            into.column(column).use(distinct == null ? null : distinct.pool());
+            into.column(column).use(distinct == null ? null : distinct.dictionary());
         }
         into.size(count);
     }

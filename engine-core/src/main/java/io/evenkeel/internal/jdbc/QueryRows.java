@@ -129,7 +129,7 @@ final class QueryRows<R> implements Records<R> {
         long length = 0;
         for (int i = 0; i < components.length; i++) {
             if (open.isWanted(i)) {
-                OpenRecords.repeat(components[i], open.column(i), at, 1);
+                open.column(i).set(at, components[i]);
                 length += components[i] instanceof String text
                         ? text.length()
                         : components[i] instanceof byte[] bytes ? bytes.length : 0;

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.json;
 
+import io.evenkeel.internal.format.scan.ComponentWriter;
 import io.evenkeel.internal.format.scan.OpenRecords;
 import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.format.scan.ValueMaker;
@@ -61,7 +62,7 @@ final class LineColumns {
         slices.lieIn(written.bytes());
         System.arraycopy(written.starts(), 0, slices.starts(), 0, count);
         System.arraycopy(written.lengths(), 0, slices.lengths(), 0, count);
-        Object column = into.column(component);
+        ComponentWriter column = into.column(component);
         if (isText && columns[component].wantsBare(column)) {
             unquote(count);
         }

@@ -95,7 +95,7 @@ final class ColumnCombining {
             isSeparate = true;
             work = ColumnWork.of(rows, described, false).orElse(work);
         }
-        rows.fetch(start, count);
+
         take(rows, start, count);
         separate.take(values);
         separate.hashKeys(values);

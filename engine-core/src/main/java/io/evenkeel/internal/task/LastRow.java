@@ -178,10 +178,5 @@ final class LastRow {
         public PartsRead partsRead() {
             return rules.prunes() ? sink.partsRead() : PartsRead.ALL;
         }
-
-        @Override
-        public boolean keepsRows() {
-            return sink.keepsRows();
-        }
     }
 }

@@ -118,6 +118,11 @@ public final class Batch {
         return leaves[column].kind();
     }
 
+    /** Returns the codec of a column of dictionary ids. */
+    public Codec<Object> codecOf(int column) {
+        return leaves[column].part().ownCodec();
+    }
+
     public boolean isEncoded(int column) {
         return leaves[column].kind() == null;
     }
@@ -177,24 +182,24 @@ public final class Batch {
             PrimitiveKind kind = leaf.kind();
             long word = 0;
             if (row == 0 && kind == null) {
-                leaf.column().renewPool();
+                leaf.column().use(null);
             }
             if (missing > 0) {
                 missing--;
             } else if (kind == null) {
-                word = readValue(leaf, in);
+                word = readValue(leaf, in, row);
             } else {
                 word = kind.read(in);
                 missing = leaf.below() > 0 && word == 0 ? leaf.below() : 0;
             }
-            leaf.column().open(size)[row] = word;
+            leaf.column().extend(row)[row] = word;
         }
     }
 
-    private static int readValue(Leaf leaf, ByteReader in) {
+    private static int readValue(Leaf leaf, ByteReader in, int row) {
         int start = in.position();
         leaf.part().ownCodec().skip(in);
-        return leaf.column().pool().add(in.array(), start, in.position() - start);
+        return leaf.column().ownDictionary(leaf.part().ownCodec(), row).add(in.array(), start, in.position() - start);
     }
 
     /** Takes so many encodings in place of its rows. */
@@ -233,8 +238,8 @@ public final class Batch {
             long word = leaf.column().get(row);
             PrimitiveKind kind = leaf.kind();
             if (kind == null) {
-                ValuePool pool = leaf.column().pool();
-                out.writeBytes(pool.array(), pool.start((int) word), pool.length((int) word));
+                Dictionary dictionary = leaf.column().dictionary();
+                out.writeBytes(dictionary.array(), dictionary.start((int) word), dictionary.length((int) word));
             } else {
                 kind.write(word, out);
                 next += word == 0 ? leaf.below() : 0;
@@ -258,14 +263,14 @@ public final class Batch {
         Arrays.fill(into, 0, size, fixed);
         for (Leaf leaf : leaves) {
             if (leaf.column().longestValue() > 0) {
-                addLengths(leaf.column().pool(), leaf.column().words(size), into);
+                addLengths(leaf.column().dictionary(), leaf.column().words(size), into);
             }
         }
     }
 
-    private void addLengths(ValuePool pool, long[] numbers, int[] into) {
+    private void addLengths(Dictionary dictionary, long[] numbers, int[] into) {
         for (int row = 0; row < size; row++) {
-            into[row] += pool.length((int) numbers[row]);
+            into[row] += dictionary.length((int) numbers[row]);
         }
     }
 
@@ -293,6 +298,17 @@ public final class Batch {
             column(i).pickPresent(i == 0 ? there : values.column(i - 1), places, count);
         }
         size = count;
+    }
+
+    /**
+     * Prepares the rows to be read by several threads, which may only {@link #pick} from them. Each dictionary entry then has
+     * one object, which all rows share even if it is mutable.
+     */
+    public void freeze() {
+        settle();
+        for (Leaf leaf : leaves) {
+            leaf.column().dictionary().shareObjects(!leaf.part().isImmutable());
+        }
     }
 
     /** What the rows take, without room for more. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class BatchBuilder {
 
     /** A batch ends at this many variable-width bytes, so that it stays in the CPU cache. */
-    private static final int MAX_BYTES = 1 << 18;
+    static final int MAX_BYTES = 1 << 18;
 
     private final CodecRegistry codecs;
     private final boolean checksEquality;

@@ -20,7 +20,7 @@ public final class BatchHasher {
         Vector first = rows.column(0);
         switch (rowType.kind()) {
             case NUMBER -> ofBoxes(PrimitiveKind.of(rowType.type()), first.words(count), count, into);
-            case ENCODED -> lookUp(first.pool().hashes(rows.codec()), first.words(count), count, into);
+            case ENCODED -> first.dictionary().hash(first.words(count), count, into);
             case NULLABLE -> ofNulls(first, count, of(rows.part(0)));
             case PARTS -> ofRecords(rows, into);
         }
@@ -34,12 +34,6 @@ public final class BatchHasher {
                     : kind == PrimitiveKind.LONG
                             ? StructuralHash.ofLong(words[row])
                             : StructuralHash.hash(kind.boxed(words[row]));
-        }
-    }
-
-    private static void lookUp(long[] known, long[] numbers, int count, long[] into) {
-        for (int row = 0; row < count; row++) {
-            into[row] = known[(int) numbers[row]];
         }
     }
 

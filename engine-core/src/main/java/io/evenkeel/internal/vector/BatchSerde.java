@@ -25,11 +25,11 @@ public final class BatchSerde {
     private final Vector picked = new Vector();
     private final Vector lengths = new Vector();
 
-    /** The numbers that values of a pool have in the block; all 0 between two columns. */
+    /** The numbers that values of a dictionary have in the block; all 0 between two columns. */
     private int[] inBlock = {};
 
     /** The other way round. */
-    private final Vector inPool = new Vector();
+    private final Vector inDictionary = new Vector();
 
     private long least;
     private long most;
@@ -87,7 +87,7 @@ public final class BatchSerde {
             picked.pick(rows.column(column), places, from, to);
             int count = picked.isConstant() ? 1 : to - from;
             if (rows.isEncoded(column)) {
-                writeValues(picked.pool(), picked.words(count), count, out);
+                writeValues(picked.dictionary(), picked.words(count), count, out);
             }
             writeNumbers(picked.words(count), count, out);
         }
@@ -95,19 +95,19 @@ public final class BatchSerde {
     }
 
     /** Writes the values that rows have, and changes their numbers to those in the block. */
-    private void writeValues(ValuePool pool, long[] numbers, int count, ByteWriter out) {
-        if (inBlock.length < pool.size()) {
-            inBlock = new int[pool.size() + pool.size() / 2];
+    private void writeValues(Dictionary dictionary, long[] numbers, int count, ByteWriter out) {
+        if (inBlock.length < dictionary.size()) {
+            inBlock = new int[dictionary.size() + dictionary.size() / 2];
         }
-        long[] used = inPool.open(count);
+        long[] used = inDictionary.open(count);
         int values = renumber(numbers, count, used);
         long[] lengthsOfValues = lengths.open(values);
-        int length = measure(pool, used, values, lengthsOfValues);
+        int length = measure(dictionary, used, values, lengthsOfValues);
         out.writeVarInt(values);
         writeNumbers(lengthsOfValues, values, out);
         out.writeInt(length);
         int start = out.skip(length);
-        copy(pool, used, values, out.array(), start);
+        copy(dictionary, used, values, out.array(), start);
     }
 
     private int renumber(long[] numbers, int count, long[] used) {
@@ -124,21 +124,21 @@ public final class BatchSerde {
         return values;
     }
 
-    private int measure(ValuePool pool, long[] used, int values, long[] into) {
+    private int measure(Dictionary dictionary, long[] used, int values, long[] into) {
         int length = 0;
         for (int i = 0; i < values; i++) {
             int number = (int) used[i];
             inBlock[number] = 0;
-            into[i] = pool.length(number);
-            length += pool.length(number);
+            into[i] = dictionary.length(number);
+            length += dictionary.length(number);
         }
         return length;
     }
 
-    private static void copy(ValuePool pool, long[] used, int values, byte[] into, int start) {
+    private static void copy(Dictionary dictionary, long[] used, int values, byte[] into, int start) {
         int at = start;
         for (int i = 0; i < values; i++) {
-            at = pool.copy((int) used[i], into, at);
+            at = dictionary.copy((int) used[i], into, at);
         }
     }
 
@@ -186,9 +186,11 @@ public final class BatchSerde {
                 int values = in.readVarInt();
                 readNumbers(in, values, 0, values, lengths);
                 int length = in.readInt();
-                ValuePool pool = new ValuePool(values, length);
-                pool.addAll(in, length, lengths, values);
-                into.column(column).own(pool);
+                Dictionary dictionary = values > rows - rows / 4
+                        ? Dictionary.flat(into.codecOf(column), values, length)
+                        : Dictionary.of(into.codecOf(column), values, length);
+                dictionary.addAll(in, length, lengths, values);
+                into.column(column).own(dictionary);
             }
             readNumbers(in, rows, from, to, into.column(column));
         }

@@ -130,15 +130,16 @@ public abstract class ColumnWriter {
             if (!codec.accepts(value)) {
                 return REJECTED;
             }
-            ValuePool pool = column.pool();
-            int entry = pool.add(codec, value);
+            Dictionary dictionary = column.dictionary();
+            int entry = dictionary.add(value);
             writeWord(entry, position);
-            return pool.length(entry);
+            return dictionary.length(entry);
         }
 
         @Override
         void reset() {
-            column.renewPool();
+            Dictionary before = column.dictionary();
+            column.own(Dictionary.flat(codec, before.size(), Math.min(before.length(), BatchBuilder.MAX_BYTES)));
         }
     }
 

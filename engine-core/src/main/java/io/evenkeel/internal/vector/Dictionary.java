@@ -1,286 +1,351 @@
 package io.evenkeel.internal.vector;
 
-import io.evenkeel.internal.memory.ObjectSizes;
-import io.evenkeel.internal.memory.RowSizes;
-import java.lang.reflect.Array;
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
+import io.evenkeel.internal.codec.ByteReader;
+import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.EncodedTexts;
 import java.util.Arrays;
-import java.util.Set;
-import java.util.UUID;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers for values, so that those which come again and again are kept once. Takes values of classes whose equal objects
- * can't be told apart. Gives up where most values are new. Filled by one thread; then any may read it.
+ * The values behind the ids in a {@link Vector}. An entry is stored as bytes, in the encoding of the dictionary's codec,
+ * and is hashed, compared and shuffled in that form. Its Java object is created when a user function asks for it. Id 0
+ * is null.
+ *
+ * <p>A dictionary only grows, so an id stays valid for whoever holds the dictionary. Equal ids are equal values, but
+ * equal values have one id only in the dictionary of a {@link DistinctValues}. A <em>flat</em> dictionary has about one
+ * entry per row: it is just bytes with offsets, and remembers neither objects nor hashes.
+ *
+ * <p>A value that the codec does not cover is stored as its object. Such a dictionary is no longer {@linkplain
+ * #isEncodedBy encoded}: user functions can read it, but its rows must be encoded before an operator takes them.
+ *
+ * <p>Filled by one thread. Once it is complete and safely published, any thread may read it.
  */
 public final class Dictionary {
 
-    private static final Set<Class<?>> TAKEN = Set.of(
-            String.class,
-            Integer.class,
-            Long.class,
-            Short.class,
-            Character.class,
-            BigDecimal.class,
-            BigInteger.class,
-            LocalDate.class,
-            LocalTime.class,
-            LocalDateTime.class,
-            Instant.class,
-            UUID.class);
+    /** The dictionary of a vector that holds numbers, or only nulls. Nothing is ever added to it. */
+    static final Dictionary EMPTY = new Dictionary(null, 0, 0, 0);
 
-    private static final int FIRST_VALUES = 16;
+    /** The estimated size of an entry's object, in addition to the length of its encoding. */
+    private static final int OBJECT_BYTES = 48;
 
-    /** Fewer values are near the processor anyway. */
-    private static final int FEWEST_TO_FETCH = 1 << 12;
+    /** The limit for the remembered objects of a dictionary whose owner does not account for them. */
+    private static final long UNACCOUNTED_BYTES =
+            Math.min(1 << 24, Runtime.getRuntime().maxMemory() / 64);
 
-    /** For so many hashes {@link #fetch(int[], int)} may be called at a time. */
-    static final int MOST_FETCHED = 1 << 7;
+    private final @Nullable Codec<Object> codec;
+    private final boolean isText;
+    private ByteWriter out;
 
-    /** From so many values on it looks whether they come again: fewer may all be new, and come again later. */
-    private static final int FEW = 1 << 17;
+    /** The array of {@link #out}. */
+    private byte[] bytes;
 
-    /** So many different values of rows that are kept get numbers, though at first most are new. */
-    public static final int MOST_KEPT =
-            (int) Math.min(1_200_000, Runtime.getRuntime().maxMemory() >> 11);
-
-    /** Texts of so many characters are no codes: it gives up on fewer of these where next to none has come again. */
-    private static final long LONG_TEXT = 14;
-
-    private static final int FEW_LONG = 1 << 13;
-    private static final double NEARLY_ALL = 0.99;
-
-    /** Values that are this much crowded have hash codes that don't tell them apart. */
-    private static final int MOST_PROBES = 64;
-
-    /** What its values take. */
-    private final RowSizes sizes;
-
-    /**
-     * The first one is null. An array of the class of the column: whoever knows that need not look at a value, which may lie far
-     * away, to know its class.
-     */
-    private @Nullable Object[] values;
+    /** The offset of each entry, followed by the end of the last one. */
+    private int[] offsets;
 
     private int size = 1;
+    private int longest;
+    private boolean hasUnencoded;
 
-    /** The hash of a value and, in the low half, its number; 0 where there is none. */
-    private long[] slots = new long[32];
+    /**
+     * The objects that are known so far. Readers may race to fill and replace the array: the objects are immutable, and a
+     * lost one is decoded again. The array of a dictionary with unencoded entries is never written by readers.
+     */
+    private @Nullable Object[] objects = {};
 
-    @SuppressWarnings("UnusedVariable") // it is written so that reads for the processor are not left out
-    private int touched;
+    /** Objects are remembered for the first entries, as far as their estimated size is below this limit. */
+    private long objectLimit;
 
-    /** Numbers of texts that are looked into. */
-    private final int[] fetched = new int[MOST_FETCHED];
+    /** The structural hashes of the first {@link #hashed} entries. */
+    private long[] hashes = {};
 
-    private Class<?> lastClass = String.class;
-    private long asked;
-    private long characters;
-    private boolean hasGivenUp;
-    private boolean isKept;
+    private int hashed = 1;
 
-    /** @param type the class of the column */
-    public Dictionary(Class<?> type, RowSizes sizes) {
-        this.sizes = sizes;
-        this.values = array(type, FIRST_VALUES);
+    private Dictionary(@Nullable Codec<Object> codec, int entries, int length, long objectLimit) {
+        this.codec = codec;
+        this.isText = codec != null && EncodedTexts.isOf(codec);
+        this.out = new ByteWriter(length);
+        this.bytes = out.array();
+        this.offsets = new int[entries + 2];
+        this.objectLimit = objectLimit;
     }
 
-    /** One that takes no more than these values, of which the first one is null. */
-    public Dictionary(@Nullable Object[] values) {
-        this.sizes = new RowSizes(new ObjectSizes());
-        this.values = values;
-        this.size = values.length;
-        this.slots = new long[0];
-        this.hasGivenUp = true;
+    /** Returns an empty dictionary for values that repeat. Without a codec it can hold only objects. */
+    public static Dictionary of(@Nullable Codec<Object> codec) {
+        return of(codec, 2, 0);
     }
 
-    /** An array of a class that is no primitive one. */
-    public static @Nullable Object[] array(Class<?> type, int length) {
-        return (Object[]) Array.newInstance(type, length);
+    /** Returns such a dictionary with room for a number of entries and bytes. */
+    static Dictionary of(@Nullable Codec<Object> codec, int entries, int length) {
+        return new Dictionary(codec, entries, length, UNACCOUNTED_BYTES);
     }
 
-    /** An empty one for the values that come next; it takes none if this one has given up. */
-    public Dictionary renewed(RowSizes others) {
-        Dictionary next = new Dictionary(values.getClass().getComponentType(), others);
-        if (hasGivenUp) {
-            next.giveUp();
+    /** Returns an empty flat dictionary with room for a number of entries and bytes. */
+    public static Dictionary flat(@Nullable Codec<Object> codec, int entries, int length) {
+        return new Dictionary(codec, entries, length, 0);
+    }
+
+    /** Returns whether rows are not expected to share entries. */
+    public boolean isFlat() {
+        return objectLimit == 0 && this != EMPTY;
+    }
+
+    @Nullable
+    Codec<Object> codec() {
+        return codec;
+    }
+
+    /** Returns whether all entries are stored as the given codec encodes them. */
+    public boolean isEncodedBy(Codec<Object> other) {
+        return !hasUnencoded
+                && (size == 1
+                        || codec == other
+                        || (codec != null && codec.descriptor().equals(other.descriptor())));
+    }
+
+    /** Encodes a value that the codec accepts, and returns its id. */
+    public int add(Object value) {
+        out.truncate(offsets[size]);
+        Objects.requireNonNull(codec).write(value, out);
+        bytes = out.array();
+        return endEntry(out.position());
+    }
+
+    /** Adds an encoded value, and returns its id. */
+    public int add(byte[] source, int offset, int length) {
+        int start = reserve(length);
+        System.arraycopy(source, offset, bytes, start, length);
+        return endEntry(start + length);
+    }
+
+    /** Copies an encoded entry of another dictionary, and returns its id here. */
+    public int add(Dictionary other, int id) {
+        int start = reserve(other.length(id));
+        return endEntry(other.copy(id, bytes, start));
+    }
+
+    /** Adds a value without encoding it, and returns its id. */
+    public int addObject(Object value) {
+        hasUnencoded = true;
+        if (objects.length <= size) {
+            objects = Arrays.copyOf(objects, offsets.length);
         }
-        return next;
-    }
-
-    /** Whether one takes values of a class. */
-    public static boolean takes(Class<?> type) {
-        return TAKEN.contains(type);
-    }
-
-    /** Whether it still takes values. */
-    public boolean isWorthwhile() {
-        return !hasGivenUp;
-    }
-
-    /** The hash that {@link #codeOf} wants. */
-    static int hashOf(@Nullable Object value) {
-        int hash = value == null ? 0 : value.hashCode() * 0x9E3779B9;
-        return hash ^ hash >>> 16;
+        objects[size] = value;
+        return endEntry(offsets[size]);
     }
 
     /**
-     * Looks into what is compared with values of some hashes, for the processor's sake, which waits long for texts that lie far away,
-     * but not one after the other.
+     * Adds a string without creating it. The source must be readable for eight bytes beyond the string.
+     *
+     * @return its id, or -1 if the bytes are not ASCII
      */
-    void fetch(int[] hashes, int count) {
-        if (size < FEWEST_TO_FETCH || hasGivenUp || !(values instanceof String[] texts)) {
-            return;
+    int addAscii(byte[] source, int offset, int length) {
+        int entry = reserve(length + EncodedTexts.MAX_HEADER_BYTES + Long.BYTES);
+        byte[] target = bytes;
+        int start = EncodedTexts.writeHeader(length, target, entry);
+        long all = 0;
+        int done = 0;
+        for (; done <= length - Long.BYTES; done += Long.BYTES) {
+            long word = Words.get(source, offset + done);
+            Words.set(target, start + done, word);
+            all |= word;
         }
-        int mask = slots.length - 1;
+        long last = Words.get(source, offset + done);
+        Words.set(target, start + done, last);
+        all |= last & ~(-1L << (Byte.SIZE * (length - done)));
+        return (all & Words.HIGH_BITS) == 0 ? endEntry(start + length) : -1;
+    }
+
+    /** Adds {@code count} encoded values that follow each other in a reader and take {@code length} bytes together. */
+    void addAll(ByteReader in, int length, Vector lengths, int count) {
+        int start = reserve(length);
+        in.readBytes(bytes, start, length);
         for (int i = 0; i < count; i++) {
-            fetched[i] = (int) slots[hashes[i] & mask];
+            endEntry(offsets[size] + (int) lengths.get(i));
         }
-        int length = 0;
-        for (int i = 0; i < count; i++) {
-            String text = texts[fetched[i]];
-            length += text == null ? 0 : text.length();
-        }
-        touched = length;
     }
 
-    /** The value's number; below 0 if it has none, and then it is the last that was asked for. */
-    int codeOf(@Nullable Object value, int hash) {
-        asked++;
-        if (value == null) {
-            return 0;
+    /** Removes the encoded entry that was added last. Its id must not have been handed out. */
+    void removeLast() {
+        size--;
+    }
+
+    /** Makes room for more bytes, and returns where they go. */
+    private int reserve(int more) {
+        out.truncate(offsets[size]);
+        int start = out.skip(more);
+        bytes = out.array();
+        return start;
+    }
+
+    private int endEntry(int end) {
+        if (size + 1 == offsets.length) {
+            offsets = Arrays.copyOf(offsets, 2 * offsets.length);
         }
-        if (value.getClass() != lastClass) {
-            if (!takes(value.getClass())) {
-                return giveUp();
-            }
-            lastClass = value.getClass();
-        }
-        int mask = slots.length - 1;
-        int slot = hash & mask;
-        for (int probes = 0; probes < MOST_PROBES; probes++) {
-            long known = slots[slot];
-            if (known == 0) {
-                return add(value, hash, slot);
-            }
-            if ((int) (known >> Integer.SIZE) == hash) {
-                Object other = values[(int) known];
-                if (value == other || value.equals(other)) {
-                    return (int) known;
-                }
-            }
-            slot = slot + 1 & mask;
-        }
-        return giveUp();
+        longest = Math.max(longest, end - offsets[size]);
+        offsets[size + 1] = end;
+        return size++;
     }
 
-    /** Says that so many values came again whose numbers were known without asking. */
-    void cameAgain(int count) {
-        asked += count;
+    /**
+     * Releases unused capacity. Nothing is added afterwards.
+     *
+     * @param keepsObjects whether all objects are remembered, for which the caller accounts; otherwise it becomes flat
+     */
+    void seal(boolean keepsObjects) {
+        bytes = Arrays.copyOf(bytes, offsets[size]);
+        offsets = Arrays.copyOf(offsets, size + 1);
+        objects = Arrays.copyOf(objects, keepsObjects || hasUnencoded ? size : 0);
+        objectLimit = keepsObjects ? Long.MAX_VALUE : 0;
+        out = new ByteWriter(0);
     }
 
-    private int giveUp() {
-        hasGivenUp = true;
-        slots = new long[0];
-        return -1;
-    }
-
-    /** Says that its rows are kept, and read again and again: more values are worth their numbers then. */
-    public void keep() {
-        isKept = true;
-    }
-
-    private boolean areMostNew() {
-        if (size <= FEW) {
-            return size > FEW_LONG && characters > LONG_TEXT * size && size > NEARLY_ALL * asked;
-        }
-        // of n rows that are drawn from k values, k (1 - e^(-n/k)) differ
-        return 2L * size > asked && !(isKept && size <= -MOST_KEPT * Math.expm1(-(double) asked / MOST_KEPT));
-    }
-
-    private int add(Object value, int hash, int slot) {
-        characters += value instanceof String text ? text.length() : 0;
-        if (areMostNew()) {
-            return giveUp();
-        }
-        sizes.add(value);
-        slots[slot] = entry(hash, size);
-        append(value);
-        if (2 * size > slots.length) {
-            growSlots();
-        }
-        return size - 1;
-    }
-
-    /** Gives a value the next number, for who tells values apart by itself, and never asks for their numbers. */
-    public void append(@Nullable Object value) {
-        if (size == values.length) {
-            values = Arrays.copyOf(values, 2 * size);
-        }
-        values[size++] = value;
-    }
-
-    private static long entry(int hash, int code) {
-        return (long) hash << Integer.SIZE | code;
-    }
-
-    private void growSlots() {
-        long[] larger = new long[2 * slots.length];
-        int mask = larger.length - 1;
-        for (long known : slots) {
-            if (known != 0) {
-                int slot = (int) (known >> Integer.SIZE) & mask;
-                while (larger[slot] != 0) {
-                    slot = slot + 1 & mask;
-                }
-                larger[slot] = known;
+    /** Remembers the object of every entry from now on. Mutable ones are created at once, so that threads cannot race. */
+    void shareObjects(boolean areMutable) {
+        if (size > 1) {
+            objects = Arrays.copyOf(objects, size);
+            objectLimit = Long.MAX_VALUE;
+            for (int id = 1; areMutable && id < size; id++) {
+                value(id);
             }
         }
-        slots = larger;
     }
 
-    /** The values by their numbers. */
-    @Nullable
-    public Object[] values() {
-        return values;
-    }
-
-    /** The value that has a number. */
-    public @Nullable Object value(int code) {
-        return values[code];
-    }
-
-    /** Looks into the texts of some numbers: nothing depends on what it finds. */
-    void fetch(int[] codes, int from, int to) {
-        if (size < FEWEST_TO_FETCH || !(values instanceof String[] texts)) {
-            return;
-        }
-        int length = 0;
-        for (int at = from; at < to; at++) {
-            String text = texts[codes[at]];
-            length += text == null ? 0 : text.length();
-        }
-        touched = length;
-    }
-
-    /** How many numbers there are, from 0 on, after the end. */
+    /** Returns the number of ids, including 0. */
     public int size() {
         return size;
     }
 
-    /** Takes no more values, and leaves the memory that only these would need. */
-    public void finish() {
-        giveUp();
-        values = Arrays.copyOf(values, size);
+    /** Returns the array that holds the encoded entries; valid until the next one is added. */
+    public byte[] array() {
+        return bytes;
     }
 
-    /** What it takes beside its values. */
+    public int start(int id) {
+        return offsets[id];
+    }
+
+    public int length(int id) {
+        return offsets[id + 1] - offsets[id];
+    }
+
+    /** Returns the length of all encoded entries together. */
+    int length() {
+        return offsets[size];
+    }
+
+    /** Returns the length of the longest encoded entry. */
+    public int longest() {
+        return longest;
+    }
+
+    /** Returns whether two entries have the same bytes. */
+    public boolean isEqual(int id, Dictionary other, int otherId) {
+        int start = offsets[id];
+        int end = offsets[id + 1];
+        int otherStart = other.offsets[otherId];
+        int otherEnd = other.offsets[otherId + 1];
+        if (isTwoWords(end - start) && end - start == otherEnd - otherStart) {
+            return Words.get(bytes, start) == Words.get(other.bytes, otherStart)
+                    && Words.get(bytes, end - Long.BYTES) == Words.get(other.bytes, otherEnd - Long.BYTES);
+        }
+        return Arrays.equals(bytes, start, end, other.bytes, otherStart, otherEnd);
+    }
+
+    /** Returns whether two overlapping words cover an entry, which is cheaper than a call. */
+    private static boolean isTwoWords(int length) {
+        return length >= Long.BYTES && length <= 2 * Long.BYTES;
+    }
+
+    /** Copies the bytes of an entry, and returns the offset after them. */
+    public int copy(int id, byte[] target, int offset) {
+        int length = length(id);
+        if (isTwoWords(length)) {
+            Words.set(target, offset, Words.get(bytes, offsets[id]));
+            Words.set(target, offset + length - Long.BYTES, Words.get(bytes, offsets[id + 1] - Long.BYTES));
+        } else {
+            System.arraycopy(bytes, offsets[id], target, offset, length);
+        }
+        return offset + length;
+    }
+
+    /** Loads an entry into the CPU cache, as {@link HashSlots#fetch} does. The result is meaningless. */
+    int prefetch(int id) {
+        int end = offsets[id + 1];
+        return end == 0 ? 0 : bytes[end - 1];
+    }
+
+    /** Returns the value of an entry. Calls may return the same object, so the values must be immutable, unencoded or shared. */
+    public @Nullable Object value(int id) {
+        @Nullable Object[] known = objects;
+        Object value = id < known.length ? known[id] : null;
+        return value != null || id == 0 ? value : materialize(id);
+    }
+
+    private @Nullable Object materialize(int id) {
+        Object value = decode(id);
+        if (offsets[id] + (long) OBJECT_BYTES * id < objectLimit && !hasUnencoded) {
+            @Nullable Object[] known = objects;
+            if (known.length <= id) {
+                known = Arrays.copyOf(known, Math.min(offsets.length, Math.max(2 * id, Batch.MOST_ROWS)));
+                objects = known;
+            }
+            known[id] = value;
+        }
+        return value;
+    }
+
+    /** Returns a new object for an encoded entry, or null for id 0. */
+    public @Nullable Object decode(int id) {
+        if (id == 0) {
+            return null;
+        }
+        return isText
+                ? EncodedTexts.read(bytes, offsets[id], offsets[id + 1])
+                : Objects.requireNonNull(codec).read(open(id, new ByteReader()));
+    }
+
+    /** Positions a reader at an encoded entry, and returns it. */
+    public ByteReader open(int id, ByteReader in) {
+        in.reset(bytes, offsets[id], length(id));
+        return in;
+    }
+
+    /** Computes the structural hashes of the encoded entries with the given ids. That of id 0 is 0. */
+    public void hash(long[] ids, int count, long[] into) {
+        if (isFlat() || size == 1) {
+            ByteReader in = new ByteReader();
+            for (int row = 0; row < count; row++) {
+                into[row] = ids[row] == 0 ? 0 : Objects.requireNonNull(codec).hash(open((int) ids[row], in));
+            }
+            return;
+        }
+        long[] known = hashes();
+        for (int row = 0; row < count; row++) {
+            into[row] = known[(int) ids[row]];
+        }
+    }
+
+    private synchronized long[] hashes() {
+        if (hashes.length < size) {
+            hashes = Arrays.copyOf(hashes, offsets.length);
+        }
+        for (ByteReader in = new ByteReader(); hashed < size; hashed++) {
+            hashes[hashed] = Objects.requireNonNull(codec).hash(open(hashed, in));
+        }
+        return hashes;
+    }
+
+    /** Returns the memory that it takes, including the hashes that it may compute but not the objects. */
     public long bytes() {
-        return (long) Integer.BYTES * values.length + (long) Long.BYTES * slots.length;
+        return bytes.length
+                + (long) (Integer.BYTES + (isFlat() ? 0 : Long.BYTES)) * offsets.length
+                + (hasUnencoded ? (long) Integer.BYTES * objects.length : 0);
+    }
+
+    /** Returns the estimated size of the objects of all encoded entries. */
+    long objectBytes() {
+        return codec == null ? 0 : offsets[size] + (long) OBJECT_BYTES * (size - 1);
     }
 }

@@ -1,11 +1,12 @@
 package io.evenkeel.internal.vector;
 
+import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.StructuralHash;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool in which equal bytes have one number. A value of another pool is looked up once, however many rows have it. Confined
+ * A dictionary in which equal bytes have one number. A value of another dictionary is looked up once, however many rows have it. Confined
  * to the task's thread.
  */
 public final class DistinctValues {
@@ -15,12 +16,12 @@ public final class DistinctValues {
     /** Known numbers are kept as so much more: 0 says that one is not known. */
     private static final int KNOWN = 2;
 
-    private final ValuePool pool;
+    private final Dictionary dictionary;
     private final Vector numbers = new Vector();
     private long[] slots = {};
 
-    /** The pool whose values came last, and their numbers here. */
-    private @Nullable ValuePool source;
+    /** The dictionary whose values came last, and their numbers here. */
+    private @Nullable Dictionary source;
 
     private int[] known = {};
     private int[] asked = {};
@@ -33,19 +34,19 @@ public final class DistinctValues {
     /** Whether {@link #known} may list values as missing. */
     private boolean knowsMissing;
 
-    public DistinctValues() {
-        this.pool = new ValuePool();
+    public DistinctValues(Codec<Object> codec) {
+        this.dictionary = Dictionary.of(codec);
     }
 
     /** Creates a view for lookups on another thread. No value may be added to either afterwards. */
     public DistinctValues(DistinctValues shared) {
-        this.pool = shared.pool;
+        this.dictionary = shared.dictionary;
         this.slots = shared.slots;
     }
 
     /** The values that have come. */
-    public ValuePool pool() {
-        return pool;
+    public Dictionary dictionary() {
+        return dictionary;
     }
 
     /**
@@ -53,8 +54,8 @@ public final class DistinctValues {
      *
      * @param adds whether new values are added, else they have a number below 0
      */
-    public Vector numbers(Vector values, int rows, boolean adds) {
-        ValuePool from = values.pool();
+    public Vector ids(Vector values, int rows, boolean adds) {
+        Dictionary from = values.dictionary();
         if (from != source || (adds && knowsMissing)) {
             source = from;
             known = new int[from.size()];
@@ -71,7 +72,7 @@ public final class DistinctValues {
                 hashes = new int[rows];
             }
             int count = ask(from, words, rows);
-            slots = HashSlots.withRoom(slots, pool.size() + (adds ? count : 0));
+            slots = HashSlots.withRoom(slots, dictionary.size() + (adds ? count : 0));
             for (int first = 0; first < count; first += fetched.length) {
                 int end = Math.min(count, first + fetched.length);
                 touched = fetch(first, end);
@@ -95,7 +96,7 @@ public final class DistinctValues {
     }
 
     /** Hashes the values that are not known; gives how many they are. */
-    private int ask(ValuePool from, long[] words, int rows) {
+    private int ask(Dictionary from, long[] words, int rows) {
         int count = 0;
         for (int row = 0; row < rows; row++) {
             int number = (int) words[row];
@@ -119,28 +120,47 @@ public final class DistinctValues {
         }
         int all = 0;
         for (int i = 0; i < end - first; i++) {
-            all += pool.fetch(fetched[i]);
+            all += dictionary.prefetch(fetched[i]);
         }
         return all;
     }
 
-    private void lookUp(ValuePool from, int first, int end, boolean adds) {
-        int shift = HashSlots.shift(slots);
+    private void lookUp(Dictionary from, int first, int end, boolean adds) {
         for (int i = first; i < end; i++) {
-            int at = hashes[i] >>> shift;
-            while (slots[at] != 0
-                    && !(HashSlots.hash(slots[at]) == hashes[i] && pool.isEqual((int) slots[at], from, asked[i]))) {
-                at = (at + 1) & (slots.length - 1);
-            }
+            int at = probe(hashes[i], from, asked[i]);
             if (slots[at] == 0 && adds) {
-                slots[at] = HashSlots.slot(hashes[i], pool.add(from, asked[i]));
+                slots[at] = HashSlots.slot(hashes[i], dictionary.add(from, asked[i]));
             }
             known[asked[i]] = (slots[at] == 0 ? MISSING : (int) slots[at]) + KNOWN;
         }
     }
 
-    /** What it takes. */
+    /** Returns the id of the entry that was just added to the dictionary. It is removed again if an equal one exists. */
+    int internLast() {
+        int last = dictionary.size() - 1;
+        int hash = (int) StructuralHash.hashBytes(dictionary.array(), dictionary.start(last), dictionary.length(last));
+        slots = HashSlots.withRoom(slots, last + 1);
+        int at = probe(hash, dictionary, last);
+        if (slots[at] == 0) {
+            slots[at] = HashSlots.slot(hash, last);
+        } else {
+            dictionary.removeLast();
+        }
+        return (int) slots[at];
+    }
+
+    /** Returns the slot of an entry's bytes, or the empty one where they belong. */
+    private int probe(int hash, Dictionary from, int id) {
+        int at = hash >>> HashSlots.shift(slots);
+        while (slots[at] != 0
+                && !(HashSlots.hash(slots[at]) == hash && dictionary.isEqual((int) slots[at], from, id))) {
+            at = (at + 1) & (slots.length - 1);
+        }
+        return at;
+    }
+
+    /** Returns the memory of the dictionary and the index. */
     public long bytes() {
-        return pool.bytes() + (long) Long.BYTES * slots.length;
+        return dictionary.bytes() + (long) Long.BYTES * slots.length;
     }
 }

@@ -88,31 +88,27 @@ public enum PrimitiveKind {
         };
     }
 
-    /** The word of an element of an array of the type. */
-    public long word(Object array, int at) {
+    /** Returns the word of a boxed value. */
+    public long word(Object value) {
         return switch (this) {
-            case BOOLEAN -> ((boolean[]) array)[at] ? 1 : 0;
-            case BYTE -> ((byte[]) array)[at];
-            case SHORT -> ((short[]) array)[at];
-            case CHAR -> ((char[]) array)[at];
-            case INT -> ((int[]) array)[at];
-            case LONG -> ((long[]) array)[at];
-            case FLOAT -> Float.floatToRawIntBits(((float[]) array)[at]);
-            case DOUBLE -> Double.doubleToRawLongBits(((double[]) array)[at]);
+            case BOOLEAN -> (Boolean) value ? 1 : 0;
+            case CHAR -> (Character) value;
+            case BYTE, SHORT, INT, LONG -> ((Number) value).longValue();
+            case FLOAT -> Float.floatToRawIntBits(((Number) value).floatValue());
+            case DOUBLE -> Double.doubleToRawLongBits(((Number) value).doubleValue());
         };
     }
 
-    /** Puts the value of a word into an array of the type. */
-    public void put(long word, Object array, int at) {
-        switch (this) {
-            case BOOLEAN -> ((boolean[]) array)[at] = word != 0;
-            case BYTE -> ((byte[]) array)[at] = (byte) word;
-            case SHORT -> ((short[]) array)[at] = (short) word;
-            case CHAR -> ((char[]) array)[at] = (char) word;
-            case INT -> ((int[]) array)[at] = (int) word;
-            case LONG -> ((long[]) array)[at] = word;
-            case FLOAT -> ((float[]) array)[at] = Float.intBitsToFloat((int) word);
-            case DOUBLE -> ((double[]) array)[at] = Double.longBitsToDouble(word);
+    /** Converts the first words of an array to doubles. */
+    public void toDoubles(long[] words, int count, double[] into) {
+        if (this == DOUBLE) {
+            for (int row = 0; row < count; row++) {
+                into[row] = Double.longBitsToDouble(words[row]);
+            }
+        } else {
+            for (int row = 0; row < count; row++) {
+                into[row] = this == FLOAT ? Float.intBitsToFloat((int) words[row]) : (double) words[row];
+            }
         }
     }
 }

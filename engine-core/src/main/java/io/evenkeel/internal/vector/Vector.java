@@ -1,56 +1,108 @@
 package io.evenkeel.internal.vector;
 
+import io.evenkeel.internal.codec.Codec;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A word for each of some rows: a whole number, the bits of a floating-point number, 1 for true, or the number of a value in a
- * {@link ValuePool}. It is 0 where there is no value. A column that is the same in all rows has one word, and costs next to
- * nothing wherever it goes. Who has it knows how many rows there are. Confined to the task's thread.
+ * One column of a batch: a 64-bit word for each row. A word is an integer, the bits of a floating-point number, 1 for
+ * true, or an id in the vector's {@link Dictionary}. It is 0 where a row has no value. Because there is one
+ * representation, each loop over vectors is compiled once for all column types.
+ *
+ * <p>A <em>constant</em> vector stores one word for all rows. A <em>lazy</em> vector is filled when it is first read, so a
+ * column that nobody reads is never decoded. The owner knows the number of rows, and reuses the vector for its next
+ * batch. Confined to the task's thread.
  */
 public final class Vector {
+
     private long[] words = new long[1];
 
-    /** All bits, or none where all rows have the first word. */
+    /** All bits, or none if the vector is constant. */
     private int mask;
 
-    private @Nullable ValuePool pool;
+    private @Nullable Consumer<Vector> loader;
+    private Dictionary dictionary = Dictionary.EMPTY;
 
-    /** Whether values may be added to the pool; else it is another column's. */
-    private boolean ownsPool;
+    /** Whether this vector may add entries to the dictionary. */
+    private boolean ownsDictionary;
 
-    /** The numbers here of the values of the pool that rows were appended from last; 0 where there is none yet. */
+    /** The own ids for those of the dictionary that rows were last appended from; 0 if not yet copied. */
     private int[] copied = {};
 
-    private @Nullable ValuePool copiedFrom;
+    private @Nullable Dictionary copiedFrom;
 
-    /** The word of a row. */
+    /** Returns the word of a row. */
     public long get(int row) {
+        load();
         return words[row & mask];
     }
 
-    /** Whether all rows are known to have the same word. */
+    /** Returns the dictionary value of a row. */
+    public @Nullable Object value(int row) {
+        int id = (int) get(row);
+        return dictionary.value(id);
+    }
+
+    /** Returns whether all rows are known to have the same word. */
     public boolean isConstant() {
+        load();
         return mask == 0;
     }
 
-    /** All rows have this word. */
+    /** Makes the vector lazy: the loader fills it on the first read. */
+    public void defer(Consumer<Vector> filling) {
+        loader = filling;
+    }
+
+    /** Returns whether the vector is filled. */
+    public boolean isLoaded() {
+        return loader == null;
+    }
+
+    /** Fills a lazy vector. Loops do this first, so that the JIT compiles their reads without the loader. */
+    public void preload() {
+        Consumer<Vector> pending = loader;
+        if (pending != null) {
+            pending.accept(this);
+            loader = null;
+        }
+    }
+
+    private void load() {
+        if (loader != null) {
+            preload();
+        }
+    }
+
+    /** Gives all rows this word. */
     public void fill(long word) {
         words[0] = word;
         mask = 0;
+        loader = null;
     }
 
-    /** The array to put the words of so many rows into; those that were put there before stay. */
+    /** Returns the array into which the caller writes the words of some rows. Words written earlier remain. */
     public long[] open(int rows) {
         if (words.length < rows) {
             words = Arrays.copyOf(words, Math.max(rows, 2 * words.length));
         }
         mask = -1;
+        loader = null;
         return words;
     }
 
-    /** The words of so many rows, each at its place. */
+    /** Returns the array with the words of the first rows and room for one more. */
+    long[] extend(int rows) {
+        if (mask == 0) {
+            words(rows);
+        }
+        return open(rows + 1);
+    }
+
+    /** Returns the words of the first rows, for reading. */
     public long[] words(int rows) {
+        preload();
         if (mask == 0 && rows > 1) {
             long word = words[0];
             Arrays.fill(open(rows), 0, rows, word);
@@ -59,8 +111,9 @@ public final class Vector {
         return words;
     }
 
-    /** Looks whether so many rows all have the same word. */
+    /** Makes the vector constant if the first rows all have the same word. */
     public void settle(int rows) {
+        preload();
         long[] all = words;
         for (int row = 1; row < (rows & mask); row++) {
             if (all[row] != all[0]) {
@@ -70,63 +123,86 @@ public final class Vector {
         mask = 0;
     }
 
-    /** What words are numbers of, in a column of encoded values. */
-    public ValuePool pool() {
-        ValuePool known = pool;
-        return known != null ? known : renewPool();
+    /** Returns the dictionary of the ids, which is empty if the words are numbers. */
+    public Dictionary dictionary() {
+        preload();
+        return dictionary;
     }
 
-    /** Words are numbers of this pool. */
-    public void use(@Nullable ValuePool values) {
-        pool = values;
-        ownsPool = false;
+    /** Makes the words ids in a dictionary that the vector does not own, or numbers if it is null. */
+    public void use(@Nullable Dictionary values) {
+        dictionary = values == null ? Dictionary.EMPTY : values;
+        ownsDictionary = false;
     }
 
-    /** Begins a pool of its own; the one before stays as it is for those who refer to it. */
-    public ValuePool renewPool() {
-        return own(new ValuePool());
+    /** Returns a dictionary to which the caller may add the values of rows after the first {@code rows}. */
+    public Dictionary ownDictionary(Codec<Object> codec, int rows) {
+        if (rows == 0 || dictionary == Dictionary.EMPTY) {
+            own(Dictionary.flat(codec, 2, 0));
+        } else if (!ownsDictionary) {
+            takeOwnership(codec, rows);
+        }
+        return dictionary;
     }
 
-    /** Takes over a pool, which counts towards its size. */
-    ValuePool own(ValuePool own) {
-        pool = own;
-        ownsPool = true;
+    /** Takes over a dictionary, which counts towards the size of the vector. */
+    void own(Dictionary values) {
+        dictionary = values;
+        ownsDictionary = true;
         copiedFrom = null;
-        return own;
     }
 
-    /** Takes the words that another column has at the places between two. */
-    public void pick(Vector source, int[] places, int from, int to) {
-        use(source.pool);
-        if (source.isConstant()) {
-            fill(source.words[0]);
+    /** Copies the values of the first rows into a new dictionary. The old one stays valid for others. */
+    private void takeOwnership(@Nullable Codec<Object> codec, int rows) {
+        Dictionary before = dictionary;
+        words(rows);
+        open(rows);
+        own(Dictionary.of(codec));
+        copyValues(before, 0, rows);
+    }
+
+    /** Copies the words at some positions into an array. */
+    public void gather(int[] positions, int from, int to, long[] into) {
+        preload();
+        long[] all = words;
+        if (mask == 0) {
+            Arrays.fill(into, 0, to - from, all[0]);
             return;
         }
-        long[] all = source.words;
-        long[] picked = open(to - from);
         for (int i = from; i < to; i++) {
-            picked[i - from] = all[places[i]];
+            into[i - from] = all[positions[i]];
         }
     }
 
-    /** The same where a place below 0 has no value. */
-    void pickPresent(Vector source, int[] places, int count) {
-        use(source.pool);
+    /** Replaces the rows with those of another vector at {@code positions[from..to)}. The dictionary is shared. */
+    public void pick(Vector source, int[] positions, int from, int to) {
+        use(source.dictionary());
+        if (source.mask == 0) {
+            fill(source.words[0]);
+        } else {
+            source.gather(positions, from, to, open(to - from));
+        }
+    }
+
+    /** Does the same as {@link #pick}, except that a negative position yields a row without a value. */
+    void pickPresent(Vector source, int[] positions, int count) {
+        use(source.dictionary());
         if (source.isConstant() && source.get(0) == 0) {
             fill(0);
             return;
         }
         long[] picked = open(count);
         for (int i = 0; i < count; i++) {
-            picked[i] = places[i] < 0 ? 0 : source.get(places[i]);
+            picked[i] = positions[i] < 0 ? 0 : source.get(positions[i]);
         }
         settle(count);
     }
 
-    /** Puts rows of another column behind so many. */
+    /** Adds the first {@code count} rows of another vector after the first {@code size} of this one. */
     void append(int size, Vector more, int count) {
+        Dictionary added = more.dictionary();
         if (size == 0) {
-            use(more.pool);
+            use(added);
             fill(more.words[0]);
         }
         if (isConstant() && more.isConstant() && beginsAs(more)) {
@@ -134,47 +210,44 @@ public final class Vector {
         }
         words(size);
         System.arraycopy(more.words(count), 0, open(size + count), size, count);
-        if (more.pool != null && more.pool != pool) {
-            if (!ownsPool) {
-                ValuePool before = pool();
-                renewPool();
-                copyValues(before, 0, size);
+        if (added != Dictionary.EMPTY && added != dictionary) {
+            if (!ownsDictionary) {
+                takeOwnership(added.codec(), size);
             }
-            copyValues(more.pool(), size, size + count);
+            copyValues(added, size, size + count);
         }
     }
 
     private boolean beginsAs(Vector other) {
-        if (pool == other.pool || words[0] == 0 || other.words[0] == 0) {
+        if (dictionary == other.dictionary || words[0] == 0 || other.words[0] == 0) {
             return words[0] == other.words[0];
         }
-        return pool().isEqual((int) words[0], other.pool(), (int) other.words[0]);
+        return dictionary.isEqual((int) words[0], other.dictionary, (int) other.words[0]);
     }
 
-    /** Makes numbers of another pool those of its own. */
-    private void copyValues(ValuePool source, int from, int to) {
+    /** Replaces the ids of another dictionary with ids of the own one, copying each entry once. */
+    private void copyValues(Dictionary source, int from, int to) {
         if (source != copiedFrom) {
             copiedFrom = source;
             copied = new int[source.size()];
         } else if (copied.length < source.size()) {
             copied = Arrays.copyOf(copied, 2 * source.size());
         }
-        ValuePool own = pool();
         for (int row = from; row < to; row++) {
-            int number = (int) words[row];
-            if (number != 0 && copied[number] == 0) {
-                copied[number] = own.add(source, number);
+            int id = (int) words[row];
+            if (id != 0 && copied[id] == 0) {
+                copied[id] = dictionary.add(source, id);
             }
-            words[row] = copied[number];
+            words[row] = copied[id];
         }
     }
 
-    /** What so many rows take, with a pool that is its own. */
+    /** Returns the memory that some rows take, including a dictionary that the vector owns. */
     long bytes(int rows) {
-        return (long) Long.BYTES * (rows & mask) + (ownsPool ? pool().bytes() : 0);
+        return (long) Long.BYTES * (rows & mask) + (ownsDictionary ? dictionary.bytes() : 0);
     }
 
     int longestValue() {
-        return pool == null ? 0 : pool.longest();
+        return dictionary().longest();
     }
 }

@@ -6,6 +6,7 @@ import io.evenkeel.internal.codegen.ColumnCode;
 import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.lambda.FunctionKey;
+import io.evenkeel.internal.vector.Vector;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +90,7 @@ abstract class CombiningLoops {
         private static final @Nullable WordCode CODE = TYPE == null ? null : WordCode.of(TYPE);
         private static final int WIDTH = TYPE == null ? 0 : WordCode.width(TYPE);
 
-        private static Object value(Object[] columns, int place) throws Exception {
+        private static Object value(Vector[] columns, int place) throws Exception {
             Object value = VALUE.apply(MAKE.make(columns, place));
             return INPUT == null ? value : INPUT.apply(value);
         }
@@ -110,7 +111,7 @@ abstract class CombiningLoops {
 
         @Override
         int combine(RowValues rows, int from, int[] groups, ObjectSlots slots) throws Exception {
-            Object[] columns = rows.columns();
+            Vector[] columns = rows.columns();
             int[] places = rows.places();
             long[] words = slots.words();
             int row = from;
@@ -137,7 +138,7 @@ abstract class CombiningLoops {
 
         @Override
         int keepTop(RowValues rows, int from, int[] groups, ObjectSlots slots, byte[] sizes) throws Exception {
-            Object[] columns = rows.columns();
+            Vector[] columns = rows.columns();
             int[] places = rows.places();
             long[] words = slots.words();
             int row = from;

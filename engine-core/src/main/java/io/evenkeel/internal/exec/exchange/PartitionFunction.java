@@ -110,7 +110,7 @@ public abstract class PartitionFunction {
 
         @Override
         boolean needsKeyObjects(RowType keys) {
-            return (keys.kind() == RowType.Kind.ENCODED && !EncodedTexts.isOf(keys))
+            return (keys.kind() == RowType.Kind.ENCODED && !EncodedTexts.isOf(keys.ownCodec()))
                     || keys.parts().stream().anyMatch(this::needsKeyObjects);
         }
 

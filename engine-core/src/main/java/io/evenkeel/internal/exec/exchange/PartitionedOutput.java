@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PartitionedOutput implements RowOutput, ColumnSink {
 
-    private static final int PREFETCHED_ROWS = 1 << 7;
-
     private final SerializableFunction<Object, Object> keyFunction;
     private final SerializableFunction<Object, Object> valueFunction;
     private final ExchangeWriter writer;
@@ -138,9 +136,7 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
             return rows.push(this);
         }
         for (int row = 0; row < rows.size(); row++) {
-            if (row % PREFETCHED_ROWS == 0) {
-                rows.fetch(row, Math.min(PREFETCHED_ROWS, rows.size() - row));
-            }
+
             try {
                 accept(rows.row(row));
             } catch (Exception e) {

@@ -1,12 +1,11 @@
 package io.evenkeel.internal.exec.exchange;
 
-import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
-import io.evenkeel.internal.vector.ValuePool;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -33,7 +32,7 @@ final class RangeBounds {
     private long @Nullable [] words;
 
     /** The dictionary of the last keys, and each entry's partition plus 1; 0 where it is not computed yet. */
-    private @Nullable ValuePool pool;
+    private @Nullable Dictionary pool;
 
     private int[] partitionsOfEntries = {};
 
@@ -114,18 +113,17 @@ final class RangeBounds {
     /** Compares each dictionary entry with the bounds once, however many rows have it. */
     private void partitionEntries(Batch keys, int[] into) {
         Vector entries = keys.column(0);
-        ValuePool values = entries.pool();
+        Dictionary values = entries.dictionary();
         if (values != pool) {
             pool = values;
             partitionsOfEntries = new int[values.size()];
         } else if (partitionsOfEntries.length < values.size()) {
             partitionsOfEntries = Arrays.copyOf(partitionsOfEntries, 2 * values.size());
         }
-        ByteReader in = new ByteReader();
         for (int row = 0; row < keys.size(); row++) {
             int entry = (int) entries.get(row);
             if (partitionsOfEntries[entry] == 0) {
-                partitionsOfEntries[entry] = 1 + partition(values.value(entry, keys.codec(), in));
+                partitionsOfEntries[entry] = 1 + partition(values.decode(entry));
             }
             into[row] = partitionsOfEntries[entry] - 1;
         }

@@ -1,59 +1,65 @@
 package io.evenkeel.internal.exec.project;
 
-import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.record.Pair;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Flat records on their way to a sink: in typed columns where it takes these, else one by one. Confined to the task's thread. */
+/**
+ * The way from batches back to user functions. A {@link ColumnSink} gets the vectors, and any other sink gets row objects.
+ * Confined to the task's thread.
+ */
 public final class BatchReader implements Records<Object> {
+
     private final BatchSource input;
-    private @Nullable TypedColumns typed;
-    private @Nullable RowType typedAs;
-    private RowBatch batch = new ObjectBatch(new Object[0], 0);
+    private final boolean isLazy;
+    private @Nullable BatchView view;
+
+    /** The current batch, and its view; no code is generated for a view until enough rows have come. */
+    private @Nullable Batch batch;
+
+    private @Nullable ColumnRows rows;
+    private int size;
     private int next;
-    private long given;
+    private long total;
 
-    /** Whether encoded values are left out that a sink does not look at; the rows at hand where some were. */
-    private final boolean leavesOut;
-
-    private @Nullable Batch partial;
-
-    /** Closing these closes the input. */
+    /** Creates a reader that closes the input when it is closed. */
     public BatchReader(BatchSource input) {
         this(input, false);
     }
 
-    /** @param leavesOut whether what a sink does not look at is not decoded: nobody has left it out before */
-    public BatchReader(BatchSource input, boolean leavesOut) {
+    /** @param isLazy whether columns that the sink does not read stay encoded, for input that was not pruned before */
+    public BatchReader(BatchSource input, boolean isLazy) {
         this.input = input;
-        this.leavesOut = leavesOut;
+        this.isLazy = isLazy;
     }
 
     @Override
-    @SuppressWarnings("NullAway") // a record is not null
     public boolean tryAdvance(Sink<? super Object> sink) throws Exception {
-        if (!hasRow(null)) {
+        if (!hasRow()) {
             return false;
         }
-        sink.accept(batch.row(next++));
+        sink.accept(nextRow());
         return true;
     }
 
     @Override
     public boolean forEachRemaining(Sink<? super Object> sink) throws Exception {
-        while (hasRow(leavesOut && sink instanceof ColumnSink reader ? reader : null)) {
-            if (sink instanceof ColumnSink columns && batch instanceof ColumnBatch rows) {
-                next = rows.offer(next, columns);
+        while (hasRow()) {
+            ColumnRows current = rows;
+            if (current == null) {
+                if (!sink.accept(nextRow())) {
+                    return false;
+                }
+                continue;
             }
-            next = next < 0 ? next : batch.push(next, sink);
+            next = sink instanceof ColumnSink columns ? current.offer(next, columns) : next;
+            next = next < 0 ? next : current.pushEach(next, sink);
             if (next < 0) {
                 next = ~next;
                 return false;
@@ -62,44 +68,42 @@ public final class BatchReader implements Records<Object> {
         return true;
     }
 
-    /** The next pair, for who knows that there is one. */
+    /** Returns the next pair, which must exist. */
     public Pair<?, ?> nextPair() throws IOException {
-        if (!hasRow(null)) {
+        if (!hasRow()) {
             throw new NoSuchElementException("there are no more pairs");
         }
-        return (Pair<?, ?>) Objects.requireNonNull(batch.row(next++));
+        return (Pair<?, ?>) nextRow();
     }
 
-    private boolean hasRow(@Nullable ColumnSink reader) throws IOException {
-        if (next < batch.size()) {
-            if (partial != null && typed != null) {
-                batch = typed.of(partial, null); // the rest goes to somebody else
-                partial = null;
-            }
+    private Object nextRow() {
+        return rows != null ? rows.row(next++) : Objects.requireNonNull(batch).value(next++);
+    }
+
+    private boolean hasRow() throws IOException {
+        if (next < size) {
             return true;
         }
-        Batch rows = input.next();
-        if (rows == null) {
+        Batch read = input.next();
+        if (read == null) {
             return false;
         }
-        given += rows.size();
+        batch = read;
+        size = read.size();
         next = 0;
-        if (given < ColumnBatch.FEWEST_ROWS) {
-            Object[] pairs = new Object[rows.size()];
-            Arrays.setAll(pairs, rows::value);
-            batch = new ObjectBatch(pairs, pairs.length);
-        } else {
-            typed = typed == null || !rows.rowType().equals(typedAs) ? new TypedColumns(rows.rowType()) : typed;
-            typedAs = rows.rowType();
-            batch = typed.of(rows, reader);
-            partial = reader == null ? null : rows;
+        total += size;
+        if (total >= ColumnRows.FEWEST_ROWS) {
+            view = view == null || !view.rowType().equals(read.rowType())
+                    ? new BatchView(read.rowType(), isLazy)
+                    : view;
+            rows = view.of(read);
         }
         return true;
     }
 
     @Override
     public void close() throws IOException {
-        next = batch.size();
+        next = size;
         input.close();
     }
 }

@@ -1,135 +1,180 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.internal.codegen.RecordLoops;
-import io.evenkeel.internal.codegen.RowForm.Made;
+import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.SeenForm;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.RowSizes;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.PackedVector;
+import io.evenkeel.internal.vector.VectorWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects rows. The first ones are looked at: records become columns, with the records and numbers that they hold. Where later
- * rows are otherwise the form changes; rows that can't be taken apart are kept as they are. Confined to one thread.
+ * Builds the batches of a cached partition. Rows that arrive in vectors keep their form. That of row objects is inferred
+ * from the first ones, and widened when a later one does not fit; rows that cannot be taken apart are one column of
+ * objects. Confined to one thread.
  */
 public final class CachedBatches {
 
-    /** So many are looked at before the form is chosen; fewer are kept as they are. */
-    private static final int LOOKED_AT = 64;
+    /** The form of rows that are kept as objects. */
+    static final RowForm OPAQUE = new RowForm.Column(0, Object.class);
 
-    private static final int MOST_ROWS = 1 << 13;
+    /** The number of rows from which a form is inferred. Fewer are kept as objects. */
+    private static final int SAMPLE_ROWS = 64;
 
-    /** How often it looks what batches share. */
-    private static final int SHARED_EVERY = 1 << 6;
+    private final ObjectSizes sizes;
+    private final List<CachedBatch> batches = new ArrayList<>();
+    private final List<@Nullable Object> sample = new ArrayList<>();
+    private RowSizes sampleSizes;
 
-    private final ObjectSizes objects;
-    private final RowSizes sizes;
-    private final KeptColumns copies;
-    private final List<RowBatch> batches = new ArrayList<>();
+    /** The form of the open batch; null before the first one. */
+    private @Nullable RecordLoops loops;
 
-    /** The first rows, until there are enough. */
-    private List<@Nullable Object> first = new ArrayList<>();
+    /** Whether the form was inferred from objects, and so has a column for each value. */
+    private boolean isInferred;
 
-    private RowSizes firstSizes;
-    private @Nullable OpenBatch open;
-    private long fullBytes;
+    /** The writers by column, with null for unused columns, and those that have dictionaries. */
+    private VectorWriter[] writers = {};
 
-    /** What batches share, as it was when rows were last counted. */
-    private long sharedBytes;
+    private List<VectorWriter> withDictionaries = List.of();
+    private int size;
+    private long completedBytes;
 
-    private long rows;
-
-    /** @param sizes measures what is kept as an object */
+    /** @param sizes measures the values that are kept as objects */
     public CachedBatches(ObjectSizes sizes) {
-        this.objects = sizes;
-        this.copies = new KeptColumns(sizes);
-        this.sizes = new RowSizes(sizes);
-        this.firstSizes = new RowSizes(sizes);
+        this.sizes = sizes;
+        this.sampleSizes = new RowSizes(sizes);
     }
 
     /** Adds a row, which must not change any more. */
     public void add(@Nullable Object row) {
-        OpenBatch current = open;
-        if (current == null) {
-            first.add(row);
-            firstSizes.add(row);
-            if (first.size() == LOOKED_AT) {
-                begin(SeenForm.of(first));
+        RecordLoops current = loops;
+        if (current == null || !isInferred) {
+            sample.add(row);
+            sampleSizes.add(row);
+            if (sample.size() == SAMPLE_ROWS) {
+                storeSample(SeenForm.of(sample));
             }
             return;
         }
-        if (!current.takes(row)) {
-            endAll();
-            current = opened(current instanceof OpenColumns columns ? columns.with(row) : null);
-        } else if (current.size() == MOST_ROWS) {
-            end(current);
-            current = current.next(MOST_ROWS);
+        if (!current.store().takes(row)) {
+            begin(SeenForm.with((RowForm.Made) current.form(), row));
         }
-        open = current;
-        current.add(row);
-        if ((++rows & SHARED_EVERY - 1) == 0) {
-            sharedBytes = current.sharedBytes();
+        store(row);
+    }
+
+    private void storeSample(@Nullable RowForm form) {
+        if (!sample.isEmpty()) {
+            begin(form);
+            sample.forEach(this::store);
+            sample.clear();
+            sampleSizes = new RowSizes(sizes);
         }
     }
 
-    private void begin(@Nullable Made form) {
-        OpenBatch opened = opened(form);
-        first.forEach(opened::add);
-        open = opened;
-        first = new ArrayList<>();
-        firstSizes = new RowSizes(objects);
-    }
-
-    private OpenBatch opened(@Nullable Made form) {
-        return Optional.ofNullable(form)
-                .flatMap(RecordLoops::of)
-                .<OpenBatch>map(loops -> new OpenColumns(loops, sizes, 2 * LOOKED_AT))
-                .orElseGet(() -> new OpenObjects(sizes, 2 * LOOKED_AT));
-    }
-
-    private void end(OpenBatch full) {
-        RowBatch batch = full.finish();
-        batches.add(batch);
-        fullBytes += full.bytes() - (batch instanceof ColumnBatch columns ? columns.pack() : 0);
-    }
-
-    /** Adds rows that lie in columns, and have no steps; false if they are too few to be a batch. */
-    public boolean addAll(ColumnRows added) {
-        if (added.size() < ColumnBatch.FEWEST_ROWS) {
-            return false;
+    @SuppressWarnings("NullAway") // the form takes the row, also if that is null
+    private void store(@Nullable Object row) {
+        loops.store().store(row, writers, size++);
+        if (size == Batch.MOST_ROWS) {
+            pack();
         }
-        endAll();
-        ColumnBatch batch = added.whole().orElseGet(() -> copies.copy(added));
-        batches.add(batch);
-        fullBytes += batch.bytes();
+    }
+
+    /** Adds rows that have no steps. Returns false if they are too few to start batches of their form. */
+    public boolean addAll(ColumnRows rows) {
+        storeSampleBefore(rows);
+        if (loops != rows.records()) {
+            if (rows.size() < ColumnRows.FEWEST_ROWS) {
+                return false;
+            }
+            begin(rows.records());
+            isInferred = false;
+        }
+        for (int done = 0; done < rows.size(); ) {
+            int count = Math.min(rows.size() - done, Batch.MOST_ROWS - size);
+            for (int column = 0; column < writers.length; column++) {
+                if (writers[column] != null) {
+                    writers[column].copy(rows.columns()[column], rows.place(done), count, size);
+                }
+            }
+            done += count;
+            size += count;
+            if (size == Batch.MOST_ROWS) {
+                pack();
+            }
+        }
         return true;
     }
 
-    /** Whatever comes next shares nothing with the rows so far. */
-    private void endAll() {
-        if (!first.isEmpty()) {
-            begin(null);
-        }
-        OpenBatch last = open;
-        if (last != null) {
-            last.finishShared();
-            end(last);
-            fullBytes += last.sharedBytes();
-            open = null;
-            sharedBytes = 0;
+    /** Keeps the order of rows if a batch is going to be added after some objects. */
+    private void storeSampleBefore(ColumnRows rows) {
+        if (rows.size() >= ColumnRows.FEWEST_ROWS || loops == rows.records()) {
+            storeSample(null);
         }
     }
 
-    /** What the rows take. */
+    private void begin(@Nullable RowForm inferred) {
+        begin(RecordLoops.of(inferred == null ? OPAQUE : inferred));
+        isInferred = true;
+    }
+
+    private void begin(RecordLoops next) {
+        end();
+        Class<?>[] types = next.form().types();
+        loops = next;
+        writers = new VectorWriter[types.length];
+        withDictionaries = new ArrayList<>();
+        for (int column = 0; column < types.length; column++) {
+            if (types[column] != null) {
+                writers[column] = new VectorWriter(types[column], VectorWriter.Usage.CACHE, sizes);
+                if (!types[column].isPrimitive()) {
+                    withDictionaries.add(writers[column]);
+                }
+            }
+        }
+    }
+
+    private void pack() {
+        @Nullable PackedVector[] columns = new PackedVector[writers.length];
+        for (int column = 0; column < columns.length; column++) {
+            if (writers[column] != null) {
+                PackedVector packed = new PackedVector(writers[column].vector(), size);
+                columns[column] = packed;
+                completedBytes += packed.bytes() + writers[column].nextBatch(size);
+            }
+        }
+        batches.add(new CachedBatch(Objects.requireNonNull(loops), columns, size));
+        size = 0;
+    }
+
+    /** Completes the open batch and the dictionaries. */
+    private void end() {
+        if (size > 0) {
+            pack();
+        }
+        withDictionaries.forEach(writer -> completedBytes += writer.seal());
+        withDictionaries = List.of();
+        writers = new VectorWriter[0];
+        loops = null;
+    }
+
+    /** Returns the memory that the rows take. */
     public long bytes() {
-        return fullBytes + (open == null ? 0 : open.bytes()) + sharedBytes + sizes.bytes() + firstSizes.bytes();
+        long bytes = completedBytes + sampleSizes.bytes() + (long) Long.BYTES * size * writers.length;
+        for (VectorWriter writer : withDictionaries) {
+            bytes += writer.bytes();
+        }
+        return bytes;
     }
 
-    /** All rows so far; nothing is added any more. */
-    public List<RowBatch> finish() {
-        endAll();
+    /** Returns all rows. Nothing is added afterwards. */
+    public List<CachedBatch> finish() {
+        storeSample(null);
+        end();
         return List.copyOf(batches);
     }
 }

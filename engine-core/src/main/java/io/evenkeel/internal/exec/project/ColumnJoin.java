@@ -3,7 +3,6 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.KeyNumbers;
-import io.evenkeel.internal.codegen.PickedRows;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowForm.Made;
@@ -11,7 +10,10 @@ import io.evenkeel.internal.codegen.RowForm.Perhaps;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.record.Pair;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class ColumnJoin {
 
     /** So many rows are joined at a time, and given on: as many as a batch has. */
-    private static final int MOST_ROWS = 1 << 13;
+    private static final int MOST_ROWS = Batch.MOST_ROWS;
 
     /** What is joined to what. */
     public enum Kind {
@@ -105,8 +107,8 @@ public final class ColumnJoin {
     }
 
     /** How rows of one form are joined. */
-    private record Way(
-            RowWork keys, RowValues values, RecordLoops joined, BitSet looked, Map<Integer, Object> blanks) {}
+    @SuppressWarnings("ArrayRecordComponent") // reused for each batch
+    private record Way(RowWork keys, RowValues values, RecordLoops joined, BitSet looked, Vector[] outputs) {}
 
     /** What is looked at of the pairs. */
     public PartsRead partsRead() {
@@ -176,7 +178,8 @@ public final class ColumnJoin {
                 new Itself(),
                 List.of(new RowWork.Input(null, RowWork.Kind.CALLED)),
                 RowWork.NO_COMPONENT);
-        Map<Integer, Object> blanks = PickedRows.blank(joined.form(), looked, MOST_ROWS);
+        Vector[] blanks = new Vector[own + held.columns().length + 1];
+        Arrays.setAll(blanks, column -> new Vector());
         return new Way(keys, new RowValues(keys, MOST_ROWS), joined, looked, blanks);
     }
 
@@ -267,7 +270,7 @@ public final class ColumnJoin {
         given += joined;
         int taken = 0;
         try {
-            if (wantsMore && given >= ColumnBatch.FEWEST_ROWS) {
+            if (wantsMore && given >= ColumnRows.FEWEST_ROWS) {
                 taken = next.acceptAll(all);
             }
         } catch (FailedRowException e) {
@@ -290,31 +293,32 @@ public final class ColumnJoin {
     }
 
     private ColumnRows joined(ColumnRows rows, Way known, int joined) {
-        Object[] own = rows.columns();
-        Object[] columns = new Object[own.length + held.columns().length + 1];
-        known.blanks().forEach((number, blank) -> columns[number] = blank);
+        Vector[] own = rows.columns();
+        Vector[] columns = known.outputs().clone();
         if (kind == Kind.OUTER) {
-            columns[columns.length - 1] = areThere(joined);
+            markPresent(joined, columns[columns.length - 1].open(joined));
         }
         boolean areInPlace = givesEachOnce() && places[joined - 1] == joined - 1;
         for (int number = 0; number < columns.length - 1; number++) {
-            if (columns[number] == null && known.looked().get(number)) {
-                columns[number] = number >= own.length
-                        ? PickedRows.of(held.columns()[number - own.length], met, joined)
-                        : areInPlace ? own[number] : PickedRows.of(own[number], places, joined);
+            if (!known.looked().get(number)) {
+                continue;
+            }
+            if (number >= own.length) {
+                columns[number].pick(held.columns()[number - own.length], met, 0, joined);
+            } else if (areInPlace) {
+                columns[number] = own[number];
+            } else {
+                columns[number].pick(own[number], places, 0, joined);
             }
         }
-        ColumnBatch batch = new ColumnBatch(known.joined(), columns, joined, 0, null);
-        return new ColumnRows(batch, 0, List.of(), known.joined(), known.looked());
+        return new ColumnRows(known.joined(), columns, joined, null);
     }
 
     /** Rows that meet nothing are given the first place from now on, at which nobody looks. */
-    private boolean[] areThere(int joined) {
-        boolean[] areThere = new boolean[joined];
+    private void markPresent(int joined, long[] areThere) {
         for (int row = 0; row < joined; row++) {
-            areThere[row] = met[row] != HeldSide.NONE;
+            areThere[row] = met[row] != HeldSide.NONE ? 1 : 0;
             met[row] = Math.max(0, met[row]);
         }
-        return areThere;
     }
 }

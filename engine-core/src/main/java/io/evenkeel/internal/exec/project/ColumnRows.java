@@ -1,88 +1,112 @@
 package io.evenkeel.internal.exec.project;
 
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.ColumnCode;
 import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.FailedRowException;
-import io.evenkeel.internal.codegen.PickedRows;
 import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowForm.Made;
 import io.evenkeel.internal.codegen.RowWork;
-import io.evenkeel.internal.codegen.StepLoops;
+import io.evenkeel.internal.codegen.WorkLoops;
 import io.evenkeel.internal.record.Sink;
-import io.evenkeel.internal.vector.ValueColumn;
+import io.evenkeel.internal.vector.Vector;
+import java.lang.reflect.RecordComponent;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records that lie in columns, those of a batch from a place on, and steps that are still to be done with each. Immutable; any
- * thread may read it.
+ * A batch on its way through the user's functions: vectors, the {@link RowForm} that creates a row object from them, and
+ * the filter and map steps that are still to be applied to each row. The vectors belong to the source of the batch and
+ * are valid until it is asked for more rows. Confined to the task's thread.
  */
 public final class ColumnRows {
 
+    /** Generated loops do not pay for fewer rows. */
+    public static final int FEWEST_ROWS = 1 << 9;
+
     private static final int LOOKED_AT = 64;
 
-    private final ColumnBatch batch;
+    /** Creates the rows as their source has them. */
+    private final RecordLoops source;
+
+    /** The columns that the source has read; null for all. The others are null or 0. */
+    private final @Nullable BitSet known;
+
+    private final Vector[] columns;
     private final int from;
+    private final int end;
     private final List<RowWork.Step> steps;
 
-    /** How the rows are made of the columns; null if they are what the last step gives. */
+    /** Creates the rows after the steps; null if they are what the last step returns. */
     private final @Nullable RecordLoops rows;
 
-    /** The columns of which rows are made; null for all. */
-    private final @Nullable BitSet made;
-
+    /** Creates the rows after the steps with the components that the sink reads; null if they are mapped. */
     private final @Nullable ColumnCode maker;
 
     /** Is told how many rows {@link #push} passed on one at a time. */
     private final IntConsumer pushed;
 
-    ColumnRows(ColumnBatch batch, int from) {
-        this(batch, from, List.of(), batch.loops(), null);
-    }
-
-    ColumnRows(
-            ColumnBatch batch, int from, List<RowWork.Step> steps, @Nullable RecordLoops rows, @Nullable BitSet made) {
-        this(batch, from, steps, rows, made, count -> {});
+    /**
+     * Creates the rows of a source, without steps.
+     *
+     * @param known the columns that were read, or null for all
+     */
+    public ColumnRows(RecordLoops source, Vector[] columns, int size, @Nullable BitSet known) {
+        this(source, known, columns, 0, size, List.of(), source, source.maker(), count -> {});
     }
 
     private ColumnRows(
-            ColumnBatch batch,
+            RecordLoops source,
+            @Nullable BitSet known,
+            Vector[] columns,
             int from,
+            int end,
             List<RowWork.Step> steps,
             @Nullable RecordLoops rows,
-            @Nullable BitSet made,
+            @Nullable ColumnCode maker,
             IntConsumer pushed) {
-        this.pushed = pushed;
-        this.batch = batch;
+        this.maker = maker;
+        this.source = source;
+        this.known = known;
+        this.columns = columns;
         this.from = from;
+        this.end = end;
         this.steps = steps;
         this.rows = rows;
-        this.made = made;
-        this.maker = rows == null ? null : made == null ? rows.maker() : rows.maker(made);
+        this.pushed = pushed;
     }
 
-    /** What has to be done with each of them first. */
+    /** Returns the steps that are still to be applied to each row. */
     public List<RowWork.Step> steps() {
         return steps;
     }
 
-    /** Whether a step makes other rows of them, which then do not lie in columns. */
+    /** Returns whether a step maps the rows to objects that are not stored in the columns. */
     public boolean isMapped() {
         return rows == null;
     }
 
-    /** How rows are made of the columns; null if they are what the last step gives. */
+    /** Returns what creates the rows after the steps; null if they are what the last step returns. */
     @Nullable
     RecordLoops rows() {
         return rows;
     }
 
-    /** The same columns with other steps, and rows that are made otherwise. */
-    ColumnRows with(List<RowWork.Step> others, @Nullable RecordLoops given) {
-        return new ColumnRows(batch.withBytes(0, batch.known()), from, others, given, null, pushed);
+    /** Returns what creates the rows after the steps, or those before them if the rows are mapped. */
+    RecordLoops records() {
+        return rows == null ? source : rows;
+    }
+
+    /** Returns the same positions with other steps and another form. The columns begin with the present ones. */
+    ColumnRows with(Vector[] extended, List<RowWork.Step> others, @Nullable RecordLoops given) {
+        return new ColumnRows(
+                source, known, extended, from, end, others, given, given == null ? null : given.maker(), pushed);
     }
 
     /** Returns these rows, which come straight from a scan, cache or shuffle, as a sink gets them under other rules. */
@@ -91,142 +115,160 @@ public final class ColumnRows {
             return this;
         }
         RecordLoops loops = rows.on(rows.form(), rules);
-        Object[] columns = batch.columns().clone();
+        Vector[] ruled = columns.clone();
         BitSet read = rules.poisons() ? sink.componentsRead(loops.reads()) : null;
         if (read != null) {
-            Class<?>[] types = new Class<?>[columns.length];
-            loops.form().addTypes(types);
-            for (int i = 0; i < columns.length; i++) {
+            Class<?>[] types = loops.form().types();
+            for (int i = 0; i < types.length; i++) {
                 if (types[i] != null && !read.get(i)) {
-                    columns[i] = PickedRows.poison(types[i], batch.size());
+                    ruled[i] = ColumnRules.poison(types[i]);
                 }
             }
         }
-        ColumnBatch ruled = new ColumnBatch(loops, columns, batch.size(), batch.bytes(), batch.known());
-        return new ColumnRows(ruled, from, steps, loops, made);
+        return new ColumnRows(loops, known, ruled, from, end, steps, loops, loops.maker(), pushed);
     }
 
-    /** The batch that they are, if they are all of one that was made to be kept: behind a step nobody knew that it would be. */
-    Optional<ColumnBatch> whole() {
-        return from == 0 && batch.bytes() > 0 ? Optional.of(batch) : Optional.empty();
-    }
-
-    /** Whether others are made of their columns as these are, and have the same steps. */
+    /** Returns whether other rows have the same form and steps, so that the same loops apply. */
     public boolean isLike(@Nullable ColumnRows others) {
         return others != null
                 && others.steps == steps
                 && others.rows == rows
                 && others.records() == records()
-                && others.columns().length == columns().length;
+                && others.columns.length == columns.length;
     }
 
-    /** The same rows, with a listener for how many of them fall back to being passed on one at a time. */
+    /** Returns the same rows, with a listener for how many of them fall back to being passed on one at a time. */
     public ColumnRows onPush(IntConsumer listener) {
-        return new ColumnRows(batch, from, steps, rows, made, listener);
+        return new ColumnRows(source, known, columns, from, end, steps, rows, maker, listener);
     }
 
-    /** How many they are. */
+    /** Returns the number of rows before the steps are applied. */
     public int size() {
-        return batch.size() - from;
+        return end - from;
     }
 
     /**
-     * Does the steps with each row, and gives a sink what is left.
+     * Offers the rows of a source to a sink as a batch, starting at a position.
      *
-     * @return as {@link ColumnSink#acceptAll}; 0 if there are no steps, or none that can be done so
+     * @return the position after the rows that it took, or its complement if it wants no more
+     */
+    public int offer(int position, ColumnSink sink) throws Exception {
+        int taken = sink.acceptAll(new ColumnRows(source, known, columns, position, end, steps, rows, maker, pushed));
+        return taken < 0 ? ~(position + ~taken) : position + taken;
+    }
+
+    /** Passes the rows of a source to a sink one at a time. Takes and returns a position as {@link #offer} does. */
+    public int pushEach(int position, Sink<? super Object> sink) throws Exception {
+        return position == end ? end : source.push(columns, position, end, sink);
+    }
+
+    /**
+     * Applies the steps to each row, and passes the remaining rows to a sink.
+     *
+     * @return as {@link ColumnSink#acceptAll}; 0 if there are no steps, or no loop can be generated for them
      */
     public int push(Sink<Object> sink) throws FailedRowException {
-        Optional<StepLoops> loops =
-                steps.isEmpty() ? Optional.empty() : batch.loops().steps(steps, maker);
+        Optional<WorkLoops> loops = steps.isEmpty() ? Optional.empty() : source.steps(steps, maker);
         if (loops.isEmpty()) {
             return 0;
         }
-        int reached = loops.get().push(batch.columns(), from, batch.size(), sink);
+        int reached = loops.get().push(columns, from, end, sink);
         pushed.accept((reached < 0 ? ~reached : reached) - from);
         return reached < 0 ? ~(~reached - from) : reached - from;
     }
 
-    /** The same rows for who looks at nothing but some components, null for all: the others are empty, or 0. */
-    public ColumnRows of(@Nullable BitSet components) {
-        return components == null ? this : new ColumnRows(batch, from, steps, rows, components, pushed);
+    /** Returns the same rows for a sink that reads only some columns, or all if null. The others are null or 0. */
+    public ColumnRows of(@Nullable BitSet read) {
+        return read == null || rows == null
+                ? this
+                : new ColumnRows(source, known, columns, from, end, steps, rows, rows.maker(read), pushed);
     }
 
-    /** What functions read of the records. */
+    /** Returns the analysis of functions on these rows. */
     public ComponentReads reads() {
         return records().reads();
     }
 
-    /** Makes the record at a place. */
-    public Object row(int at) {
+    /** Creates the row at an index. The rows must not be mapped. */
+    public Object row(int index) {
         if (maker == null) {
-            throw new IllegalStateException("steps have to be done with the rows first");
+            throw new IllegalStateException("the steps have to be applied to the rows first");
         }
-        return maker.make(batch.columns(), from + at);
+        maker.preload(columns);
+        return maker.make(columns, from + index);
     }
 
-    /** Makes the row at a place, and does the steps with it, of which none is a condition. */
+    /** Creates the row at an index and applies the steps, none of which may be a filter. */
     @SuppressWarnings("NullAway") // the first step takes its row from the columns
-    public Object mapped(int at) throws Exception {
-        Object row = steps.isEmpty() ? row(at) : steps.get(0).of().row(batch.columns(), from + at);
+    public Object mapped(int index) throws Exception {
+        if (steps.isEmpty()) {
+            return row(index);
+        }
+        RecordLoops first = steps.get(0).of();
+        first.maker().preload(columns);
+        Object row = first.row(columns, from + index);
         for (RowWork.Step step : steps) {
             row = step.apply(row);
         }
         return row;
     }
 
-    /**
-     * Reads the values of some rows for the processor's sake, which waits long for those that lie far away, but not one after the
-     * other. Worth while before something that looks into all of them.
-     */
-    public void fetch(int start, int count) {
-        Object[] columns = batch.columns();
-        for (int component = 0; component < columns.length; component++) {
-            if (columns[component] instanceof ValueColumn values && (made == null || made.get(component))) {
-                values.fetch(from + start, from + start + count);
-            }
+    /** Returns the source row at which a function failed, or the components of it that were read, for messages. */
+    public Object row(FailedRowException failure) {
+        Object row = source.row(columns, failure.at());
+        return known != null && source.form() instanceof Made record ? new PartialRow(record, row, known) : row;
+    }
+
+    private record PartialRow(Made form, Object row, BitSet known) {
+
+        @Override
+        public String toString() {
+            RecordShape shape = form.shape();
+            RecordComponent[] components = shape.type().getRecordComponents();
+            String text = IntStream.range(0, components.length)
+                    .filter(i -> form.parts().get(i).columns().stream().allMatch(known::get))
+                    .mapToObj(i -> components[i].getName() + "="
+                            + shape.components().get(i).valueOf(row))
+                    .collect(Collectors.joining(", "));
+            return shape.type().getSimpleName() + "[" + text + ", …]";
         }
     }
 
-    /** The record at which a function failed, for messages. */
-    public Object row(FailedRowException failure) {
-        return batch.shown(failure.at());
-    }
-
-    /** What to throw where the row at a place of the columns can't be taken. */
+    /** Returns the exception for a failure at a position of the vectors. */
     public FailedRowException failedAt(int place, Throwable cause) {
         return new FailedRowException(place, cause);
     }
 
-    /** What to throw where one of them can't be taken. */
-    public FailedRowException failed(int at, Throwable cause) {
-        return new FailedRowException(from + at, cause);
+    /** Returns the exception for a failure at the row with an index. */
+    public FailedRowException failed(int index, Throwable cause) {
+        return new FailedRowException(from + index, cause);
     }
 
-    /** How rows are made of the columns, or those that the first step takes. */
-    RecordLoops records() {
-        return rows == null ? batch.loops() : rows;
+    Vector[] columns() {
+        return columns;
     }
 
-    ColumnBatch batch() {
-        return batch;
+    /** Returns the number of positions in the vectors. */
+    int end() {
+        return end;
     }
 
-    Object[] columns() {
-        return batch.columns();
+    /** Returns the position in the vectors of the row with an index. */
+    public int place(int index) {
+        return from + index;
     }
 
-    /** The place of a row in its batch. */
-    public int place(int at) {
-        return from + at;
-    }
-
-    /** The component whose value an object is in one of the first rows, if that has a number; below 0 if there is none. */
+    /** Returns the column whose dictionary holds this object for one of the first rows, or -1. */
     public int componentOf(Object value) {
-        for (int component = 0; component < batch.columns().length; component++) {
-            if (batch.columns()[component] instanceof ValueColumn values) {
-                for (int at = from; at < Math.min(batch.size(), from + LOOKED_AT); at++) {
-                    if (values.code(at) >= 0 && values.get(at) == value) {
-                        return component;
+        for (int column = 0; column < columns.length; column++) {
+            Vector values = columns[column];
+            if (values != null
+                    && values.isLoaded()
+                    && values.dictionary().size() > 1
+                    && !values.dictionary().isFlat()) {
+                for (int at = from; at < Math.min(end, from + LOOKED_AT); at++) {
+                    if (values.value(at) == value) {
+                        return column;
                     }
                 }
             }

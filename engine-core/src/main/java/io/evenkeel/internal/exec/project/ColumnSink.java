@@ -33,9 +33,4 @@ public interface ColumnSink extends Sink<Object> {
     default PartsRead partsRead() {
         return PartsRead.ALL;
     }
-
-    /** Whether it keeps the rows that it takes so, and reckons what they take. */
-    default boolean keepsRows() {
-        return false;
-    }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.project;
 
+import io.evenkeel.internal.codegen.ColumnCode;
 import io.evenkeel.internal.codegen.ComponentReads.Reads;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.KeyNumbers;
@@ -7,6 +8,8 @@ import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.codegen.WorkPlan;
+import io.evenkeel.internal.vector.Vector;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,9 @@ public final class ColumnWork {
     private final RecordLoops records;
     private final RowWork work;
     private final WorkPlan plan;
+
+    /** Creates rows with the components that the key function reads; null until a key is needed. */
+    private @Nullable ColumnCode keyInput;
 
     /** What tells keys apart that are not made; null where all are made. */
     private @Nullable KeyNumbers numbers;
@@ -55,7 +61,7 @@ public final class ColumnWork {
         }
         Reads key = rows.records().reads().of(work.key());
         return key.components() != null && key.isPure()
-                ? KeyNumbers.of(key.components(), rows.columns())
+                ? KeyNumbers.of(key.components(), rows.records().form(), rows.columns(), rows.end())
                         .filter(found -> key.given() == Object.class || found.bits() <= KeyNumbers.FEW_BITS)
                 : Optional.empty();
     }
@@ -66,7 +72,7 @@ public final class ColumnWork {
             return false;
         }
         KeyNumbers present = numbers;
-        if (present != null && !present.fits(rows.columns())) {
+        if (present != null && !present.fits(rows.columns(), rows.end())) {
             numbers = numbers(rows, work).orElse(null);
         }
         return present == null || numbers != null;
@@ -74,7 +80,7 @@ public final class ColumnWork {
 
     /** Does it on some rows, and leaves what it got of them. */
     public void run(ColumnRows rows, int start, int count, RowValues into) throws FailedRowException {
-        Object[] columns = rows.columns();
+        Vector[] columns = rows.columns();
         int from = rows.place(start);
         into.clear();
         if (plan.loops() != null) {
@@ -90,7 +96,11 @@ public final class ColumnWork {
         KeyNumbers present = numbers;
         if (present != null) {
             present.number(columns, into.places, into.size, into.keyNumbers);
-            into.numberKeys(present, place -> work.key().apply(records.row(columns, place)));
+            ColumnCode maker = keyInput != null
+                    ? keyInput
+                    : records.maker(Objects.requireNonNull(records.reads().components(work.key())));
+            keyInput = maker;
+            into.numberKeys(present, place -> work.key().apply(maker.make(columns, place)));
         }
     }
 }

@@ -6,6 +6,9 @@ import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Vector;
+import io.evenkeel.internal.vector.VectorWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -16,12 +19,13 @@ import org.jspecify.annotations.Nullable;
  * in columns. Which rows met the conditions is a column from then on. Confined to the task's thread.
  */
 final class ComputedStep {
-    private static final int MOST_ROWS = 1 << 13;
 
     private final ComputedColumns computed;
     private final ChosenPlaces conditions;
     private final List<RowWork.Step> steps;
-    private final int[] places = new int[MOST_ROWS];
+    private final int[] places = new int[Batch.MOST_ROWS];
+    private final VectorWriter[] writers;
+    private final Vector passed = new Vector();
 
     private record IsTrue() implements SerializablePredicate<Object> {
         @Override
@@ -33,6 +37,7 @@ final class ComputedStep {
     private ComputedStep(ColumnRows rows, ComputedColumns computed, ChosenPlaces conditions) {
         this.computed = computed;
         this.conditions = conditions;
+        this.writers = computed.newWriters(rows.columns().length);
         Column met = new Column(rows.columns().length + computed.types().size(), boolean.class);
         this.steps = rows.steps().isEmpty()
                 ? List.of()
@@ -47,14 +52,14 @@ final class ComputedStep {
         return rows.records()
                 .computed(function, rows.columns().length)
                 .filter(ComputedColumns::areNumbers)
-                .flatMap(computed -> ChosenPlaces.of(rows, MOST_ROWS)
+                .flatMap(computed -> ChosenPlaces.of(rows, Batch.MOST_ROWS)
                         .map(conditions -> new ComputedStep(rows, computed, conditions)));
     }
 
     /** The rows behind the step, at the same places; null if a function failed, as it will again row by row. */
     @Nullable
     ColumnRows apply(ColumnRows rows) {
-        if (rows.size() > MOST_ROWS) {
+        if (rows.size() > Batch.MOST_ROWS) {
             return null;
         }
         int count;
@@ -63,24 +68,19 @@ final class ComputedStep {
         } catch (FailedRowException e) {
             return null;
         }
-        ColumnBatch batch = rows.batch();
-        Object[] columns = computed.compute(batch.columns(), batch.size(), places, count);
+        Vector[] columns = computed.compute(rows.columns(), rows.end(), places, count, writers);
         if (columns == null) {
             return null;
         }
         if (!steps.isEmpty()) {
-            boolean[] met = new boolean[batch.size()];
+            long[] met = passed.open(rows.end());
+            Arrays.fill(met, 0, rows.end(), 0);
             for (int row = 0; row < count; row++) {
-                met[places[row]] = true;
+                met[places[row]] = 1;
             }
             columns = Arrays.copyOf(columns, columns.length + 1);
-            columns[columns.length - 1] = met;
+            columns[columns.length - 1] = passed;
         }
-        return new ColumnRows(
-                new ColumnBatch(batch.loops(), columns, batch.size(), 0, batch.known()),
-                rows.place(0),
-                steps,
-                computed.rows(),
-                null);
+        return rows.with(columns, steps, computed.rows());
     }
 }

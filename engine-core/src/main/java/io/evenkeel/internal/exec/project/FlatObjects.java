@@ -6,18 +6,18 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the objects of flat rows by way of typed columns, without encoding them. Confined to the task's thread. */
+/** Makes the objects of flat rows with generated code, without encoding them. Confined to the task's thread. */
 public final class FlatObjects {
 
-    private final TypedColumns typed;
+    private final BatchView view;
 
     private FlatObjects(RowType rowType) {
-        this.typed = new TypedColumns(rowType);
+        this.view = new BatchView(rowType, false);
     }
 
     /** For so many rows of a form; none where they are too few to pay, or have parts that change, which objects would share. */
     public static Optional<FlatObjects> of(RowType rowType, int rows) {
-        return rows >= ColumnBatch.FEWEST_ROWS && sharesNothing(rowType)
+        return rows >= ColumnRows.FEWEST_ROWS && sharesNothing(rowType)
                 ? Optional.of(new FlatObjects(rowType))
                 : Optional.empty();
     }
@@ -30,6 +30,8 @@ public final class FlatObjects {
 
     /** Makes those of some rows by their places, as often as wanted, also when the rows have gone. */
     public IntFunction<@Nullable Object> of(Batch rows) {
-        return typed.of(rows, null)::row;
+        Batch copy = new Batch(rows.rowType());
+        copy.append(rows);
+        return view.of(copy)::row;
     }
 }

@@ -1,10 +1,13 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codegen.ColumnCode;
 import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Vector;
+import io.evenkeel.internal.vector.VectorWriter;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +20,8 @@ public final class RowPart {
     private final RowForm form;
     private final SerializableFunction<Object, Object> function;
     private final @Nullable ComputedColumns computed;
-    private @Nullable Flattening flattening;
+    private VectorWriter @Nullable [] writers;
+    private @Nullable BatchProjection projection;
     private @Nullable Batch target;
 
     private RowPart(
@@ -49,21 +53,24 @@ public final class RowPart {
 
     /** Makes the part of the row at a place of the columns. */
     public Object make(ColumnRows rows, int place) throws Exception {
-        return computed == null
-                ? records.on(form).row(rows.columns(), place)
-                : function.apply(records.row(rows.columns(), place));
+        ColumnCode maker = (computed == null ? records.on(form) : records).maker();
+        maker.preload(rows.columns());
+        Object made = maker.make(rows.columns(), place);
+        return computed == null ? made : function.apply(made);
     }
 
     /** Makes flat rows of those at some places, one at least; false if they have to be made one by one. */
     public boolean flatten(ColumnRows rows, int[] places, int count, Batch into) {
-        if (flattening == null || into != target) {
-            flattening = new Flattening(records, form, into);
+        if (projection == null || into != target) {
+            projection = new BatchProjection(records, form, into);
             target = into;
         }
-        Object[] columns = computed == null
-                ? rows.columns()
-                : computed.compute(rows.columns(), rows.batch().size(), places, count);
-        boolean isTaken = columns != null && flattening.take(columns, places, count);
+        Vector[] columns = rows.columns();
+        if (computed != null) {
+            writers = writers == null ? computed.newWriters(columns.length) : writers;
+            columns = computed.compute(columns, rows.end(), places, count, writers);
+        }
+        boolean isTaken = columns != null && projection.take(columns, places, count);
         into.size(isTaken ? count : 0);
         return isTaken;
     }

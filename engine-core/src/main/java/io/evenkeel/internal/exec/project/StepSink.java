@@ -50,7 +50,7 @@ public abstract sealed class StepSink implements ColumnSink {
         }
         ColumnRows computed = computing == null ? null : computing.apply(columns);
         computing = computed == null ? null : computing;
-        return next.acceptAll(computed != null ? computed : columns.with(after, given));
+        return next.acceptAll(computed != null ? computed : columns.with(columns.columns(), after, given));
     }
 
     /** A function that only takes rows apart needs not be called: the rows are made otherwise from then on. */

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.format.scan;
 
+import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
-import io.evenkeel.internal.exec.project.RowBatch;
 import io.evenkeel.internal.record.Sink;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ public final class BatchedRows {
     private static final int MOST_REFUSALS = 2;
 
     private final OpenRecords open;
-    private @Nullable RowBatch batch;
+    private @Nullable ColumnRows batch;
     private int next;
     private @Nullable Exception failure;
     private int refusals;
@@ -91,7 +91,7 @@ public final class BatchedRows {
             return false;
         }
         if (open.size() > 0) {
-            batch = open.take(columns != null && columns.keepsRows());
+            batch = open.rows();
             next = 0;
             if (!giveOn(sink, columns)) {
                 return false;
@@ -106,13 +106,13 @@ public final class BatchedRows {
     }
 
     private boolean giveOn(Sink<? super Object> sink, @Nullable ColumnSink columns) throws Exception {
-        RowBatch given = batch;
+        ColumnRows given = batch;
         if (given == null) {
             return true;
         }
         if (columns != null) {
             int before = next;
-            next = given.pushColumns(next, columns);
+            next = given.size() - next < ColumnRows.FEWEST_ROWS ? next : given.offer(next, columns);
             refusals = next == before ? refusals + 1 : 0;
             if (next == given.size() && columns != readFor) {
                 open.readFor(columns);
@@ -125,19 +125,20 @@ public final class BatchedRows {
             before += next;
             next = 0;
             batch = null;
+            open.clear();
         }
         return wantsMore;
     }
 
-    private boolean giveRest(RowBatch given, Sink<? super Object> sink) throws Exception {
-        int reached = given.push(next, sink);
+    private boolean giveRest(ColumnRows given, Sink<? super Object> sink) throws Exception {
+        int reached = given.pushEach(next, sink);
         next = reached < 0 ? ~reached : reached;
         return reached >= 0;
     }
 
     /** Somebody may ask at each row how many were given. */
     @SuppressWarnings("NullAway") // rows may be null
-    private boolean giveEach(RowBatch given, Sink<? super Object> sink) throws Exception {
+    private boolean giveEach(ColumnRows given, Sink<? super Object> sink) throws Exception {
         while (next < given.size()) {
             if (!sink.accept(given.row(next++))) {
                 return false;

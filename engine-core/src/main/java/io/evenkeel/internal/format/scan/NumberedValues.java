@@ -1,70 +1,102 @@
 package io.evenkeel.internal.format.scan;
 
 import io.evenkeel.internal.vector.Dictionary;
-import io.evenkeel.internal.vector.ValueColumn;
+import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values that a reader knows by numbers of its own, such as those of a file's dictionary. Each is made, and looked up in the
- * column's dictionary, once: when the first row has it. Arrays are made for each row. Confined to one thread.
+ * The words of values that a reader knows by numbers of its own, such as the ids in a file's dictionary. A value is
+ * converted once, when the first row has it; later rows copy its words. Confined to one thread.
  */
 public final class NumberedValues {
 
-    private static final int UNKNOWN = -1;
+    /** Marks a number that was not converted yet. A value that really has this word is converted for each row. */
+    private static final long UNKNOWN = Long.MIN_VALUE;
 
-    private final ValueMaker maker;
-    private @Nullable Object[] values;
-    private int[] codes;
+    /** Converts the value of a row. */
+    @FunctionalInterface
+    public interface Converter {
+
+        /** Writes the value of the row with an index to a position. Returns false if the value is rejected. */
+        boolean convert(int index, ComponentWriter into, int position);
+    }
+
+    private final Converter converter;
+
+    /** The words by vector and number, and the dictionary in which they are valid. */
+    private long[][] words = {};
+
     private @Nullable Dictionary dictionary;
 
-    /** For the numbers below a count. */
-    public NumberedValues(int count, ValueMaker maker) {
-        this.maker = maker;
-        this.values = new Object[count];
-        this.codes = new int[count];
+    public NumberedValues(Converter converter) {
+        this.converter = converter;
     }
 
-    /** Says what the next number stands for. */
-    void set(int number, @Nullable Object value) {
-        if (number == values.length) {
-            values = Arrays.copyOf(values, 2 * number);
-            codes = Arrays.copyOf(codes, 2 * number);
+    /** Forgets all values, because the numbers get a new meaning. */
+    public void clear() {
+        dictionary = null;
+    }
+
+    /**
+     * Writes rows by their numbers, starting at position {@code at}.
+     *
+     * @param bound all numbers are below it
+     * @return the number of rows before the first rejected one
+     */
+    public int write(int[] numbers, int count, int bound, ComponentWriter into, int at) {
+        int row = 0;
+        if (into.isFlat()) {
+            while (row < count && converter.convert(row, into, at + row)) {
+                row++;
+            }
+            return row;
         }
-        values[number] = value;
-        codes[number] = UNKNOWN;
-    }
-
-    /** What a number was said to stand for. */
-    @Nullable
-    Object get(int number) {
-        return values[number];
-    }
-
-    /** Adds the values of some numbers to a column; gives how many came before one that was refused. */
-    public int addTo(ValueColumn column, int[] numbers, int count) {
-        column.settle();
-        if (dictionary != column.dictionary()) {
-            dictionary = column.dictionary();
-            Arrays.fill(codes, UNKNOWN);
+        Vector[] vectors = into.vectors();
+        prepare(into.dictionary(), vectors.length, bound);
+        long[] first = vectors[0].open(at + count);
+        for (row = copyKnown(numbers, 0, count, first, at);
+                row < count;
+                row = copyKnown(numbers, row + 1, count, first, at)) {
+            if (!converter.convert(row, into, at + row)) {
+                break;
+            }
+            for (int i = 0; i < vectors.length; i++) {
+                words[i][numbers[row]] = vectors[i].get(at + row);
+            }
         }
-        int row = column.addKnown(numbers, 0, count, codes);
-        while (row < count && add(column, numbers[row])) {
-            row = column.addKnown(numbers, row + 1, count, codes);
+        for (int i = 1; i < vectors.length; i++) {
+            copy(words[i], numbers, row, vectors[i].open(at + count), at);
         }
         return row;
     }
 
-    private boolean add(ValueColumn column, int number) {
-        Object value = values[number];
-        if (value == null) {
-            value = maker.make(number);
-            if (value == ValueMaker.REFUSED) {
-                return false;
-            }
-            values[number] = value instanceof byte[] ? null : value;
+    private void prepare(Dictionary current, int vectors, int bound) {
+        if (current != dictionary) {
+            dictionary = current;
+            words = words.length == vectors ? words : new long[vectors][0];
+            Arrays.fill(words[0], UNKNOWN);
         }
-        codes[number] = column.add(value);
-        return true;
+        int length = words[0].length;
+        if (length < bound) {
+            Arrays.setAll(words, i -> Arrays.copyOf(words[i], Math.max(bound, 2 * length)));
+            Arrays.fill(words[0], length, words[0].length, UNKNOWN);
+        }
+    }
+
+    /** Copies the first word of each row, and returns the first row whose value is unknown. */
+    private int copyKnown(int[] numbers, int from, int to, long[] into, int at) {
+        long[] known = words[0];
+        int row = from;
+        for (; row < to && known[numbers[row]] != UNKNOWN; row++) {
+            into[at + row] = known[numbers[row]];
+        }
+        return row;
+    }
+
+    private static void copy(long[] known, int[] numbers, int count, long[] into, int at) {
+        for (int row = 0; row < count; row++) {
+            into[at + row] = known[numbers[row]];
+        }
     }
 }

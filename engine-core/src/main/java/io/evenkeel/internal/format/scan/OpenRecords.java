@@ -1,143 +1,151 @@
 package io.evenkeel.internal.format.scan;
 
+import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RecordLoops;
-import io.evenkeel.internal.exec.project.ColumnBatch;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
-import io.evenkeel.internal.exec.project.OpenColumns;
-import io.evenkeel.internal.exec.project.RowBatch;
 import io.evenkeel.internal.memory.ObjectSizes;
-import io.evenkeel.internal.memory.RowSizes;
-import io.evenkeel.internal.vector.ValueColumn;
-import java.lang.reflect.Array;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Vector;
+import io.evenkeel.internal.vector.VectorWriter;
+import java.lang.invoke.MethodType;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Columns that a reader fills with the components of records, which are not made for that. What is full is taken as a batch,
- * and the next one begins. Confined to one thread.
+ * The vectors that a reader fills with the components of its records, without creating the records. They are reused for
+ * each batch. Confined to one thread.
  */
 public final class OpenRecords {
 
-    /** The first batch: fewer rows are not worth more room. */
+    /** The size of the first batch, which is read before it is known which columns are needed. */
     private static final int FIRST_ROWS = 1 << 10;
 
-    private static final int MOST_ROWS = 1 << 12;
+    /** The limit for the dictionaries of all columns together. */
+    private static final long MAX_DICTIONARY_BYTES =
+            Math.min(1 << 25, Runtime.getRuntime().maxMemory() / 16);
 
-    /** Where batches are not kept, values that came before take so much at most. */
-    private static final long MOST_SHARED_BYTES = 1 << 24;
+    /** Wider records have one column per component: the JVM does not compile the longer method that creates them. */
+    private static final int MAX_SHREDDED_COMPONENTS = 128;
 
     private final RecordLoops loops;
-    private OpenColumns open;
+    private final RowForm.Made form;
+    private final VectorWriter[] writers;
+    private final Vector[] vectors;
+    private final ComponentWriter[] components;
 
-    /** The components that are looked at; null for all. */
-    private @Nullable BitSet wanted;
+    /** The columns of the components that are read; null for all. */
+    private @Nullable BitSet wantedColumns;
 
+    private final BitSet wantedComponents = new BitSet();
     private int capacity = FIRST_ROWS;
+    private int size;
 
-    /** What the values take that the batches before refer to. */
-    private long valueBytes;
-
-    private OpenRecords(RecordLoops loops) {
-        this.loops = loops;
-        this.open = new OpenColumns(loops, new RowSizes(new ObjectSizes()), FIRST_ROWS);
+    private OpenRecords(RecordShape shape) {
+        this.form = formOf(shape);
+        this.loops = RecordLoops.of(form);
+        ObjectSizes sizes = new ObjectSizes();
+        this.writers = Arrays.stream(form.types())
+                .map(type -> new VectorWriter(type, VectorWriter.Usage.SCAN, sizes))
+                .toArray(VectorWriter[]::new);
+        this.vectors = Arrays.stream(writers).map(VectorWriter::vector).toArray(Vector[]::new);
+        this.components = new ComponentWriter[form.parts().size()];
+        for (int i = 0; i < components.length; i++) {
+            components[i] = new ComponentWriter(form.parts().get(i), writers);
+        }
     }
 
-    /** Columns for records of a class; none if its constructor does more than assign the components. */
+    /** Returns the vectors for a record class; empty if its constructor does more than assign the components. */
     public static Optional<OpenRecords> of(Class<?> type) {
-        return RecordLoops.of(type).map(OpenRecords::new);
+        return RecordLoops.of(type).map(loops -> new OpenRecords(RecordShape.of(type)));
     }
 
-    /** Leaves out components that a sink does not look at, from the next row on. */
+    private static RowForm.Made formOf(RecordShape shape) {
+        List<RowForm> parts = new ArrayList<>();
+        int next = shape.components().size();
+        boolean shreds = next <= MAX_SHREDDED_COMPONENTS;
+        for (RecordShape.Component component : shape.components()) {
+            Class<?> type = component.type();
+            Class<?> unboxed = MethodType.methodType(type).unwrap().returnType();
+            parts.add(
+                    shreds && unboxed != type && unboxed != void.class
+                            ? new RowForm.Perhaps(next++, new RowForm.Column(parts.size(), unboxed))
+                            : new RowForm.Column(parts.size(), type));
+        }
+        return new RowForm.Made(shape, parts);
+    }
+
+    /** Leaves out the components that a sink does not read, from the next batch on. */
     void readFor(ColumnSink sink) {
-        wanted = sink.componentsRead(loops.reads());
+        BitSet read = sink.componentsRead(loops.reads());
+        BitSet wanted = new BitSet();
+        for (int i = 0; i < components.length; i++) {
+            BitSet columns = form.parts().get(i).columns();
+            wantedComponents.set(i, read == null || read.intersects(columns));
+            wanted.or(wantedComponents.get(i) ? columns : wanted);
+        }
+        wantedColumns = read == null ? null : wanted;
     }
 
-    /** Whether a component is looked at; the columns of others are left as they are. */
+    /** Returns whether a component is read. The others need not be written. */
     public boolean isWanted(int component) {
-        return wanted == null || wanted.get(component);
+        return wantedColumns == null || wantedComponents.get(component);
     }
 
-    /** Where a component's values go: an array of its type where that is primitive, else a {@link ValueColumn}. */
-    public Object column(int component) {
-        return open.column(component);
+    /** Returns the writer of a component. */
+    public ComponentWriter column(int component) {
+        return components[component];
     }
 
-    /** Puts one value into so many places of a column, from one on that is behind all others. */
-    public static void repeat(@Nullable Object value, Object column, int from, int count) {
-        for (int row = 0; row < count; row++) {
-            if (column instanceof ValueColumn values) {
-                values.add(value);
-            } else {
-                set(column, from + row, value);
+    /** Returns the number of rows, which is the position of the next one. */
+    public int size() {
+        return size;
+    }
+
+    /** Returns how many more rows fit. */
+    public int room() {
+        return capacity - size;
+    }
+
+    /** Completes rows that were written for all wanted components. Values after them are ignored. */
+    public void added(int rows) {
+        size += rows;
+    }
+
+    /** Adds a record. */
+    public void add(Object row) {
+        loops.store().store(row, writers, size++);
+    }
+
+    /** Returns the rows that were added, which are valid until {@link #clear}. */
+    ColumnRows rows() {
+        Vector[] columns = vectors.clone();
+        for (int column = 0; column < columns.length; column++) {
+            if (wantedColumns != null && !wantedColumns.get(column)) {
+                columns[column] = new Vector();
             }
         }
+        return new ColumnRows(loops, columns, size, wantedColumns);
     }
 
-    /** Puts a value into a column of a primitive type, without the call into the JVM that {@link Array#set} is. */
-    public static void set(Object column, int at, @Nullable Object value) {
-        if (column instanceof int[] values && value instanceof Integer own) {
-            values[at] = own;
-        } else if (column instanceof long[] values && value instanceof Long own) {
-            values[at] = own;
-        } else if (column instanceof double[] values && value instanceof Double own) {
-            values[at] = own;
-        } else if (column instanceof boolean[] values && value instanceof Boolean own) {
-            values[at] = own;
-        } else if (column instanceof float[] values && value instanceof Float own) {
-            values[at] = own;
-        } else if (column instanceof short[] values && value instanceof Short own) {
-            values[at] = own;
-        } else if (column instanceof byte[] values && value instanceof Byte own) {
-            values[at] = own;
-        } else {
-            Array.set(column, at, value);
+    /** Starts the next batch. */
+    void clear() {
+        long bytes = 0;
+        VectorWriter largest = writers[0];
+        for (VectorWriter writer : writers) {
+            writer.nextBatch(size);
+            bytes += writer.isFlat() ? 0 : writer.bytes();
+            largest = !writer.isFlat() && (largest.isFlat() || writer.bytes() > largest.bytes()) ? writer : largest;
         }
-    }
-
-    /** How many rows there are: the place of the next one. */
-    public int size() {
-        return open.size();
-    }
-
-    /** How many more fit. */
-    public int room() {
-        return capacity - open.size();
-    }
-
-    /** Says that rows were put into all columns that are wanted; what some have behind these is left off. */
-    public void added(int rows) {
-        open.added(rows);
-        open.truncate();
-    }
-
-    /** Takes a record apart. */
-    public void add(Object row) {
-        open.add(row);
-    }
-
-    /**
-     * The rows that were added, if any.
-     *
-     * @param isKept whether somebody keeps the batch, and has the memory for it; else it is good until rows are added again
-     */
-    public RowBatch take(boolean isKept) {
-        RowBatch batch = open.finish();
-        long known = valueBytes;
-        valueBytes = open.sharedBytes() + open.valueBytes();
-        long bytes = open.bytes() + valueBytes - known;
-        capacity = MOST_ROWS;
-        if (isKept) {
-            open.keep();
-            open = open.next(capacity);
-        } else if (valueBytes < MOST_SHARED_BYTES) {
-            open = open.isFull(capacity) ? open.again() : open.next(capacity);
-        } else {
-            open = open.renewed(capacity);
-            valueBytes = 0;
+        if (bytes > MAX_DICTIONARY_BYTES) {
+            largest.forget();
         }
-        return batch instanceof ColumnBatch columns
-                ? columns.withBytes(isKept ? bytes - columns.pack() : bytes, wanted)
-                : batch;
+        size = 0;
+        capacity = Batch.MOST_ROWS;
     }
 }

@@ -46,7 +46,7 @@ final class ShortNumbers {
     }
 
     /** Up to eight digits. */
-    static int ints(Slices slices, int from, int to, int[] into, int at) {
+    static int ints(Slices slices, int from, int to, long[] into, int at) {
         byte[] bytes = slices.bytes();
         int[] starts = slices.starts();
         int[] lengths = slices.lengths();
@@ -57,7 +57,7 @@ final class ShortNumbers {
             if ((others(digits) | (count - 1) >>> 3) != 0) {
                 return row;
             }
-            into[at + row] = ((int) value(digits) ^ -minus) + minus;
+            into[at + row] = (value(digits) ^ -minus) + minus;
         }
         return to;
     }
@@ -82,7 +82,7 @@ final class ShortNumbers {
     }
 
     /** Up to eight bytes behind the sign, the last of which is a digit. Those before a point move up into its place. */
-    static int doublesOfWords(Slices slices, int to, double[] into, int at) {
+    static int doublesOfWords(Slices slices, int to, long[] into, int at) {
         byte[] bytes = slices.bytes();
         int[] starts = slices.starts();
         int[] lengths = slices.lengths();
@@ -97,13 +97,14 @@ final class ShortNumbers {
                 return row;
             }
             digits ^= (digits ^ (digits << Byte.SIZE)) & (2 * point - points);
-            into[at + row] = (int) value(digits) / DIVISORS[((Long.numberOfLeadingZeros(point) >>> 2) & 14) + minus];
+            into[at + row] = Double.doubleToRawLongBits(
+                    (int) value(digits) / DIVISORS[((Long.numberOfLeadingZeros(point) >>> 2) & 14) + minus]);
         }
         return to;
     }
 
     /** One to seven digits, and up to eight behind a point: together they are a double without loss. */
-    static int doubles(Slices slices, int from, int to, double[] into, int at) {
+    static int doubles(Slices slices, int from, int to, long[] into, int at) {
         byte[] bytes = slices.bytes();
         int[] starts = slices.starts();
         int[] lengths = slices.lengths();
@@ -121,7 +122,8 @@ final class ShortNumbers {
             if ((others(below) | ((bytes[start + before] ^ '.') & (before - length) >> 31)) != 0) {
                 return row;
             }
-            into[at + row] = (value(digits(word, before)) * TENS[behind] + value(below)) / DIVISORS[2 * behind + minus];
+            into[at + row] = Double.doubleToRawLongBits(
+                    (value(digits(word, before)) * TENS[behind] + value(below)) / DIVISORS[2 * behind + minus]);
         }
         return to;
     }

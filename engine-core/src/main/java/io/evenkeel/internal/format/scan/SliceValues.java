@@ -1,108 +1,107 @@
 package io.evenkeel.internal.format.scan;
 
 import io.evenkeel.internal.vector.Dictionary;
-import io.evenkeel.internal.vector.ValueColumn;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of one column of a file by the bytes that they are read from: what comes again is neither made nor looked up again.
- * It stops remembering where most values are new. Equal bytes must mean equal values. Confined to one thread.
+ * Converts the values of one column of a file, and remembers them by their bytes: a value that repeats is neither parsed
+ * nor looked up again. It stops remembering when most values are distinct. Equal bytes must mean equal values. Confined
+ * to one thread.
  */
 public final class SliceValues {
 
-    /** So many are remembered of values that a dictionary holds anyway. */
-    private static final int MOST_WITH_CODES = Math.max(1 << 19, Dictionary.MOST_KEPT);
+    /** The limit for values that the column's dictionary holds anyway. */
+    private static final int MAX_IN_DICTIONARY = 1 << 19;
 
-    /** So many of others, by all columns together. */
-    private static final int MOST_OTHERS = 1 << 18;
+    /** The limit for other values, shared by all columns. */
+    private static final int MAX_OTHERS = 1 << 18;
 
-    /** But so many by each: the days of ten years. */
-    private static final int FEWEST_OTHERS = 1 << 12;
+    /** Each column may remember at least the days of ten years. */
+    private static final int MIN_OTHERS = 1 << 12;
 
-    /** Long values count as one more for so many bytes. */
+    /** A long value counts once more for each multiple of this length. */
     private static final int BYTES_PER_VALUE = 32;
 
     /** The rows of one call are not remembered if they have more bytes. */
-    private static final int MOST_BYTES = 1 << 18;
+    private static final int MAX_CALL_BYTES = 1 << 18;
 
     private final Slices slices;
     private final ValueMaker maker;
-    private final int mostOthers;
+    private final int maxOthers;
+    private final NumberedValues values = new NumberedValues(this::convert);
     private long[] words = {};
     private int[] numbers = {};
-
     private SliceNumbers known = new SliceNumbers();
-    private NumberedValues values = noValues();
+
+    /** The dictionary of the remembered values; null if they were only validated. */
     private @Nullable Dictionary dictionary;
-    private long asked;
-    private boolean remembers;
+
+    private long rows;
+    private boolean remembers = true;
 
     /**
-     * Reads what the slices have at each call.
+     * Reads what the slices hold at each call.
      *
-     * @param maker makes the value of a row of these
-     * @param type the class of the values
-     * @param columns how many are read side by side, and share the memory
+     * @param maker creates the value of a row of the slices
+     * @param columns the number of columns that share the memory
      */
-    public SliceValues(Slices slices, ValueMaker maker, Class<?> type, int columns) {
+    public SliceValues(Slices slices, ValueMaker maker, int columns) {
         this.slices = slices;
         this.maker = maker;
-        this.mostOthers = Math.max(FEWEST_OTHERS, MOST_OTHERS / columns);
-        this.remembers = !type.isArray();
+        this.maxOthers = Math.max(MIN_OTHERS, MAX_OTHERS / columns);
     }
 
-    private static NumberedValues noValues() {
-        return new NumberedValues(1, number -> null);
-    }
-
-    /** Adds the values of so many rows to a column; gives how many came before one that was refused. */
-    public int addTo(ValueColumn column, int count) {
-        if (dictionary != column.dictionary() && column.hasCodes()) {
-            dictionary = column.dictionary();
-            forget();
+    /**
+     * Writes {@code count} rows, starting at position {@code at}. If the writer {@linkplain ComponentWriter#takesBytes
+     * takes bytes}, an ASCII slice must be its own string.
+     *
+     * @return the number of rows before the first rejected one
+     */
+    public int write(ComponentWriter into, int at, int count) {
+        use(into.dictionary());
+        if (!into.isFlat() && remembers(count, into.isNumber() ? maxOthers : MAX_IN_DICTIONARY)) {
+            number(count, false);
+            return values.write(numbers, count, known.size(), into, at);
         }
-        return remembers(count, column.hasCodes() ? MOST_WITH_CODES : mostOthers)
-                ? values.addTo(column, numbers, number(count))
-                : makeEach(column, count);
-    }
-
-    /** The same for a column of a primitive type, from a place on. */
-    int setIn(Object column, int at, int count) {
-        boolean areKnown = remembers(count, mostOthers);
-        int rows = areKnown ? number(count) : count;
-        for (int row = 0; row < rows; row++) {
-            Object value = areKnown ? values.get(numbers[row]) : maker.make(row);
-            if (value == ValueMaker.REFUSED) {
-                return row;
-            }
-            OpenRecords.set(column, at + row, value);
-        }
-        return rows;
-    }
-
-    /** The same for values that nobody wants. */
-    int check(int count) {
-        return remembers(count, mostOthers) ? number(count) : makeEach(null, count);
-    }
-
-    /** The same for a column that {@link ValueColumn#takesBytes}, where slices of ASCII are their own text. */
-    public int addTexts(ValueColumn column, int count) {
-        forget();
-        int row = column.addAscii(slices.bytes(), slices.starts(), slices.lengths(), 0, count);
-        while (row < count) {
-            Object value = maker.make(row);
-            if (value == ValueMaker.REFUSED) {
-                break;
-            }
-            column.add(value);
-            row = column.addAscii(slices.bytes(), slices.starts(), slices.lengths(), row + 1, count);
+        boolean takesBytes = into.takesBytes();
+        int row = 0;
+        while (row < count && ((takesBytes && into.setAscii(at + row, slices, row)) || convert(row, into, at + row))) {
+            row++;
         }
         return row;
     }
 
-    private boolean remembers(int count, int most) {
-        if (known.size() + known.storedBytes() / BYTES_PER_VALUE > most) {
-            remembers = asked > 2L * known.size();
+    /** Validates rows whose values are not needed. Returns the number of rows before the first rejected one. */
+    int check(int count) {
+        use(null);
+        if (remembers(count, maxOthers)) {
+            return number(count, true);
+        }
+        int row = 0;
+        while (row < count && maker.make(row) != ValueMaker.REFUSED) {
+            row++;
+        }
+        return row;
+    }
+
+    private boolean convert(int row, ComponentWriter into, int position) {
+        Object value = maker.make(row);
+        if (value != ValueMaker.REFUSED) {
+            into.set(position, value);
+        }
+        return value != ValueMaker.REFUSED;
+    }
+
+    private void use(@Nullable Dictionary current) {
+        if (current != dictionary) {
+            dictionary = current;
+            forget();
+        }
+    }
+
+    private boolean remembers(int count, int limit) {
+        if (known.size() + known.storedBytes() / BYTES_PER_VALUE > limit) {
+            remembers = rows > 2L * known.size();
             forget();
         }
         if (numbers.length < count) {
@@ -114,22 +113,23 @@ public final class SliceValues {
 
     private boolean isShort(int count) {
         int span = slices.starts()[count - 1] + slices.lengths()[count - 1] - slices.starts()[0];
-        return span <= MOST_BYTES || slices.length(0, count) <= MOST_BYTES;
+        return span <= MAX_CALL_BYTES || slices.length(0, count) <= MAX_CALL_BYTES;
     }
 
     private void forget() {
-        if (asked > 0) {
+        if (rows > 0) {
             known = new SliceNumbers();
-            values = noValues();
-            asked = 0;
+            values.clear();
+            rows = 0;
         }
     }
 
-    private int number(int count) {
-        asked += count;
+    /** Finds the number of each row. Returns the first row whose new value was validated and rejected, or the count. */
+    private int number(int count, boolean validates) {
+        rows += count;
         known.glance(slices, count, words, numbers);
         int row = nextMissed(0, count);
-        while (row < count && lookCloser(row)) {
+        while (row < count && lookCloser(row, validates)) {
             row = nextMissed(row + 1, count);
         }
         return row;
@@ -144,31 +144,17 @@ public final class SliceValues {
         return row;
     }
 
-    private boolean lookCloser(int row) {
+    private boolean lookCloser(int row, boolean validates) {
         int start = slices.starts()[row];
         int length = slices.lengths()[row];
         int number = known.find(slices.bytes(), start, length);
         if (number == 0) {
-            Object value = maker.make(row);
-            if (value == ValueMaker.REFUSED) {
+            if (validates && maker.make(row) == ValueMaker.REFUSED) {
                 return false;
             }
             number = known.add(slices.bytes(), start, length);
-            values.set(number, value);
         }
         numbers[row] = number;
         return true;
-    }
-
-    private int makeEach(@Nullable ValueColumn column, int count) {
-        for (int row = 0; row < count; row++) {
-            Object value = maker.make(row);
-            if (value == ValueMaker.REFUSED) {
-                return row;
-            } else if (column != null) {
-                column.add(value);
-            }
-        }
-        return count;
     }
 }

@@ -1,7 +1,6 @@
 package io.evenkeel.internal.format.scan;
 
 import io.evenkeel.internal.lambda.Primitives;
-import io.evenkeel.internal.vector.ValueColumn;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +18,7 @@ public final class WrittenColumn {
 
     private final Slices slices;
     private final ValueMaker maker;
-    private final Class<?> type;
+
     private final Class<?> box;
     private final Numbers numbers;
     private final boolean mayHavePoint;
@@ -29,59 +28,66 @@ public final class WrittenColumn {
     public WrittenColumn(Slices slices, ValueMaker maker, Class<?> type, int columns, Numbers numbers) {
         this.slices = slices;
         this.maker = maker;
-        this.type = type;
+
         this.box = Primitives.box(type);
         this.numbers = box == Integer.class || box == Long.class || box == Double.class ? numbers : Numbers.NONE;
         this.mayHavePoint = box == Double.class && numbers == Numbers.WITH_POINT;
-        this.values = new SliceValues(slices, this.numbers == Numbers.NONE ? maker : this::boxed, type, columns);
+        this.values = new SliceValues(slices, this.numbers == Numbers.NONE ? maker : this::boxed, columns);
     }
 
     /**
      * Whether slices are to be the bare text of their values, or {@link Slices#ABSENT} where the reader has to be asked. If not,
      * they have all that tells values apart, such as quotes.
      */
-    public boolean wantsBare(Object column) {
-        return column instanceof ValueColumn objects ? objects.takesBytes() : numbers != Numbers.NONE;
+    public boolean wantsBare(ComponentWriter column) {
+        return column.takesBytes() || parsesNumbers(column);
     }
 
-    /** Reads so many rows into a column, from a place on; gives how many came before one that was refused. */
-    public int read(Object column, int at, int count) {
-        if (column instanceof ValueColumn objects) {
-            return objects.takesBytes() ? values.addTexts(objects, count) : values.addTo(objects, count);
+    private boolean parsesNumbers(ComponentWriter column) {
+        return numbers != Numbers.NONE && column.isNumber();
+    }
+
+    /** Reads rows into a column, starting at position {@code at}. Returns how many came before a rejected one. */
+    public int read(ComponentWriter column, int at, int count) {
+        if (!parsesNumbers(column)) {
+            return values.write(column, at, count);
         }
-        int from = mayHavePoint ? ShortNumbers.doublesOfWords(slices, count, (double[]) column, at) : 0;
-        return numbers == Numbers.NONE ? values.setIn(column, at, count) : readNumbers(column, at, from, count);
+        long[] words = column.numbers(at, count);
+        int from = mayHavePoint ? ShortNumbers.doublesOfWords(slices, count, words, at) : 0;
+        return readNumbers(column, words, at, from, count);
     }
 
-    /** The same for values that nobody wants; some may be put into the column. */
-    public int check(Object column, int at, int count) {
-        return type.isPrimitive() && numbers != Numbers.NONE
-                ? readNumbers(column, at, ShortNumbers.check(slices, 0, count, mayHavePoint), count)
-                : values.check(count);
+    /** Does the same for values that are not needed; some may be written to the column. */
+    public int check(ComponentWriter column, int at, int count) {
+        if (!parsesNumbers(column)) {
+            return values.check(count);
+        }
+        int from = ShortNumbers.check(slices, 0, count, mayHavePoint);
+        return from == count ? count : readNumbers(column, column.numbers(at, count), at, from, count);
     }
 
-    private int readNumbers(Object column, int at, int from, int count) {
+    private int readNumbers(ComponentWriter column, long[] words, int at, int from, int count) {
         int row = from;
         while (row < count) {
-            row = readShort(column, at, row, count);
+            row = readShort(words, at, row, count);
             if (row < count) {
                 Object value = boxed(row);
                 if (value == ValueMaker.REFUSED) {
                     break;
                 }
-                OpenRecords.set(column, at + row++, value);
+                column.set(at + row++, value);
             }
         }
         return row;
     }
 
-    private int readShort(Object column, int at, int from, int to) {
-        if (column instanceof int[] ints) {
-            return ShortNumbers.ints(slices, from, to, ints, at);
-        } else if (column instanceof long[] longs) {
-            return ShortNumbers.longs(slices, from, to, longs, at);
+    private int readShort(long[] words, int at, int from, int to) {
+        if (box == Integer.class) {
+            return ShortNumbers.ints(slices, from, to, words, at);
+        } else if (box == Long.class) {
+            return ShortNumbers.longs(slices, from, to, words, at);
         }
-        return mayHavePoint ? ShortNumbers.doubles(slices, from, to, (double[]) column, at) : from;
+        return mayHavePoint ? ShortNumbers.doubles(slices, from, to, words, at) : from;
     }
 
     private @Nullable Object boxed(int row) {

@@ -1,9 +1,9 @@
 package io.evenkeel.internal.storage.block;
 
+import io.evenkeel.internal.exec.project.CachedBatch;
 import io.evenkeel.internal.exec.project.CachedBatches;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
-import io.evenkeel.internal.exec.project.RowBatch;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.Records;
@@ -54,11 +54,6 @@ final class BatchUnroll implements Closeable {
             look();
             return rows.size();
         }
-
-        @Override
-        public boolean keepsRows() {
-            return true;
-        }
     }
 
     private boolean add(@Nullable Object row) {
@@ -85,7 +80,7 @@ final class BatchUnroll implements Closeable {
 
     /** The block, when all rows were taken. Its memory is the block's from now. */
     MemoryForm finish() {
-        List<RowBatch> rows = batches.finish();
+        List<CachedBatch> rows = batches.finish();
         return new MemoryForm.Rows(rows, memory.keep(batches.bytes()));
     }
 

@@ -1,6 +1,6 @@
 package io.evenkeel.internal.storage.block;
 
-import io.evenkeel.internal.exec.project.RowBatch;
+import io.evenkeel.internal.exec.project.CachedBatch;
 import io.evenkeel.internal.memory.DirectBlock;
 import io.evenkeel.internal.memory.DirectMemory;
 import io.evenkeel.internal.memory.MemoryMode;
@@ -70,14 +70,14 @@ abstract class MemoryForm {
     /** Rows in batches. */
     static final class Rows extends MemoryForm {
 
-        private final List<RowBatch> batches;
+        private final List<CachedBatch> batches;
 
-        Rows(List<RowBatch> batches, long heldBytes) {
+        Rows(List<CachedBatch> batches, long heldBytes) {
             super(MemoryMode.ON_HEAP, heldBytes);
             this.batches = List.copyOf(batches);
         }
 
-        List<RowBatch> batches() {
+        List<CachedBatch> batches() {
             return batches;
         }
     }

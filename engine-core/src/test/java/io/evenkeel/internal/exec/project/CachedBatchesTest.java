@@ -2,7 +2,11 @@ package io.evenkeel.internal.exec.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.operator.RowCount;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.time.LocalDate;
@@ -128,9 +132,10 @@ class CachedBatchesTest {
         for (int i = 0; i < rows; i++) {
             batches.add(Pair.of(Pair.of((long) i, "word " + i % 10), i % 3 == 0 ? null : (Object) (double) i));
         }
+        batches.finish();
         assertThat(batches.bytes())
-                .as("a number of eight bytes, one of a dictionary, another number, and whether it is there")
-                .isBetween(21L * rows, 24L * rows);
+                .as("two bytes for the long, eight for the double, one for the id and one for the null flag")
+                .isBetween(12L * rows, 13L * rows);
     }
 
     private static Mixed mixed(SplittableRandom random, int words) {
@@ -160,14 +165,16 @@ class CachedBatchesTest {
         CachedBatches builder = new CachedBatches(new ObjectSizes());
         rows.forEach(builder::add);
         List<@Nullable Object> read = new ArrayList<>();
-        for (RowBatch batch : builder.finish()) {
+        CachedBatch.Reader reader = new CachedBatch.Reader();
+        for (CachedBatch cached : builder.finish()) {
+            ColumnRows batch = reader.open(cached);
             int next = 0;
             while (next < batch.size()) {
                 if (random.nextInt(4) == 0) {
                     read.add(batch.row(next++));
                 } else {
                     int pause = random.nextInt(1, 5000);
-                    next = batch.push(next, row -> {
+                    next = batch.pushEach(next, row -> {
                         read.add(row);
                         return read.size() % pause != 0;
                     });
@@ -202,9 +209,68 @@ class CachedBatchesTest {
             few.add(new Word("a word that is rather long " + i % 100));
             many.add(new Word("a word that is rather long " + i));
         }
-        assertThat(few.bytes()).isBetween(4L * rows, 5L * rows);
-        assertThat(many.bytes()).as("one behind the other").isBetween(36L * rows, 50L * rows);
-        assertThat(few.finish().get(5).row(7))
-                .isEqualTo(new Word("a word that is rather long " + (5 * 8192 + 7) % 100));
+        List<CachedBatch> batches = few.finish();
+        many.finish();
+
+        assertThat(few.bytes()).isBetween((long) rows, 2L * rows);
+        assertThat(many.bytes()).as("bytes with offsets").isBetween(36L * rows, 42L * rows);
+        assertThat(new CachedBatch.Reader().open(batches.get(5)).row(7))
+                .isEqualTo(new Word("a word that is rather long " + (5 * Batch.MOST_ROWS + 7) % 100));
+    }
+
+    record Numbered(int number, @Nullable String word) {}
+
+    private static List<CachedBatch> numbered(int rows) {
+        CachedBatches builder = new CachedBatches(new ObjectSizes());
+        for (int i = 0; i < rows; i++) {
+            builder.add(new Numbered(i, i % 1_000 == 7 ? null : "word no. " + i));
+        }
+        return builder.finish();
+    }
+
+    @Test
+    void batchesAreCopiedFromAnyPositionAndDistinctStringsAreNotKeptAsObjects() throws Exception {
+        int rows = 150_000;
+        CachedBatches copies = new CachedBatches(new ObjectSizes());
+        List<Object> expected = new ArrayList<>();
+        CachedBatch.Reader reader = new CachedBatch.Reader();
+        ColumnSink sink = new ColumnSink() {
+            @Override
+            public boolean accept(Object row) {
+                throw new AssertionError(row);
+            }
+
+            @Override
+            public int acceptAll(ColumnRows batch) {
+                assertThat(copies.addAll(batch)).isTrue();
+                return batch.size();
+            }
+        };
+        for (CachedBatch batch : numbered(rows)) {
+            reader.open(batch).offer(3, sink);
+            reader.open(batch).pushEach(3, expected::add);
+        }
+
+        List<Object> actual = new ArrayList<>();
+        for (CachedBatch batch : copies.finish()) {
+            reader.open(batch).pushEach(0, actual::add);
+        }
+        assertThat(actual)
+                .isEqualTo(expected)
+                .contains(new Numbered(1_007, null), new Numbered(149_999, "word no. 149999"));
+        assertThat(copies.bytes()).isBetween(20L * rows, 28L * rows);
+    }
+
+    @Test
+    void aFilterUnpacksOnlyTheColumnsThatItReads() throws Exception {
+        ColumnRows rows = new CachedBatch.Reader().open(numbered(1_000).get(0));
+        RowCount count = new RowCount();
+        SerializablePredicate<Numbered> even = row -> row.number() % 2 == 0;
+
+        rows.offer(0, new StepSink.Filtering(even, count));
+
+        assertThat(count.rows()).isEqualTo(500);
+        assertThat(rows.columns()).extracting(Vector::isLoaded).containsExactly(true, false);
+        assertThat(rows.row(8)).isEqualTo(new Numbered(8, "word no. 8"));
     }
 }

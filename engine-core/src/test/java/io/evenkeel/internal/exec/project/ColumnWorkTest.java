@@ -61,7 +61,7 @@ class ColumnWorkTest {
             builder.add(new Row(i, "w" + i % 10));
         }
         Taking taking = new Taking();
-        builder.finish().get(0).pushColumns(0, taking);
+        new CachedBatch.Reader().open(builder.finish().get(0)).offer(0, taking);
         return taking.taken.get(0);
     }
 

@@ -52,15 +52,15 @@ class PlainNumbersTest {
         one.lieIn((text + ".4-5,".substring(text.length() % 5) + "7".repeat(Slices.SLACK))
                 .getBytes(StandardCharsets.ISO_8859_1));
         one.lengths()[0] = text.length();
-        int[] ints = {0};
+        long[] ints = {0};
         long[] longs = {0};
-        double[] doubles = {0};
+        long[] doubles = {0};
         boolean isRight = (ShortNumbers.ints(one, 0, 1, ints, 0) == 0 || ints[0] == whole(text))
                 && (ShortNumbers.longs(one, 0, 1, longs, 0) == 0 || longs[0] == whole(text))
                 && (ShortNumbers.doubles(one, 0, 1, doubles, 0) == 0
-                        || Double.compare(doubles[0], decimal(text, true)) == 0)
+                        || Double.compare(Double.longBitsToDouble(doubles[0]), decimal(text, true)) == 0)
                 && (ShortNumbers.doublesOfWords(one, 1, doubles, 0) == 0
-                        || Double.compare(doubles[0], decimal(text, true)) == 0)
+                        || Double.compare(Double.longBitsToDouble(doubles[0]), decimal(text, true)) == 0)
                 && (ShortNumbers.check(one, 0, 1, false) == 0 || whole(text) != PlainNumbers.NO_WHOLE)
                 && (ShortNumbers.check(one, 0, 1, true) == 0 || !Double.isNaN(decimal(text, true)));
         assertThat(isRight).as(text).isTrue();

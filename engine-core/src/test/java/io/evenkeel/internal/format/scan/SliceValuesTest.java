@@ -2,8 +2,8 @@ package io.evenkeel.internal.format.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.internal.exec.project.RowBatch;
-import io.evenkeel.internal.vector.ValueColumn;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.testing.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Texts that come as bytes are the same in columns: with numbers, packed, or as objects, kept or not. */
+/** Strings that come as bytes are the same in vectors, with a shared dictionary and with flat ones. */
 class SliceValuesTest {
 
     record Word(@Nullable String word) {}
@@ -46,38 +46,36 @@ class SliceValuesTest {
         Seeds.each("SliceValuesTest", 10, seed -> {
             SplittableRandom random = new SplittableRandom(seed);
             OpenRecords open = OpenRecords.of(Word.class).orElseThrow();
-            SliceValues values = new SliceValues(slices, row -> texts[row], String.class, 100);
-            boolean isKept = random.nextBoolean();
+            SliceValues values = new SliceValues(slices, row -> texts[row], 100);
             for (int batch = 0; batch < 10; batch++) {
                 List<Word> expected = new ArrayList<>();
-                ValueColumn column = (ValueColumn) open.column(0);
+                ComponentWriter column = open.column(0);
                 while (open.room() > 0) {
                     int count = Math.min(open.room(), 1 + random.nextInt(Slices.MOST_ROWS));
                     draw(random, count);
-                    if (batch == 4) {
-                        Arrays.setAll(texts, SliceValuesTest::crowded);
-                        Arrays.stream(texts, 0, count).forEach(column::add);
+                    if (batch >= 3 && batch <= 5) {
+                        int first = batch * Batch.MOST_ROWS + open.size();
+                        for (int row = 0; row < count; row++) {
+                            texts[row] = "a long and distinct string " + (first + row);
+                            column.set(open.size() + row, texts[row]);
+                        }
                     } else {
-                        assertThat(column.takesBytes() ? values.addTexts(column, count) : values.addTo(column, count))
-                                .isEqualTo(count);
+                        assertThat(values.write(column, open.size(), count)).isEqualTo(count);
                     }
                     int taken = count - random.nextInt(2);
-                    column.truncate(open.size() + taken);
+
                     open.added(taken);
                     Arrays.stream(texts, 0, taken).forEach(text -> expected.add(new Word(text)));
                 }
-                assertThat(column.takesBytes()).isEqualTo(batch >= 4);
-                RowBatch rows = open.take(isKept);
+                assertThat(column.takesBytes()).isEqualTo(batch > 5);
+                ColumnRows rows = open.rows();
                 assertThat(IntStream.range(0, rows.size()).mapToObj(rows::row).toList())
                         .isEqualTo(expected);
+                open.clear();
+                if (batch == 2) {
+                    open = OpenRecords.of(Word.class).orElseThrow();
+                }
             }
         });
-    }
-
-    /** Texts of one hash code, at which a dictionary gives up. */
-    private static String crowded(int number) {
-        return Integer.toBinaryString(Slices.MOST_ROWS + number)
-                .replace("0", "Aa")
-                .replace("1", "BB");
     }
 }

@@ -1,0 +1,173 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codegen.ColumnCode;
+import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.codegen.RowForm.Column;
+import io.evenkeel.internal.codegen.RowForm.Made;
+import io.evenkeel.internal.codegen.RowForm.Perhaps;
+import io.evenkeel.internal.codegen.RowForm.Unread;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Vector;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Evaluates a {@link RowForm} at selected positions into a batch of a {@link RowType}. Where the form and the type have
+ * the same structure, words are gathered and dictionaries are shared. Any other part is created as an object and encoded.
+ * Confined to the task's thread.
+ */
+final class BatchProjection {
+
+    private final RecordLoops records;
+    private final RowForm form;
+    private final Batch into;
+
+    /** The projections of the parts that the form and the type have in common. */
+    private final List<BatchProjection> parts = new ArrayList<>();
+
+    private final ByteWriter scratch = new ByteWriter(0);
+
+    BatchProjection(RecordLoops records, RowForm form, Batch into) {
+        this.records = records;
+        this.form = form;
+        this.into = into;
+        RowType rowType = into.rowType();
+        if (form instanceof Perhaps perhaps) {
+            parts.add(new BatchProjection(records, perhaps.form(), isNullable() ? into.part(0) : into));
+        } else if (isNullable() && (form instanceof Made || isNumber(form))) {
+            parts.add(new BatchProjection(records, form, into.part(0)));
+        } else if (form instanceof Made made
+                && rowType.kind() == RowType.Kind.PARTS
+                && rowType.type() == made.shape().type()) {
+            for (int i = 0; i < made.parts().size(); i++) {
+                parts.add(new BatchProjection(records, made.parts().get(i), into.part(i)));
+            }
+        }
+    }
+
+    private boolean isNullable() {
+        return into.rowType().kind() == RowType.Kind.NULLABLE;
+    }
+
+    private static boolean isNumber(RowForm form) {
+        return form instanceof Column column && column.type().isPrimitive();
+    }
+
+    /** Takes the rows at one or more positions. Returns false if the type does not fit all, or they are too large. */
+    boolean take(Vector[] columns, int[] positions, int count) {
+        into.size(count);
+        boolean isPrimitive = into.rowType().codec() == null;
+        if (form instanceof Perhaps perhaps) {
+            return takePresent(columns[perhaps.number()], columns, positions, count);
+        } else if (!parts.isEmpty()) {
+            return takeParts(columns, positions, count);
+        } else if (form instanceof Unread) {
+            into.blank();
+            return isPrimitive || isNullable() || encode(columns, positions, 1);
+        } else if (form instanceof Column column) {
+            Vector source = columns[column.number()];
+            if (isNumber(form) && (isPrimitive || into.rowType().type() == column.type())) {
+                into.column(0).pick(source, positions, 0, count);
+                return true;
+            } else if (!isNumber(form) && takeIds(source, positions, count)) {
+                return true;
+            }
+        }
+        return encode(columns, positions, count);
+    }
+
+    private boolean takeParts(Vector[] columns, int[] positions, int count) {
+        if (isNullable()) {
+            into.column(0).fill(1);
+        }
+        for (BatchProjection part : parts) {
+            if (!part.take(columns, positions, count)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Projects the rows that are not null, and then spreads them to their places. */
+    private boolean takePresent(Vector isPresent, Vector[] columns, int[] positions, int count) {
+        if (isPresent.isConstant() && isPresent.get(0) != 0) {
+            return takeParts(columns, positions, count);
+        }
+        int[] present = new int[count];
+        int[] among = new int[count];
+        int found = 0;
+        for (int row = 0; row < count; row++) {
+            present[found] = positions[row];
+            among[row] = isPresent.get(positions[row]) != 0 ? found++ : -1;
+        }
+        if (found == count) {
+            return takeParts(columns, positions, count);
+        } else if (found == 0 && isNullable()) {
+            into.blank();
+            return true;
+        } else if (!isNullable() || !takeParts(columns, present, found)) {
+            return encode(columns, positions, count);
+        }
+        Batch taken = new Batch(into.rowType().withoutNull());
+        into.size(found);
+        taken.append(into.part(0));
+        into.pickPresent(taken, among, count);
+        return true;
+    }
+
+    /** Gathers ids and shares their dictionary. Returns false if its encoding is not that of the type. */
+    private boolean takeIds(Vector source, int[] positions, int count) {
+        RowType value = into.rowType().withoutNull();
+        if (source.dictionary().size() == 1 && isNullable()) {
+            into.blank();
+            return true;
+        } else if (value.kind() != RowType.Kind.ENCODED || !source.dictionary().isEncodedBy(value.ownCodec())) {
+            return false;
+        }
+        Vector ids = into.column(into.columns() - 1);
+        ids.pick(source, positions, 0, count);
+        long[] words = ids.words(count);
+        boolean hasNull = hasZero(words, count);
+        if (isNullable() && hasNull) {
+            markPresent(words, count, into.column(0).open(count));
+            into.settle();
+        } else if (isNullable()) {
+            into.column(0).fill(1);
+        }
+        return isNullable() || !hasNull;
+    }
+
+    private static boolean hasZero(long[] ids, int count) {
+        long all = 0;
+        for (int row = 0; row < count; row++) {
+            all |= ids[row] - 1;
+        }
+        return all < 0;
+    }
+
+    private static void markPresent(long[] ids, int count, long[] into) {
+        for (int row = 0; row < count; row++) {
+            into[row] = -ids[row] >>> (Long.SIZE - 1);
+        }
+    }
+
+    private boolean encode(Vector[] columns, int[] positions, int count) {
+        ColumnCode maker = records.on(form).maker();
+        maker.preload(columns);
+        long bytes = 0;
+        into.size(0);
+        for (int row = 0; row < count; row++) {
+            Object value = maker.make(columns, positions[row]);
+            if (bytes > Batch.MOST_BYTES || !into.codec().accepts(value)) {
+                return false;
+            }
+            into.add(value, scratch);
+            bytes += scratch.position();
+        }
+        into.settle();
+        return true;
+    }
+}

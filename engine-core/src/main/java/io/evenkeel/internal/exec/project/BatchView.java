@@ -1,0 +1,119 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.codegen.RowForm.Column;
+import io.evenkeel.internal.codegen.RowForm.Elements;
+import io.evenkeel.internal.codegen.RowForm.Made;
+import io.evenkeel.internal.codegen.RowForm.Perhaps;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.Vector;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * Presents the batches of one {@link RowType} to user functions. The vectors are not copied. A nullable part is treated
+ * as always present until a null has been seen, because functions on it can then be analysed. Confined to the task's
+ * thread.
+ */
+public final class BatchView {
+
+    private final RowType rowType;
+    private final boolean isLazy;
+
+    /** The null flags that the form leaves out since they were always set, and those that were not. */
+    private final BitSet assumedPresent = new BitSet();
+
+    private final BitSet hasNulls = new BitSet();
+
+    /** The columns of mutable values, of which each row needs an object of its own. */
+    private final BitSet mutable = new BitSet();
+
+    private RecordLoops loops;
+
+    /** Creates a view. If it is lazy, mutable values are decoded only when their column is read. */
+    public BatchView(RowType rowType, boolean isLazy) {
+        this.rowType = rowType;
+        this.isLazy = isLazy;
+        this.loops = RecordLoops.of(form(rowType, 0));
+    }
+
+    RowType rowType() {
+        return rowType;
+    }
+
+    /** Returns the rows of a batch, which are valid as long as it is. */
+    public ColumnRows of(Batch batch) {
+        int size = batch.size();
+        Vector[] columns = new Vector[batch.columns()];
+        Arrays.setAll(columns, batch::column);
+        adapt(batch);
+        mutable.stream().forEach(column -> {
+            columns[column] = new Vector();
+            columns[column].defer(into -> decode(batch.column(column), size, into));
+            if (!isLazy) {
+                columns[column].preload();
+            }
+        });
+        return new ColumnRows(loops, columns, size, null);
+    }
+
+    /** Returns the form of a {@linkplain Batch#freeze frozen} batch over its columns, or over vectors picked from them. */
+    public static RowForm formOf(Batch frozen) {
+        BatchView view = new BatchView(frozen.rowType(), true);
+        view.adapt(frozen);
+        return view.loops.form();
+    }
+
+    /** Makes the parts nullable that have a null in this batch. */
+    private void adapt(Batch batch) {
+        assumedPresent.stream().forEach(flag -> {
+            Vector isPresent = batch.column(flag);
+            isPresent.settle(batch.size());
+            hasNulls.set(flag, !isPresent.isConstant() || isPresent.get(0) == 0);
+        });
+        if (hasNulls.intersects(assumedPresent)) {
+            loops = RecordLoops.of(form(rowType, 0));
+        }
+    }
+
+    private static void decode(Vector encoded, int size, Vector into) {
+        Dictionary source = encoded.dictionary();
+        if (source.size() == 1) {
+            into.fill(0);
+            return;
+        }
+        Dictionary objects = Dictionary.flat(null, size, 0);
+        long[] ids = new long[size];
+        for (int row = 0; row < size; row++) {
+            Object value = source.decode((int) encoded.get(row));
+            ids[row] = value == null ? 0 : objects.addObject(value);
+        }
+        into.use(objects);
+        System.arraycopy(ids, 0, into.open(size), 0, size);
+    }
+
+    /** Returns the form of a part whose columns start at {@code first}. */
+    private RowForm form(RowType part, int first) {
+        if (part.parts().isEmpty()) {
+            mutable.set(first, part.kind() == RowType.Kind.ENCODED && !part.isImmutable());
+            return new Column(first, part.type());
+        } else if (part.kind() == RowType.Kind.NULLABLE) {
+            RowForm value = form(part.withoutNull(), first + 1);
+            assumedPresent.set(first, !hasNulls.get(first) && part.withoutNull().kind() != RowType.Kind.ENCODED);
+            return hasNulls.get(first) ? new Perhaps(first, value) : value;
+        }
+        List<RowForm> forms = new ArrayList<>();
+        int next = first;
+        for (RowType inner : part.parts()) {
+            forms.add(form(inner, next));
+            next += inner.columns();
+        }
+        return part.type().isArray() ? new Elements(part.type(), forms) : new Made(RecordShape.of(part.type()), forms);
+    }
+}

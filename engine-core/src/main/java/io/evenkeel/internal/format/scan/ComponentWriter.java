@@ -1,0 +1,102 @@
+package io.evenkeel.internal.format.scan;
+
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.PrimitiveKind;
+import io.evenkeel.internal.vector.Vector;
+import io.evenkeel.internal.vector.VectorWriter;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes one component of a reader's records into its vectors. A primitive has one vector of numbers, a boxed primitive
+ * a second one that is 1 where it is not null, and any other type one vector of dictionary ids. Confined to one thread.
+ */
+public final class ComponentWriter {
+
+    private final VectorWriter value;
+    private final @Nullable VectorWriter isPresent;
+
+    /** The type of the numbers; null for dictionary ids. */
+    private final @Nullable PrimitiveKind kind;
+
+    private final boolean isString;
+    private final Vector[] vectors;
+
+    ComponentWriter(RowForm form, VectorWriter[] writers) {
+        RowForm.Column column = (RowForm.Column) (form instanceof RowForm.Perhaps nullable ? nullable.form() : form);
+        this.value = writers[column.number()];
+        this.isPresent = form instanceof RowForm.Perhaps nullable ? writers[nullable.number()] : null;
+        this.kind = column.type().isPrimitive() ? PrimitiveKind.of(column.type()) : null;
+        this.isString = column.type() == String.class;
+        this.vectors = form.columns().stream()
+                .mapToObj(number -> writers[number].vector())
+                .toArray(Vector[]::new);
+    }
+
+    /** Returns whether the values are stored as numbers, which a reader may write with {@link #numbers}. */
+    public boolean isNumber() {
+        return kind != null;
+    }
+
+    /** Marks some rows as not null, and returns the array into which the caller writes their words. */
+    public long[] numbers(int from, int count) {
+        if (isPresent != null) {
+            Arrays.fill(isPresent.vector().open(from + count), from, from + count, 1);
+        }
+        return value.vector().open(from + count);
+    }
+
+    /** Returns the null flags of a boxed primitive, 1 for a value, into which the caller may write. */
+    public long @Nullable [] presence(int rows) {
+        return isPresent == null ? null : isPresent.vector().open(rows);
+    }
+
+    /** Sets the value of a row. */
+    public void set(int row, @Nullable Object object) {
+        if (kind == null) {
+            value.set(row, object);
+            return;
+        }
+        value.setWord(row, object == null ? 0 : kind.word(object));
+        if (isPresent != null) {
+            isPresent.setWord(row, object == null ? 0 : 1);
+        }
+    }
+
+    /** Sets a string from its bytes in some slices. Returns false if the caller has to create it and call {@link #set}. */
+    public boolean setAscii(int row, Slices slices, int index) {
+        int length = slices.lengths()[index];
+        return length >= 0 && value.setAscii(row, slices.bytes(), slices.starts()[index], length);
+    }
+
+    /** Gives some rows the same value. */
+    public void repeat(@Nullable Object object, int from, int count) {
+        if (count > 0) {
+            set(from, object);
+            for (Vector vector : vectors) {
+                long[] words = vector.open(from + count);
+                Arrays.fill(words, from + 1, from + count, words[from]);
+            }
+        }
+    }
+
+    /** Returns whether the values are mostly distinct objects, so that remembering them does not pay. */
+    public boolean isFlat() {
+        return value.isFlat();
+    }
+
+    /** Returns whether the values are mostly distinct strings, which are best copied as bytes. */
+    public boolean takesBytes() {
+        return isString && isFlat();
+    }
+
+    /** Returns the dictionary in which the words that are written now are valid. */
+    Dictionary dictionary() {
+        return value.dictionary();
+    }
+
+    Vector[] vectors() {
+        return vectors;
+    }
+}

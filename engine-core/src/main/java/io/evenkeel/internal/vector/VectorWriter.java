@@ -1,0 +1,227 @@
+package io.evenkeel.internal.vector;
+
+import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.memory.RowSizes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fills one vector, batch after batch, and decides how its values are stored. While values repeat, all batches share one
+ * {@link Dictionary} in which equal values have one id. Once most values turn out to be distinct, each batch gets a flat
+ * dictionary and nothing is hashed any more. The choice changes only between batches.
+ *
+ * <p>Values of the JDK's immutable classes are encoded. Others, and very large ones, are stored as the objects that
+ * they are, so the caller must not change them afterwards. Confined to one thread.
+ */
+public final class VectorWriter {
+
+    /** Up to this many entries may all be distinct and still repeat later. */
+    private static final int SAMPLE_ENTRIES = 1 << 17;
+
+    /** Values longer than this on average are not codes, so a smaller sample decides if almost none repeats. */
+    private static final int LONG_VALUE_BYTES = 15;
+
+    private static final int LONG_SAMPLE_ENTRIES = 1 << 13;
+    private static final double ALMOST_ALL = 0.99;
+
+    /** A cached column keeps its dictionary if it is expected to have at most this many distinct values. */
+    private static final int MAX_CACHED_ENTRIES =
+            (int) Math.min(1_200_000, Runtime.getRuntime().maxMemory() >> 11);
+
+    private static final int MAX_DICTIONARY_BYTES = 1 << 28;
+
+    /** How the vectors are used. */
+    public enum Usage {
+        /** Read once, from a source in which values may repeat. */
+        SCAN,
+        /** Kept, and read many times. */
+        CACHE,
+        /** Read once; no dictionary is shared. */
+        FLAT
+    }
+
+    private final Vector vector = new Vector();
+    private final @Nullable Codec<Object> codec;
+    private final Usage usage;
+    private final ObjectSizes sizes;
+    private Dictionary dictionary = Dictionary.EMPTY;
+
+    /** The index of the shared dictionary; null if values are not looked up. */
+    private @Nullable DistinctValues index;
+
+    private boolean isShared;
+
+    /** The size of the unencoded values in the dictionary; null if there are none. */
+    private @Nullable RowSizes objects;
+
+    /** The rows of the finished batches that use the dictionary, and its length after them. */
+    private long rows;
+
+    private int lengthBefore;
+
+    /** @param type a primitive type, or a class that all values have */
+    public VectorWriter(Class<?> type, Usage usage, ObjectSizes sizes) {
+        this.codec = CodecRegistry.forImmutable(type).orElse(null);
+        this.usage = usage;
+        this.sizes = sizes;
+        if (!type.isPrimitive()) {
+            isShared = usage == Usage.CACHE ? codec != null : usage == Usage.SCAN && !type.isArray();
+            renew(2, 0);
+        }
+    }
+
+    private void renew(int entries, int length) {
+        index = isShared && codec != null ? new DistinctValues(codec) : null;
+        dictionary = index != null
+                ? index.dictionary()
+                : isShared ? Dictionary.of(null) : Dictionary.flat(codec, entries, length);
+        vector.use(dictionary);
+        objects = null;
+        rows = 0;
+        lengthBefore = 0;
+    }
+
+    public Vector vector() {
+        return vector;
+    }
+
+    /** Returns the dictionary of the current batch. */
+    public Dictionary dictionary() {
+        return dictionary;
+    }
+
+    /** Returns whether each batch has a flat dictionary of its own. */
+    public boolean isFlat() {
+        return !isShared && dictionary != Dictionary.EMPTY;
+    }
+
+    /** Sets the word of a row. */
+    public void setWord(int row, long word) {
+        vector.open(row + 1)[row] = word;
+    }
+
+    /** Sets the value of a row in a column of objects. */
+    public void set(int row, @Nullable Object value) {
+        setWord(row, value == null ? 0 : idOf(value));
+    }
+
+    private int idOf(Object value) {
+        if (codec != null && codec.accepts(value) && hasRoom(value instanceof String text ? text.length() : 0)) {
+            return intern(dictionary.add(value));
+        }
+        RowSizes known = objects == null ? new RowSizes(sizes) : objects;
+        objects = known;
+        known.add(value);
+        return dictionary.addObject(value);
+    }
+
+    private boolean hasRoom(int length) {
+        return length <= Batch.MOST_BYTES - (dictionary.length() - lengthBefore);
+    }
+
+    private int intern(int added) {
+        return index == null ? added : index.internLast();
+    }
+
+    /**
+     * Sets a row in a column of strings from bytes, which must be followed by eight readable ones.
+     *
+     * @return false if they are not ASCII or too long, and the caller has to {@link #set} the string
+     */
+    public boolean setAscii(int row, byte[] bytes, int start, int length) {
+        int id = hasRoom(length) ? dictionary.addAscii(bytes, start, length) : -1;
+        if (id >= 0) {
+            setWord(row, intern(id));
+        }
+        return id >= 0;
+    }
+
+    /** Copies {@code count} rows of another vector, starting at {@code from}, to the rows starting at {@code at}. */
+    public void copy(Vector source, int from, int count, int at) {
+        Dictionary values = source.dictionary();
+        long[] words = source.words(from + count);
+        long[] into = vector.open(at + count);
+        if (dictionary == Dictionary.EMPTY) {
+            System.arraycopy(words, from, into, at, count);
+        } else if (codec == null
+                || !values.isEncodedBy(codec)
+                || (long) values.longest() * count > MAX_DICTIONARY_BYTES) {
+            for (int row = 0; row < count; row++) {
+                set(at + row, source.value(from + row));
+            }
+        } else if (index != null) {
+            System.arraycopy(index.ids(source, from + count, true).words(from + count), from, into, at, count);
+        } else {
+            for (int row = 0; row < count; row++) {
+                int id = (int) words[from + row];
+                into[at + row] = id == 0 ? 0 : dictionary.add(values, id);
+            }
+        }
+    }
+
+    /**
+     * Starts the next batch. The previous one must not be read through {@link #vector} any more.
+     *
+     * @param count the number of rows in the previous batch
+     * @return for a cache, the memory of the dictionary that was completed; otherwise 0
+     */
+    public long nextBatch(int count) {
+        if (dictionary == Dictionary.EMPTY) {
+            return 0;
+        }
+        rows += count;
+        lengthBefore = dictionary.length();
+        boolean wasShared = isShared;
+        isShared = isShared
+                && !isMostlyDistinct()
+                && (codec == null || objects == null)
+                && dictionary.length() < MAX_DICTIONARY_BYTES;
+        if (isShared) {
+            return 0;
+        }
+        long completed = usage == Usage.CACHE ? seal() : 0;
+        int length = wasShared ? 0 : Math.min(Batch.MOST_BYTES, dictionary.length());
+        renew(wasShared ? 2 : dictionary.size(), length + length / 8);
+        return completed;
+    }
+
+    private boolean isMostlyDistinct() {
+        long size = dictionary.size();
+        if (size <= SAMPLE_ENTRIES) {
+            return size > LONG_SAMPLE_ENTRIES
+                    && dictionary.length() > LONG_VALUE_BYTES * size
+                    && size > ALMOST_ALL * rows;
+        }
+        // n rows that are drawn from k values have k (1 - e^(-n/k)) distinct ones.
+        double affordable = -MAX_CACHED_ENTRIES * Math.expm1(-(double) rows / MAX_CACHED_ENTRIES);
+        return 2 * size > rows && !(usage == Usage.CACHE && size <= affordable);
+    }
+
+    /** Replaces a shared dictionary with an empty one, to bound the memory of a scan. Call it between batches. */
+    public void forget() {
+        if (isShared) {
+            renew(2, 0);
+        }
+    }
+
+    /** Completes the dictionary for readers in other threads, and returns its memory. */
+    public long seal() {
+        if (dictionary == Dictionary.EMPTY) {
+            return 0;
+        }
+        index = null;
+        isShared = isShared && dictionary.size() <= ALMOST_ALL * rows;
+        dictionary.seal(isShared);
+        return bytes();
+    }
+
+    /** Returns the memory of the current dictionary, including the objects that readers may create. */
+    public long bytes() {
+        return dictionary == Dictionary.EMPTY
+                ? 0
+                : (index == null ? dictionary.bytes() : index.bytes())
+                        + (isShared ? dictionary.objectBytes() : 0)
+                        + (objects == null ? 0 : objects.bytes());
+    }
+}
