@@ -76,7 +76,8 @@ final class PackageTable {
         // what is to be done, and the part of it that an executor does
         "plan: lambda rule operator combine exec.aggregate shuffle storage event codec config stats " + BASE,
         "plan.adapt: plan operator sketch combine exec.aggregate shuffle storage event codec config stats " + BASE,
-        "task: exec.group exec.sort exec.exchange lambda rule spill hash vector column broadcast plan.adapt plan operator sketch combine exec.aggregate read shuffle.format shuffle sort storage.block"
+        "exec.join: exec.exchange plan operator broadcast lambda column spill hash memory codec " + BASE,
+        "task: exec.join exec.group exec.sort exec.exchange lambda rule spill hash vector column broadcast plan.adapt plan operator sketch combine exec.aggregate read shuffle.format shuffle sort storage.block"
                 + " storage memory codec config event stats "
                 + BASE,
         "optimizer: rule lambda plan checkpoint file packing operator combine exec.aggregate column storage " + BASE,

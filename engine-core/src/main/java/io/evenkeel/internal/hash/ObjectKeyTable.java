@@ -9,7 +9,10 @@ import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.HashSlots;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,10 +36,20 @@ final class ObjectKeyTable implements KeyTable {
     /** The entries of a group in all arrays, and the header of its object. */
     private static final int GROUP_BYTES = 72;
 
+    /** From this length on, a search of a chain is slower than a lookup in {@link #searched}. */
+    private static final int LONG_CHAIN = 16;
+
+    private static final int MAX_SEARCHED_BYTES = 1 << 21;
+
     private final Codec<Object> codec;
     private final Groups stored;
     private final ByteWriter encoded = new ByteWriter(0);
     private final ByteReader reader = new ByteReader();
+
+    /** The results of recent searches of long chains, by encoding, so that a missing key that repeats is searched once. */
+    private final Map<ByteBuffer, Integer> searched = new HashMap<>();
+
+    private int searchedBytes;
 
     /** The state that views share. */
     private static final class Groups {
@@ -139,8 +152,31 @@ final class ObjectKeyTable implements KeyTable {
             return adds ? ~append(key) : NONE;
         }
         int hash = hash(key);
-        int group = find(key, hash);
+        int group = !adds && isLongChain(hash) ? findRemembering(key, hash) : find(key, hash);
         return group == NONE && adds ? ~insert(key, hash) : group;
+    }
+
+    private boolean isLongChain(int hash) {
+        int group = group(stored.byHash[hashSlot(hash)]);
+        for (int length = 1; length < LONG_CHAIN && group != NONE; length++) {
+            group = stored.next[group];
+        }
+        return group != NONE;
+    }
+
+    private int findRemembering(@Nullable Object key, int hash) {
+        if (searchedBytes > MAX_SEARCHED_BYTES) {
+            forgetSearches();
+        }
+        return searched.computeIfAbsent(ByteBuffer.wrap(encoded.toByteArray()), bytes -> {
+            searchedBytes += bytes.capacity() + 2 * GROUP_BYTES;
+            return find(key, hash);
+        });
+    }
+
+    private void forgetSearches() {
+        searched.clear();
+        searchedBytes = 0;
     }
 
     @Override
@@ -183,6 +219,7 @@ final class ObjectKeyTable implements KeyTable {
 
     /** Stores the current encoding as a new group that lookups can find. */
     private int insert(@Nullable Object key, int hash) {
+        forgetSearches();
         int group = append(key);
         int slot = hashSlot(hash);
         stored.next[group] = group(stored.byHash[slot]);

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PartitionedSpill implements Closeable {
 
-    private static final int PARTITIONS = 32;
+    /** The number of partitions that hashes are mapped to. */
+    public static final int PARTITIONS = 32;
 
     /** The size of the write buffer. It is not reserved, because a consumer may not acquire memory while it spills. */
     private static final long BUFFER_BYTES = 1 << 20;
@@ -32,9 +33,14 @@ public final class PartitionedSpill implements Closeable {
     private int opened;
 
     public PartitionedSpill(SpillContext context, RowType rowType, int level) {
+        this(context, rowType, level, PARTITIONS);
+    }
+
+    /** @param partitionCount at least {@link #PARTITIONS}; the caller assigns rows to the additional ones */
+    public PartitionedSpill(SpillContext context, RowType rowType, int level, int partitionCount) {
         this.level = level;
-        this.file = new Spiller(context, rowType, PARTITIONS);
-        this.scatter = new BlockScatter(rowType, PARTITIONS, BUFFER_BYTES, file::write);
+        this.file = new Spiller(context, rowType, partitionCount);
+        this.scatter = new BlockScatter(rowType, partitionCount, BUFFER_BYTES, file::write);
     }
 
     /** Adds the remaining pairs of a source. */
@@ -48,9 +54,19 @@ public final class PartitionedSpill implements Closeable {
     public void add(Batch pairs) throws IOException {
         long[] hashes = hasher.of(pairs.keys());
         for (int row = 0; row < pairs.size(); row++) {
-            partitions[row] = (int) StructuralHash.finish(StructuralHash.step(level, hashes[row])) & (PARTITIONS - 1);
+            partitions[row] = partition(hashes[row]);
         }
-        Objects.requireNonNull(scatter).add(pairs, partitions);
+        add(pairs, partitions);
+    }
+
+    /** Returns the partition of the keys with a {@link StructuralHash}. */
+    public int partition(long hash) {
+        return (int) StructuralHash.finish(StructuralHash.step(level, hash)) & (PARTITIONS - 1);
+    }
+
+    /** Adds each pair to a given partition, or drops it for {@link BlockScatter#NOWHERE}. */
+    public void add(Batch pairs, int[] partitionOfRow) throws IOException {
+        Objects.requireNonNull(scatter).add(pairs, partitionOfRow);
     }
 
     /** Writes the buffered pairs, and counts all that were written since the last call as one spill. */
@@ -79,6 +95,16 @@ public final class PartitionedSpill implements Closeable {
     /** Returns the pairs of the next partition, which can be read until this spill is closed. */
     public BatchSource next() {
         return file.read(opened++);
+    }
+
+    /** Returns the {@link Spiller#size} of a partition. */
+    public long size(int partition) {
+        return file.size(partition);
+    }
+
+    /** Returns the pairs of a partition, in the same batches each time. */
+    public BatchSource read(int partition) {
+        return file.read(partition);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.evenkeel.internal.task;
 import io.evenkeel.internal.exec.exchange.HashesOfKeys;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.group.GroupRecords;
+import io.evenkeel.internal.exec.join.HashJoin;
 import io.evenkeel.internal.exec.project.BatchReader;
 import io.evenkeel.internal.exec.sort.SortByKey;
 import io.evenkeel.internal.plan.ReduceOperator;
@@ -43,7 +44,7 @@ record ReduceOpener(ReduceInputs inputs) implements ReduceVisitor<Records<Object
 
     @Override
     public Records<Object> join(ReduceOperator.Join operator) throws Exception {
-        return JoinReader.open(operator, inputs);
+        return new BatchReader(HashJoin.open(operator.type(), inputs));
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Locale;
@@ -242,6 +243,21 @@ final class KeyKindsTest {
     @Test
     void aCollidingComponentDoesNotMakeDistinctRecordsCollide() {
         assertThat(comparisons(2000, id -> new Nested(id, new Colliding(id)))).isLessThanOrEqualTo(2000);
+    }
+
+    @Test
+    void aMissingKeyOfACommonHashIsSearchedOnce() {
+        GroupByHash table = new GroupByHash(RowType.of(codecs.forValue(new Colliding(0))));
+        IntStream.range(0, 100).forEach(id -> table.add(new Colliding(id)));
+        Batch missing = batch(table.rowType(), Collections.nCopies(50, new Colliding(-1)));
+        int[] groups = new int[missing.size()];
+        long before = COMPARISONS.get();
+        table.find(missing, groups);
+        assertThat(groups).containsOnly(GroupByHash.NONE);
+        assertThat(COMPARISONS.get() - before).isEqualTo(100);
+        table.add(new Colliding(-1));
+        table.find(missing, groups);
+        assertThat(groups).containsOnly(100);
     }
 
     private long comparisons(int count, Function<Integer, Object> key) {

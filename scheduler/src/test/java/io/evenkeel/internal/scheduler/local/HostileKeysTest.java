@@ -365,10 +365,10 @@ class HostileKeysTest {
             var left = session.range(0, 2 * keys)
                     .keyBy(row -> new OneHash(row / 2))
                     .mapValues(row -> row + padding);
-            var right = session.range(keys / 3, 2 * keys).keyBy(OneHash::new);
+            var right = session.range(keys / 3, 2 * keys).keyBy(OneHash::new).mapValues(row -> row + padding);
             List<Long> joined = left.join(right)
                     .map(row -> Long.parseLong(row.value().key().replace("x", ""))
-                            - 2 * row.value().value())
+                            - 2 * Long.parseLong(row.value().value().replace("x", "")))
                     .collect();
             assertThat(joined).hasSize((int) (2 * (keys - keys / 3))).containsOnly(0L, 1L);
         });

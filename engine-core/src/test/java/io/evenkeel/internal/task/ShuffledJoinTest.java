@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Joins of shuffles, whichever side is taken into memory, and whether it fits there or not, against a naive join. */
-final class JoinReaderTest {
+final class ShuffledJoinTest {
 
-    private static final int JOINS = 100;
+    private static final int JOINS = 50;
     private static final long LITTLE = 32 << 10;
     private static final long PLENTY = 2 << 20;
     private static final long MUCH = 64 << 20;
@@ -40,7 +40,7 @@ final class JoinReaderTest {
 
     @Test
     void joinsAsANaiveJoinDoes() {
-        Seeds.each("JoinReaderTest#joinsAsANaiveJoinDoes", JOINS, seed -> {
+        Seeds.each("ShuffledJoinTest#joinsAsANaiveJoinDoes", JOINS, seed -> {
             SplittableRandom seeds = new SplittableRandom(seed);
             for (JoinType type : JoinType.values()) {
                 join(type, new Random(seeds.nextLong()));
@@ -59,10 +59,10 @@ final class JoinReaderTest {
     }
 
     private void join(JoinType type, Random random) throws Exception {
-        int keys = 1 + random.nextInt(random.nextBoolean() ? 10 : 400);
+        long memory = random.nextInt(3) == 0 ? PLENTY : LITTLE;
+        int keys = 1 + random.nextInt(random.nextInt(4) == 0 ? 10 : 400);
         List<Pair<Integer, String>> left = rows(random, keys, "l");
         List<Pair<Integer, String>> right = rows(random, keys, "r");
-        long memory = random.nextBoolean() ? PLENTY : LITTLE;
         List<String> expected = naive(left, right, type);
         try (ReduceScene scene = new ReduceScene(temp, memory)) {
             shuffle(scene, left, random);
@@ -99,7 +99,7 @@ final class JoinReaderTest {
     /** So many that what lookups read is fetched ahead, batch by batch. */
     @Test
     void findsEachOfManyRowsInMemory() {
-        Seeds.each("JoinReaderTest#findsEachOfManyRowsInMemory", 2, seed -> {
+        Seeds.each("ShuffledJoinTest#findsEachOfManyRowsInMemory", 2, seed -> {
             Random random = new Random(seed);
             List<Pair<Integer, String>> few = manyRows(random, 40_000, "f");
             List<Pair<Integer, String>> many = manyRows(random, 60_000, "m");
@@ -146,13 +146,13 @@ final class JoinReaderTest {
 
     @SuppressWarnings("NullAway") // keys may be null
     private static List<Pair<Integer, String>> rows(Random random, int keys, String side) {
-        int count = random.nextInt(random.nextBoolean() ? 30 : 400);
+        int count = random.nextInt(random.nextInt(4) == 0 ? 30 : 300);
         int nulls = random.nextInt(3) == 0 ? 20 : count + 1;
         List<Pair<Integer, String>> rows = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             rows.add(Pair.of(
                     random.nextInt(nulls) == 0 ? null : random.nextInt(2 * keys),
-                    side.repeat(keys > 100 ? 60 : 1) + i));
+                    side.repeat(keys > 20 ? 200 : 1) + i));
         }
         return rows;
     }

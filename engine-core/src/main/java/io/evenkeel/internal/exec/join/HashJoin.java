@@ -1,0 +1,187 @@
+package io.evenkeel.internal.exec.join;
+
+import io.evenkeel.error.Cleanup;
+import io.evenkeel.error.Closing;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.join.SpilledJoin.Partition;
+import io.evenkeel.internal.memory.MemoryLease;
+import io.evenkeel.internal.memory.Unspillable;
+import io.evenkeel.internal.plan.JoinType;
+import io.evenkeel.internal.spill.SpillContext;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSource;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins two inputs of pairs, for every join type and key kind. It loads the smaller one, the build side, into a {@link JoinTable}
+ * and streams the other one through a {@link JoinProbe}. The order of the output is unspecified.
+ *
+ * <p>If the build side does not fit into memory, both sides are spilled by key hash and each partition is joined in the same way,
+ * with a new choice of the build side. A partition whose keys all have one hash cannot be split. It is joined by a block nested loop:
+ * the build side is loaded block by block, and the probe side is read once per block.
+ *
+ * <p>Source: recursive partitioning with role reversal, in Graefe, "Query Evaluation Techniques for Large Databases", ACM Computing
+ * Surveys 25(2), 1993, section 5.3.
+ *
+ * <p>Confined to the task's thread. Closing the join closes its inputs.
+ */
+public final class HashJoin implements BatchSource {
+    private final JoinType type;
+    private final SpillContext context;
+    private final long maxBytes;
+    private final Runnable checkCancelled;
+    private final MemoryLease memory;
+    private final JoinOutput output;
+    private final List<BatchSource> inputs = new ArrayList<>();
+
+    /** The spills that have partitions left, the deepest level first. */
+    private final Deque<SpilledJoin> spills = new ArrayDeque<>();
+
+    private @Nullable JoinProbe probe;
+    private @Nullable NestedLoop nestedLoop;
+
+    /** A partition whose build side has blocks left. */
+    private record NestedLoop(JoinSpec spec, BuildSide build, JoinInput probe, MatchHistory history) {}
+
+    private HashJoin(JoinType type, JoinOutput output, SpillContext context, long maxBytes, Runnable checkCancelled) {
+        this.type = type;
+        this.output = output;
+        this.context = context;
+        this.maxBytes = maxBytes;
+        this.checkCancelled = checkCancelled;
+        this.memory = context.memory().lease(new Unspillable("build side of a join"));
+    }
+
+    /** Opens the join of two shuffled or co-partitioned inputs. It reads the build side, and the probe side too if it spills. */
+    public static HashJoin open(JoinType type, ReduceInputs inputs) throws IOException {
+        return open(
+                type,
+                new JoinInput(inputs.pairType(0), inputs.bytes(0), () -> inputs.batches(0)),
+                new JoinInput(inputs.pairType(1), inputs.bytes(1), () -> inputs.batches(1)),
+                inputs.spills(),
+                inputs.heldBytes(),
+                inputs.context()::checkCancelled);
+    }
+
+    /**
+     * @param maxBytes the most memory that the build side may take
+     * @param checkCancelled throws if the task should end
+     */
+    static HashJoin open(
+            JoinType type,
+            JoinInput left,
+            JoinInput right,
+            SpillContext context,
+            long maxBytes,
+            Runnable checkCancelled)
+            throws IOException {
+        JoinOutput output = new JoinOutput(type, left.pairType(), right.pairType());
+        HashJoin join = new HashJoin(type, output, context, maxBytes, checkCancelled);
+        try {
+            join.start(new Partition(join.own(left), join.own(right), true));
+            return join;
+        } catch (Throwable e) {
+            Closing.after(e, join);
+            throw e;
+        }
+    }
+
+    private JoinInput own(JoinInput input) {
+        BatchSource rows = input.rows().get();
+        inputs.add(rows);
+        return new JoinInput(input.pairType(), input.bytes(), () -> rows);
+    }
+
+    private void start(Partition partition) throws IOException {
+        JoinSpec spec = new JoinSpec(type, buildsLeft(partition));
+        JoinInput buildInput = spec.buildsLeft() ? partition.left() : partition.right();
+        JoinInput probeInput = spec.buildsLeft() ? partition.right() : partition.left();
+        BuildSide build = new BuildSide(spec, buildInput.pairType(), open(buildInput), memory, maxBytes);
+        build.loadBlock(!spills.isEmpty());
+        if (!build.hasMore()) {
+            probe = new JoinProbe(spec, build.takeTable(), open(probeInput), output, null);
+        } else if (partition.canSplit()) {
+            SpilledJoin spill = new SpilledJoin(
+                    context,
+                    type,
+                    partition.left().pairType(),
+                    partition.right().pairType(),
+                    spills.size());
+            spills.push(spill);
+            spill.write(spec.buildsLeft(), build.unload());
+            spill.write(!spec.buildsLeft(), open(probeInput));
+        } else {
+            probeBlock(new NestedLoop(spec, build, probeInput, new MatchHistory(!type.givesPairs())));
+        }
+    }
+
+    /** A semi or anti join stores one right row per key, so it builds on the right rather than loop over a hot key. */
+    private boolean buildsLeft(Partition partition) {
+        boolean isSmaller = partition.left().bytes() < partition.right().bytes();
+        return isSmaller && (type.givesPairs() || partition.canSplit());
+    }
+
+    private BatchSource open(JoinInput input) {
+        BatchSource rows = input.rows().get();
+        return () -> {
+            checkCancelled.run();
+            return rows.next();
+        };
+    }
+
+    private void probeBlock(NestedLoop loop) {
+        boolean isLast = !loop.build().hasMore();
+        loop.history().startPass(isLast);
+        nestedLoop = isLast ? null : loop;
+        probe = new JoinProbe(loop.spec(), loop.build().takeTable(), open(loop.probe()), output, loop.history());
+    }
+
+    @Override
+    public @Nullable Batch next() throws IOException {
+        do {
+            Batch rows = probe == null ? null : probe.next();
+            if (rows != null) {
+                return rows;
+            }
+            probe = null;
+            memory.close();
+        } while (advance());
+        return null;
+    }
+
+    /** Moves on to the next block or partition. Returns false at the end. */
+    private boolean advance() throws IOException {
+        NestedLoop loop = nestedLoop;
+        if (loop != null) {
+            loop.build().loadBlock(true);
+            probeBlock(loop);
+            return true;
+        } else if (spills.isEmpty()) {
+            return false;
+        }
+        Partition partition = spills.element().next();
+        if (partition == null) {
+            spills.pop().close();
+        } else {
+            start(partition);
+        }
+        return true;
+    }
+
+    @Override
+    public void close() throws IOException {
+        probe = null;
+        nestedLoop = null;
+        Cleanup cleanup = new Cleanup();
+        cleanup.run(memory::close);
+        inputs.forEach(input -> cleanup.run(input::close));
+        spills.forEach(spill -> cleanup.run(spill::close));
+        spills.clear();
+        cleanup.throwFailure();
+    }
+}

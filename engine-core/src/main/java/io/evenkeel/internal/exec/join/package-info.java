@@ -1,0 +1,5 @@
+/** The hash join: shuffled, in place and broadcast. */
+@NullMarked
+package io.evenkeel.internal.exec.join;
+
+import org.jspecify.annotations.NullMarked;
