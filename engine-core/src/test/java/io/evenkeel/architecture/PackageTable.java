@@ -69,7 +69,7 @@ final class PackageTable {
         "jdbc: column text operator codec config stats " + BASE,
         "json: column packing text file store operator codec config stats " + BASE,
         "csv: column packing text file store operator codec config stats " + BASE,
-        "checkpoint: file packing store operator storage.block storage codec stats " + BASE,
+        "checkpoint: file packing store operator storage codec stats " + BASE,
         // what happened
         "event: shuffle storage codec config stats " + BASE,
         "event.log: compression event storage config stats " + BASE,

@@ -3,10 +3,9 @@ package io.evenkeel.internal.checkpoint;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.file.WrittenPart;
-import io.evenkeel.internal.storage.block.RowChunk;
-import io.evenkeel.internal.storage.block.RowChunks;
 import io.evenkeel.internal.store.FilePath;
 import io.evenkeel.internal.store.RangedFile;
+import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the chunks of one file of a checkpoint, and checks each before it is given out. Confined to one thread. */
-final class CheckpointChunks implements RowChunks {
+final class CheckpointChunks implements Closeable {
 
     private final FilePath path;
     private final RangedFile file;
@@ -31,8 +30,9 @@ final class CheckpointChunks implements RowChunks {
         this.part = part;
     }
 
-    @Override
-    public @Nullable RowChunk next() throws IOException {
+    /** Returns the next chunk, which is valid until the next call; null at the end. */
+    @Nullable
+    RowChunk next() throws IOException {
         if (ended) {
             return null;
         }

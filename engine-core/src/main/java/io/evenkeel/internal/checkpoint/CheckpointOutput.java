@@ -9,9 +9,6 @@ import io.evenkeel.internal.file.WrittenPart;
 import io.evenkeel.internal.operator.PartitionAction;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.Records;
-import io.evenkeel.internal.storage.block.BlockStore;
-import io.evenkeel.internal.storage.block.ChunkEncoder;
-import io.evenkeel.internal.storage.block.RowChunk;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -58,7 +55,7 @@ public final class CheckpointOutput implements PartitionAction<Object, WrittenPa
 
     /** Gives how many rows there were. */
     private static long write(Records<Object> rows, CountedStream out, TaskContext context) throws Exception {
-        ChunkEncoder encoder = new ChunkEncoder(context.codecs().forFiles(), BlockStore.CHUNK_BYTES);
+        RowChunkEncoder encoder = new RowChunkEncoder(context.codecs().forFiles());
         long[] count = {0};
         out.write(
                 ByteBuffer.allocate(Long.BYTES)

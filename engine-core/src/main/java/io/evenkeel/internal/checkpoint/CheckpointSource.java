@@ -8,7 +8,6 @@ import io.evenkeel.internal.file.OutputDirectory;
 import io.evenkeel.internal.file.WrittenPart;
 import io.evenkeel.internal.operator.RowSource;
 import io.evenkeel.internal.record.Records;
-import io.evenkeel.internal.storage.block.ChunkRows;
 import io.evenkeel.internal.store.FilePath;
 import io.evenkeel.internal.store.FileStatus;
 import io.evenkeel.internal.store.RangedFile;
@@ -138,7 +137,7 @@ public final class CheckpointSource implements RowSource<Object> {
                             + ". Run the program from its beginning that wrote it.",
                     e);
         }
-        ChunkRows rows = new ChunkRows(
+        CheckpointRows rows = new CheckpointRows(
                 new CheckpointChunks(file, opened, part), context.codecs().forFiles());
         return bucketed ? new BucketRows(rows, file, part.partition().value(), partitions) : rows;
     }

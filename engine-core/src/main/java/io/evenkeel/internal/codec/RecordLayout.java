@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param valueCodec descriptor of the value's codec
  */
 public record RecordLayout(String keyCodec, String valueCodec) implements Serializable {
-    /** Stands before the codec of values where the records lie column by column. */
-    public static final String COLUMNS = "columns:";
 
     /** Returns the type of the pairs. */
     public RowType rowType(CodecRegistry codecs) {

@@ -8,6 +8,7 @@ import io.evenkeel.internal.memory.Pages;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSerde;
 import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.internal.vector.BlockEncoder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ public final class BatchList implements MemoryConsumer, Closeable {
     public BatchList(SpillContext context, RowType rowType) {
         this.context = context;
         this.rowType = rowType;
-        this.encoder = new BlockEncoder(context.settings());
+        this.encoder = context.blockEncoder();
         this.pages = context.memory().pages(this);
     }
 

@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.storage.BlockFiles;
 import io.evenkeel.internal.storage.LocalDirectories;
+import io.evenkeel.internal.vector.BlockEncoder;
 import io.evenkeel.stats.TaskCounters;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,5 +69,10 @@ public final class SpillContext {
     /** A path that no other spill file of this attempt has. */
     public Path newFile() throws IOException {
         return directories.fileFor("spill-" + attempt.fileToken() + "-" + nextFile.getAndIncrement());
+    }
+
+    /** Returns a new encoder for the blocks of spill files. */
+    BlockEncoder blockEncoder() {
+        return new BlockEncoder(settings().batchSize(), settings().blockBytes());
     }
 }

@@ -12,6 +12,7 @@ import io.evenkeel.internal.storage.WritableFile;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSerde;
 import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.internal.vector.BlockEncoder;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -73,7 +74,7 @@ public final class Spiller implements Closeable {
 
     /** Appends all remaining rows of a source to a partition. */
     public void write(int partition, BatchSource source) throws IOException {
-        BlockEncoder encoder = new BlockEncoder(context.settings());
+        BlockEncoder encoder = context.blockEncoder();
         for (Batch rows = source.next(); rows != null; rows = source.next()) {
             encoder.encode(rows, (block, count) -> write(partition, block, count));
         }
@@ -81,7 +82,7 @@ public final class Spiller implements Closeable {
 
     /** Appends a batch to a partition. */
     public void write(int partition, Batch rows) throws IOException {
-        new BlockEncoder(context.settings()).encode(rows, (block, count) -> write(partition, block, count));
+        context.blockEncoder().encode(rows, (block, count) -> write(partition, block, count));
     }
 
     /** Appends a batch that {@link BatchSerde} has serialised. */

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.storage.block;
 
 import io.evenkeel.error.Closing;
-import io.evenkeel.internal.codec.RecordLayout;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.memory.MemoryMode;
 import io.evenkeel.internal.record.Records;
 import java.io.IOException;
@@ -22,12 +22,11 @@ final class BlockLoader {
     }
 
     /** The rows of the chunks, which are closed with them; at once if they are in memory then. */
-    Records<Object> load(RowChunks chunks, DiskForm disk) throws Exception {
+    Records<Object> load(SerializedBatches chunks, DiskForm disk) throws Exception {
         try {
-            if (block.level().isDeserialized()
-                    && disk.parts().stream().anyMatch(part -> part.codec().startsWith(RecordLayout.COLUMNS))) {
-                return new ChunkRows(
-                        chunks, store.codecs()); // only what is looked at is decoded, where loading would take all
+            if (block.level().isDeserialized() && disk.parts().stream().anyMatch(this::holdsRecords)) {
+                // A job decodes only the columns that it reads, whereas loading would decode all.
+                return DeserializedRows.of(chunks, store.codecs());
             }
             return block.level().isDeserialized() ? objects(chunks) : encoded(chunks, disk);
         } catch (Throwable e) {
@@ -36,8 +35,15 @@ final class BlockLoader {
         }
     }
 
-    private Records<Object> objects(RowChunks chunks) throws Exception {
-        Records<Object> rows = new ChunkRows(chunks, store.codecs());
+    private boolean holdsRecords(DiskForm.Part part) {
+        return RowType.of(store.codecs().fromDescriptor(part.codec()))
+                        .withoutNull()
+                        .kind()
+                == RowType.Kind.PARTS;
+    }
+
+    private Records<Object> objects(SerializedBatches chunks) throws Exception {
+        Records<Object> rows = DeserializedRows.of(chunks, store.codecs());
         BatchUnroll unroll = new BatchUnroll(
                 store.unrollMemory(block.id(), MemoryMode.of(block.level().usesOffHeap())),
                 store.objectSizes(),
@@ -54,16 +60,16 @@ final class BlockLoader {
         }
     }
 
-    private Records<Object> encoded(RowChunks chunks, DiskForm disk) throws IOException {
+    private Records<Object> encoded(SerializedBatches chunks, DiskForm disk) throws IOException {
         ChunkUnroll unroll =
                 store.chunkUnroll(block.id(), MemoryMode.of(block.level().usesOffHeap()));
         try {
             if (!unroll.reserve(disk.parts())) {
                 unroll.close();
-                return new ChunkRows(chunks, store.codecs());
+                return DeserializedRows.of(chunks, store.codecs());
             }
             boolean fits = true;
-            for (RowChunk chunk = chunks.next(); chunk != null && fits; chunk = chunks.next()) {
+            for (SerializedBatch chunk = chunks.next(); chunk != null && fits; chunk = chunks.next()) {
                 fits = unroll.add(chunk);
             }
             if (!fits) {

@@ -46,8 +46,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class BlockStore implements KeptBlocks {
 
-    /** About how many bytes of rows are encoded, checked and read at a time. */
-    public static final int CHUNK_BYTES = 256 * 1024;
+    /** The approximate maximum size of a serialised batch once it is deserialised. */
+    public static final int CHUNK_BYTES = 1 << 20;
 
     /** Computes the rows of a block. */
     @FunctionalInterface
@@ -157,10 +157,10 @@ public final class BlockStore implements KeptBlocks {
         StoredBlock block = found.block();
         DiskForm disk = Objects.requireNonNull(found.disk());
         try {
-            RowChunks chunks = open(block, disk, !block.level().isDeserialized());
+            SerializedBatches chunks = open(block, disk, !block.level().isDeserialized());
             return block.level().usesMemory()
                     ? new BlockLoader(this, table, block, check).load(chunks, disk)
-                    : new ChunkRows(chunks, codecs);
+                    : DeserializedRows.of(chunks, codecs);
         } catch (ClosedChannelException e) {
             throw e; // interrupted
         } catch (IOException | EngineException e) {
@@ -176,15 +176,15 @@ public final class BlockStore implements KeptBlocks {
     Records<Object> rowsOf(MemoryForm memory) {
         return memory instanceof MemoryForm.Rows rows
                 ? new BatchRows(rows.batches(), () -> unpin(memory))
-                : new ChunkRows(chunksOf(memory), codecs);
+                : DeserializedRows.of(chunksOf(memory), codecs);
     }
 
-    private RowChunks chunksOf(MemoryForm pinned) {
+    private SerializedBatches chunksOf(MemoryForm pinned) {
         return new FormChunks(pinned, codecs, chunkBytes, () -> unpin(pinned));
     }
 
-    private RowChunks open(StoredBlock block, DiskForm disk, boolean ownArrays) throws IOException {
-        RowChunks chunks = new DiskFormReader(block.id(), disk, files.open(disk.path()), ownArrays);
+    private SerializedBatches open(StoredBlock block, DiskForm disk, boolean ownArrays) throws IOException {
+        SerializedBatches chunks = new DiskFormReader(block.id(), disk, files.open(disk.path()), ownArrays);
         return WatchedChunks.of(block.id(), chunks, e -> damaged(block, e));
     }
 
@@ -200,9 +200,9 @@ public final class BlockStore implements KeptBlocks {
     private @Nullable Records<Object> readRemote(BlockId id) {
         for (ExecutorId holder : transfer.holders(id)) {
             try {
-                Optional<RowChunks> chunks = transfer.fetch(holder, id);
+                Optional<SerializedBatches> chunks = transfer.fetch(holder, id);
                 if (chunks.isPresent()) {
-                    return new ChunkRows(WatchedChunks.of(id, chunks.get(), e -> {}), codecs);
+                    return DeserializedRows.of(WatchedChunks.of(id, chunks.get(), e -> {}), codecs);
                 }
             } catch (IOException | EngineException e) {
                 log().warn("{} can't be read from {}", id.name(), holder, e);
@@ -216,12 +216,12 @@ public final class BlockStore implements KeptBlocks {
      *
      * @throws IOException if it can't be read
      */
-    public Optional<RowChunks> chunks(BlockId id) throws IOException {
+    public Optional<SerializedBatches> chunks(BlockId id) throws IOException {
         return chunks(id, null);
     }
 
     /** The same; also one that only this attempt sees. */
-    public Optional<RowChunks> chunks(BlockId id, @Nullable TaskAttemptId reader) throws IOException {
+    public Optional<SerializedBatches> chunks(BlockId id, @Nullable TaskAttemptId reader) throws IOException {
         BlockTable.Found found = table.find(id, reader);
         if (found == null) {
             return Optional.empty();
@@ -235,11 +235,11 @@ public final class BlockStore implements KeptBlocks {
     private void replicate(BlockId id, StorageLevel level, TaskAttemptId maker) throws IOException {
         int wanted = level.copies() - 1;
         for (ExecutorId peer : transfer.peers(id)) {
-            Optional<RowChunks> chunks = chunks(id, maker);
+            Optional<SerializedBatches> chunks = chunks(id, maker);
             if (chunks.isEmpty()) {
                 return; // it did not fit here, so there is nothing to copy
             }
-            try (RowChunks copied = chunks.get()) {
+            try (SerializedBatches copied = chunks.get()) {
                 wanted -= transfer.replicate(peer, id, level, maker, copied) ? 1 : 0;
             } catch (Exception e) {
                 log().warn("{} could not be copied to {}", id.name(), peer, e);
@@ -264,9 +264,10 @@ public final class BlockStore implements KeptBlocks {
      *
      * @return false if there is no room for it
      */
-    public boolean receive(BlockId id, StorageLevel level, TaskAttemptId maker, RowChunks chunks) throws Exception {
+    public boolean receive(BlockId id, StorageLevel level, TaskAttemptId maker, SerializedBatches chunks)
+            throws Exception {
         new BlockWriter(this, id, level, maker, () -> {})
-                .keep(new ChunkRows(chunks, codecs))
+                .keep(DeserializedRows.of(chunks, codecs))
                 .close();
         return table.unpublished(maker).contains(id);
     }
@@ -279,7 +280,7 @@ public final class BlockStore implements KeptBlocks {
     Records<Object> add(StoredBlock block) throws IOException {
         MemoryForm memory = block.memory();
         DiskForm disk = block.disk();
-        Records<Object> fromDisk = disk == null ? null : new ChunkRows(open(block, disk, false), codecs);
+        Records<Object> fromDisk = disk == null ? null : DeserializedRows.of(open(block, disk, false), codecs);
         if (!table.add(block)) {
             if (memory != null) {
                 giveBack(memory);
@@ -338,8 +339,8 @@ public final class BlockStore implements KeptBlocks {
     private @Nullable DiskForm toDisk(BlockTable.Victim victim) {
         BlockId id = victim.block().id();
         try (DiskFormWriter file = newFile(id, victim.block().maker());
-                RowChunks chunks = new FormChunks(victim.memory(), codecs, chunkBytes, () -> {})) {
-            for (RowChunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+                SerializedBatches chunks = new FormChunks(victim.memory(), codecs, chunkBytes, () -> {})) {
+            for (SerializedBatch chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
                 file.write(chunk);
             }
             return file.finish();

@@ -24,7 +24,7 @@ public interface BlockTransfer {
     List<ExecutorId> peers(BlockId block);
 
     /** The chunks of a block; empty if that executor does not hold it any more. The caller closes them. */
-    Optional<RowChunks> fetch(ExecutorId from, BlockId block) throws IOException;
+    Optional<SerializedBatches> fetch(ExecutorId from, BlockId block) throws IOException;
 
     /**
      * Gives another executor a copy, which belongs to the same attempt as the original.
@@ -32,7 +32,7 @@ public interface BlockTransfer {
      * @param chunks which the caller closes
      * @return false if it can't keep it
      */
-    boolean replicate(ExecutorId to, BlockId block, StorageLevel level, TaskAttemptId owner, RowChunks chunks)
+    boolean replicate(ExecutorId to, BlockId block, StorageLevel level, TaskAttemptId owner, SerializedBatches chunks)
             throws Exception;
 
     /** A block that was held here for everybody to read may be so no more. */

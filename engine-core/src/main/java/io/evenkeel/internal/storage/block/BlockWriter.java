@@ -20,7 +20,7 @@ final class BlockWriter {
     private final BlockId id;
     private final StorageLevel level;
     private final TaskAttemptId maker;
-    private final Progress progress;
+    private final Runnable check;
     private final CodecRegistry codecs;
 
     BlockWriter(BlockStore store, BlockId id, StorageLevel level, TaskAttemptId maker, Runnable check) {
@@ -28,7 +28,7 @@ final class BlockWriter {
         this.id = id;
         this.level = level;
         this.maker = maker;
-        this.progress = new Progress(check);
+        this.check = check;
         this.codecs = store.codecs();
     }
 
@@ -40,12 +40,13 @@ final class BlockWriter {
             return keepChunks(rows);
         }
         return store.canWrite(id)
-                ? onDisk(rows, List.of(), new EncodingSink(codecs, store.chunkBytes(), progress))
+                ? onDisk(rows, List.of(), new BatchSerializer(codecs, store.chunkBytes(), check))
                 : rows;
     }
 
     private Records<Object> keepObjects(Records<Object> rows) throws Exception {
-        BatchUnroll unroll = new BatchUnroll(store.unrollMemory(id, MemoryMode.ON_HEAP), store.objectSizes(), progress);
+        BatchUnroll unroll =
+                new BatchUnroll(store.unrollMemory(id, MemoryMode.ON_HEAP), store.objectSizes(), new Progress(check));
         try {
             if (unroll.fill(rows)) {
                 rows.close();
@@ -53,7 +54,7 @@ final class BlockWriter {
             }
             Records<Object> all = new ConcatenatedRows(unroll.view(), rows);
             return level.usesDisk() && store.canWrite(id)
-                    ? onDisk(all, List.of(), new EncodingSink(codecs, store.chunkBytes(), progress))
+                    ? onDisk(all, List.of(), new BatchSerializer(codecs, store.chunkBytes(), check))
                     : all;
         } catch (Throwable e) {
             unroll.close();
@@ -64,13 +65,13 @@ final class BlockWriter {
     private Records<Object> keepChunks(Records<Object> rows) throws Exception {
         ChunkUnroll unroll = store.chunkUnroll(id, MemoryMode.of(level.usesOffHeap()));
         try {
-            EncodingSink encoder = new EncodingSink(codecs, store.chunkBytes(), progress);
-            RowChunk tooMuch = collect(rows, encoder, unroll);
+            BatchSerializer encoder = new BatchSerializer(codecs, store.chunkBytes(), check);
+            SerializedBatch tooMuch = collect(rows, encoder, unroll);
             if (tooMuch == null) {
                 rows.close();
                 return store.add(new StoredBlock(id, level, maker, unroll.finish(), null));
             }
-            List<RowChunks> begun =
+            List<SerializedBatches> begun =
                     List.of(new FormChunks(unroll.view(), codecs, store.chunkBytes(), () -> {}), single(tooMuch));
             if (level.usesDisk() && store.canWrite(id)) {
                 Records<Object> stored = onDisk(rows, begun, encoder);
@@ -85,41 +86,43 @@ final class BlockWriter {
     }
 
     /** Encodes rows into memory; gives the chunk that did not fit, or null if all did. */
-    private @Nullable RowChunk collect(Records<Object> rows, EncodingSink encoder, ChunkUnroll unroll)
+    private @Nullable SerializedBatch collect(Records<Object> rows, BatchSerializer encoder, ChunkUnroll unroll)
             throws Exception {
-        List<RowChunk> tooMuch = new ArrayList<>(1);
-        encoder.encode(rows, chunk -> unroll.add(chunk) || !tooMuch.add(chunk));
+        List<SerializedBatch> tooMuch = new ArrayList<>(1);
+        encoder.serialize(rows, chunk -> unroll.add(chunk) || !tooMuch.add(chunk));
         return tooMuch.isEmpty() ? null : tooMuch.get(0);
     }
 
-    private static RowChunks single(RowChunk chunk) {
+    private static SerializedBatches single(SerializedBatch chunk) {
         return new ListedChunks(List.of(chunk));
     }
 
     /** The rows that were encoded already, then the others. */
     private Records<Object> unkept(
-            List<RowChunks> begun, EncodingSink encoder, ChunkUnroll unroll, Records<Object> rest) throws IOException {
-        List<RowChunk> chunks = new ArrayList<>();
-        for (RowChunks some : begun) {
-            for (RowChunk chunk = some.next(); chunk != null; chunk = some.next()) {
+            List<SerializedBatches> begun, BatchSerializer encoder, ChunkUnroll unroll, Records<Object> rest)
+            throws IOException {
+        List<SerializedBatch> chunks = new ArrayList<>();
+        for (SerializedBatches some : begun) {
+            for (SerializedBatch chunk = some.next(); chunk != null; chunk = some.next()) {
                 chunks.add(chunk);
             }
         }
         chunks.addAll(encoder.rest());
-        Records<Object> encoded = new ChunkRows(new ListedChunks(chunks, unroll), codecs);
+        Records<Object> encoded = DeserializedRows.of(new ListedChunks(chunks, unroll), codecs);
         return new ConcatenatedRows(encoded, rest);
     }
 
     /** Writes the block to disk: chunks that are there, what the encoder holds, the rows; and reads it from there. */
-    private Records<Object> onDisk(Records<Object> rows, List<RowChunks> begun, EncodingSink encoder) throws Exception {
+    private Records<Object> onDisk(Records<Object> rows, List<SerializedBatches> begun, BatchSerializer encoder)
+            throws Exception {
         DiskForm disk;
         try (DiskFormWriter file = store.newFile(id, maker)) {
-            for (RowChunks some : begun) {
-                for (RowChunk chunk = some.next(); chunk != null; chunk = some.next()) {
+            for (SerializedBatches some : begun) {
+                for (SerializedBatch chunk = some.next(); chunk != null; chunk = some.next()) {
                     file.write(chunk);
                 }
             }
-            encoder.encode(rows, chunk -> {
+            encoder.serialize(rows, chunk -> {
                 file.write(chunk);
                 return true;
             });

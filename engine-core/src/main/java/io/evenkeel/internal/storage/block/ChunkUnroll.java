@@ -22,7 +22,7 @@ abstract class ChunkUnroll implements Closeable {
     abstract boolean reserve(List<DiskForm.Part> parts);
 
     /** Takes a chunk; false if there is no memory for it, and then it is not taken. */
-    abstract boolean add(RowChunk chunk);
+    abstract boolean add(SerializedBatch chunk);
 
     /** What was taken so far, to be read before this is closed. */
     abstract MemoryForm view();
@@ -36,7 +36,7 @@ abstract class ChunkUnroll implements Closeable {
         /** A chunk's objects beside its bytes. */
         private static final long OVERHEAD_BYTES = 64;
 
-        private final List<RowChunk> chunks = new ArrayList<>();
+        private final List<SerializedBatch> chunks = new ArrayList<>();
         private long spent;
 
         OnHeap(UnrollMemory memory) {
@@ -44,7 +44,7 @@ abstract class ChunkUnroll implements Closeable {
         }
 
         @Override
-        boolean add(RowChunk chunk) {
+        boolean add(SerializedBatch chunk) {
             long missing = spent + cost(chunk.bytes().length) - memory.held();
             if (missing > 0 && !memory.reserve(missing)) {
                 return false;
@@ -95,7 +95,7 @@ abstract class ChunkUnroll implements Closeable {
         }
 
         @Override
-        boolean add(RowChunk chunk) {
+        boolean add(SerializedBatch chunk) {
             long wanted = DirectMemory.slabsFor(position + chunk.length());
             long missing = wanted * DirectMemory.SLAB_BYTES - memory.held();
             if ((missing > 0 && !memory.reserve(missing)) || !take(wanted - slabs.size())) {

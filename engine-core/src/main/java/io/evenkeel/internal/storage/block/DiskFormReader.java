@@ -8,7 +8,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a block's chunks from its file and checks each before it is given out. Confined to one thread. */
-final class DiskFormReader implements RowChunks {
+final class DiskFormReader implements SerializedBatches {
 
     private final BlockId block;
     private final DiskForm form;
@@ -30,7 +30,7 @@ final class DiskFormReader implements RowChunks {
     }
 
     @Override
-    public @Nullable RowChunk next() throws IOException {
+    public @Nullable SerializedBatch next() throws IOException {
         if (next == form.parts().size()) {
             return null;
         }
@@ -49,7 +49,7 @@ final class DiskFormReader implements RowChunks {
                             + " directories are used.");
         }
         next++;
-        return new RowChunk(part.codec(), part.rows(), buffer, part.length());
+        return new SerializedBatch(part.codec(), part.rows(), buffer, part.length());
     }
 
     @Override

@@ -31,7 +31,7 @@ final class DiskFormWriter implements Closeable {
         this.file = files.create(path);
     }
 
-    void write(RowChunk chunk) throws IOException {
+    void write(SerializedBatch chunk) throws IOException {
         crc.reset();
         crc.update(chunk.bytes(), 0, chunk.length());
         long offset = file.position();

@@ -7,10 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Gives a block in memory as encoded chunks, whatever form it has. Confined to one thread; whoever made it pins the form. */
-final class FormChunks implements RowChunks {
+final class FormChunks implements SerializedBatches {
 
     private final MemoryForm form;
-    private final EncodingSink encoder;
+    private final BatchSerializer encoder;
     private final Records<Object> rows;
     private final Runnable onClose;
     private byte[] buffer = new byte[0];
@@ -23,13 +23,13 @@ final class FormChunks implements RowChunks {
      */
     FormChunks(MemoryForm form, CodecRegistry codecs, int chunkBytes, Runnable onClose) {
         this.form = form;
-        this.encoder = new EncodingSink(codecs, chunkBytes, new Progress(() -> {}));
+        this.encoder = new BatchSerializer(codecs, chunkBytes, () -> {});
         this.rows = new BatchRows(form instanceof MemoryForm.Rows kept ? kept.batches() : List.of(), () -> {});
         this.onClose = onClose;
     }
 
     @Override
-    public @Nullable RowChunk next() {
+    public @Nullable SerializedBatch next() {
         if (closed) {
             return null;
         }
@@ -43,18 +43,18 @@ final class FormChunks implements RowChunks {
         return encoded();
     }
 
-    private RowChunk copied(MemoryForm.Slabs slabs, MemoryForm.Slabs.Part part) {
+    private SerializedBatch copied(MemoryForm.Slabs slabs, MemoryForm.Slabs.Part part) {
         if (buffer.length < part.length()) {
             buffer = new byte[part.length()];
         }
         slabs.copy(part, buffer);
-        return new RowChunk(part.codec(), part.rows(), buffer, part.length());
+        return new SerializedBatch(part.codec(), part.rows(), buffer, part.length());
     }
 
-    private @Nullable RowChunk encoded() {
-        List<RowChunk> one = new ArrayList<>(1);
+    private @Nullable SerializedBatch encoded() {
+        List<SerializedBatch> one = new ArrayList<>(1);
         try {
-            encoder.encode(rows, chunk -> !one.add(chunk));
+            encoder.serialize(rows, chunk -> !one.add(chunk));
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {

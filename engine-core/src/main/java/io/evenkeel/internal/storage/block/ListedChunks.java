@@ -6,24 +6,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Chunks of a list. Confined to one thread. */
-final class ListedChunks implements RowChunks {
+final class ListedChunks implements SerializedBatches {
 
-    private final List<RowChunk> chunks;
+    private final List<SerializedBatch> chunks;
     private final Closeable onClose;
     private int next;
 
-    ListedChunks(List<RowChunk> chunks) {
+    ListedChunks(List<SerializedBatch> chunks) {
         this(chunks, () -> {});
     }
 
     /** Closes something with the chunks, whose close is idempotent. */
-    ListedChunks(List<RowChunk> chunks, Closeable onClose) {
+    ListedChunks(List<SerializedBatch> chunks, Closeable onClose) {
         this.chunks = chunks;
         this.onClose = onClose;
     }
 
     @Override
-    public @Nullable RowChunk next() {
+    public @Nullable SerializedBatch next() {
         return next == chunks.size() ? null : chunks.get(next++);
     }
 

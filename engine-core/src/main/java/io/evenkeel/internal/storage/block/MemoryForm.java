@@ -85,14 +85,14 @@ abstract class MemoryForm {
     /** Encoded rows on the heap. */
     static final class Chunks extends MemoryForm {
 
-        private final List<RowChunk> chunks;
+        private final List<SerializedBatch> chunks;
 
-        Chunks(List<RowChunk> chunks, long heldBytes) {
+        Chunks(List<SerializedBatch> chunks, long heldBytes) {
             super(MemoryMode.ON_HEAP, heldBytes);
             this.chunks = List.copyOf(chunks);
         }
 
-        List<RowChunk> chunks() {
+        List<SerializedBatch> chunks() {
             return chunks;
         }
     }

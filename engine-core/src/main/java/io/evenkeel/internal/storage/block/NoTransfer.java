@@ -35,12 +35,13 @@ record NoTransfer(boolean keeps) implements BlockTransfer {
     }
 
     @Override
-    public Optional<RowChunks> fetch(ExecutorId from, BlockId block) {
+    public Optional<SerializedBatches> fetch(ExecutorId from, BlockId block) {
         return Optional.empty();
     }
 
     @Override
-    public boolean replicate(ExecutorId to, BlockId block, StorageLevel level, TaskAttemptId owner, RowChunks chunks) {
+    public boolean replicate(
+            ExecutorId to, BlockId block, StorageLevel level, TaskAttemptId owner, SerializedBatches chunks) {
         return false;
     }
 }

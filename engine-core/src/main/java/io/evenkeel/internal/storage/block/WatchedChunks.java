@@ -11,14 +11,15 @@ import org.jspecify.annotations.Nullable;
  * Reads one chunk ahead, so that a block whose file is lost or damaged at once shows before any row of it is used, and
  * tells when it shows later. Confined to one thread.
  */
-final class WatchedChunks implements RowChunks {
+final class WatchedChunks implements SerializedBatches {
 
     private final BlockId block;
-    private final RowChunks chunks;
+    private final SerializedBatches chunks;
     private final Consumer<Exception> onDamage;
-    private @Nullable RowChunk first;
+    private @Nullable SerializedBatch first;
 
-    private WatchedChunks(BlockId block, RowChunks chunks, Consumer<Exception> onDamage, @Nullable RowChunk first) {
+    private WatchedChunks(
+            BlockId block, SerializedBatches chunks, Consumer<Exception> onDamage, @Nullable SerializedBatch first) {
         this.block = block;
         this.chunks = chunks;
         this.onDamage = onDamage;
@@ -31,7 +32,8 @@ final class WatchedChunks implements RowChunks {
      * @param onDamage is told when a later one can't be read
      * @throws IOException if the first can't be read; the chunks are closed then
      */
-    static RowChunks of(BlockId block, RowChunks chunks, Consumer<Exception> onDamage) throws IOException {
+    static SerializedBatches of(BlockId block, SerializedBatches chunks, Consumer<Exception> onDamage)
+            throws IOException {
         try {
             return new WatchedChunks(block, chunks, onDamage, chunks.next());
         } catch (IOException | RuntimeException e) {
@@ -41,8 +43,8 @@ final class WatchedChunks implements RowChunks {
     }
 
     @Override
-    public @Nullable RowChunk next() throws IOException {
-        RowChunk ready = first;
+    public @Nullable SerializedBatch next() throws IOException {
+        SerializedBatch ready = first;
         if (ready != null) {
             first = null;
             return ready;

@@ -7,7 +7,7 @@ import io.evenkeel.internal.scheduler.driver.ExecutorBlocks;
 import io.evenkeel.internal.storage.block.BlockId;
 import io.evenkeel.internal.storage.block.BlockStore;
 import io.evenkeel.internal.storage.block.BlockTransfer;
-import io.evenkeel.internal.storage.block.RowChunks;
+import io.evenkeel.internal.storage.block.SerializedBatches;
 import io.evenkeel.storage.StorageLevel;
 import java.io.IOException;
 import java.util.List;
@@ -40,13 +40,14 @@ record SharedBlocks(ExecutorId self, ExecutorBlocks blocks, Function<ExecutorId,
     }
 
     @Override
-    public Optional<RowChunks> fetch(ExecutorId from, BlockId block) throws IOException {
+    public Optional<SerializedBatches> fetch(ExecutorId from, BlockId block) throws IOException {
         BlockStore store = stores.apply(from);
         return store == null ? Optional.empty() : store.chunks(block);
     }
 
     @Override
-    public boolean replicate(ExecutorId to, BlockId block, StorageLevel level, TaskAttemptId owner, RowChunks chunks)
+    public boolean replicate(
+            ExecutorId to, BlockId block, StorageLevel level, TaskAttemptId owner, SerializedBatches chunks)
             throws Exception {
         BlockStore store = stores.apply(to);
         return store != null && store.receive(block, level, owner, chunks);

@@ -11,8 +11,8 @@ import io.evenkeel.internal.rpc.RpcEnvironment;
 import io.evenkeel.internal.storage.block.BlockId;
 import io.evenkeel.internal.storage.block.BlockStore;
 import io.evenkeel.internal.storage.block.BlockTransfer;
-import io.evenkeel.internal.storage.block.RowChunk;
-import io.evenkeel.internal.storage.block.RowChunks;
+import io.evenkeel.internal.storage.block.SerializedBatch;
+import io.evenkeel.internal.storage.block.SerializedBatches;
 import io.evenkeel.storage.StorageLevel;
 import java.io.IOException;
 import java.util.Arrays;
@@ -44,7 +44,7 @@ final class BlockExchange implements BlockTransfer, Endpoint {
     private final Map<ExecutorId, BetweenExecutors.Place> places = new ConcurrentHashMap<>();
 
     /** What another one reads here; null for who is not known. */
-    private record Stream(@Nullable Peer reader, RowChunks chunks) {}
+    private record Stream(@Nullable Peer reader, SerializedBatches chunks) {}
 
     private final Map<Integer, Stream> streams = new ConcurrentHashMap<>();
     private final AtomicInteger nextStream = new AtomicInteger();
@@ -111,7 +111,7 @@ final class BlockExchange implements BlockTransfer, Endpoint {
     }
 
     @Override
-    public Optional<RowChunks> fetch(ExecutorId from, BlockId block) throws IOException {
+    public Optional<SerializedBatches> fetch(ExecutorId from, BlockId block) throws IOException {
         EndpointRef holder = other(from);
         BetweenExecutors.Place place = places.get(from);
         TaskAttemptId maker = place == null ? null : place.maker();
@@ -121,7 +121,8 @@ final class BlockExchange implements BlockTransfer, Endpoint {
     }
 
     @Override
-    public boolean replicate(ExecutorId to, BlockId block, StorageLevel level, TaskAttemptId owner, RowChunks chunks)
+    public boolean replicate(
+            ExecutorId to, BlockId block, StorageLevel level, TaskAttemptId owner, SerializedBatches chunks)
             throws IOException {
         int stream = nextStream.getAndIncrement();
         streams.put(stream, new Stream(null, chunks));
@@ -147,7 +148,7 @@ final class BlockExchange implements BlockTransfer, Endpoint {
             if (stream == null) {
                 throw new IOException("the stream is closed");
             }
-            RowChunk chunk = stream.chunks().next();
+            SerializedBatch chunk = stream.chunks().next();
             answer.give(
                     chunk == null
                             ? null
@@ -186,7 +187,7 @@ final class BlockExchange implements BlockTransfer, Endpoint {
     }
 
     private @Nullable Integer open(BetweenExecutors.OpenBlock open, Peer reader) throws IOException {
-        Optional<RowChunks> chunks = store().chunks(open.block(), open.maker());
+        Optional<SerializedBatches> chunks = store().chunks(open.block(), open.maker());
         if (chunks.isEmpty()) {
             return null;
         }
@@ -197,7 +198,7 @@ final class BlockExchange implements BlockTransfer, Endpoint {
 
     /** The driver knows of the copy before its maker goes on, and so before the maker's end. */
     private void copy(BetweenExecutors.TakeCopy take, Answer answer) {
-        try (RowChunks chunks =
+        try (SerializedBatches chunks =
                 new FetchedChunks(environment.connect(take.port(), ExecutorProtocol.BLOCKS), take.stream())) {
             boolean isTaken = store().receive(take.block(), take.level(), take.maker(), chunks);
             if (isTaken) {
@@ -210,7 +211,7 @@ final class BlockExchange implements BlockTransfer, Endpoint {
     }
 
     /** The chunks of another executor's stream. Confined to one thread. */
-    private static final class FetchedChunks implements RowChunks {
+    private static final class FetchedChunks implements SerializedBatches {
 
         private final EndpointRef holder;
         private final int stream;
@@ -228,7 +229,7 @@ final class BlockExchange implements BlockTransfer, Endpoint {
         }
 
         @Override
-        public @Nullable RowChunk next() throws IOException {
+        public @Nullable SerializedBatch next() throws IOException {
             if (next == null) {
                 return null;
             }
@@ -238,7 +239,7 @@ final class BlockExchange implements BlockTransfer, Endpoint {
                 return null;
             }
             next = ask();
-            return new RowChunk(chunk.codec(), chunk.rows(), chunk.bytes(), chunk.bytes().length);
+            return new SerializedBatch(chunk.codec(), chunk.rows(), chunk.bytes(), chunk.bytes().length);
         }
 
         @Override

@@ -2,10 +2,9 @@ package io.evenkeel.internal.scheduler.spark;
 
 import io.evenkeel.id.NodeId;
 import io.evenkeel.internal.operator.PartitionAction;
-import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.storage.block.BatchSerializer;
 import io.evenkeel.internal.storage.block.BlockStore;
-import io.evenkeel.internal.storage.block.ChunkEncoder;
 import io.evenkeel.operator.TaskContext;
 import org.jspecify.annotations.Nullable;
 
@@ -21,19 +20,11 @@ record KeepRows(long session, NodeId dataset) implements PartitionAction<Object,
     public @Nullable Object run(Records<Object> rows, TaskContext context) throws Exception {
         FrameStore frames = ExecutorSide.of(session).running(context.attempt()).output();
         int partition = context.partition().value();
-        ChunkEncoder encoder = new ChunkEncoder(context.codecs(), BlockStore.CHUNK_BYTES);
-        rows.forEachRemaining(passing -> {
-            Object row = Detachable.detach(passing);
-            if (!encoder.takes(row)) {
-                context.checkCancelled();
-                frames.add(KeptFrame.write(dataset, partition, encoder.finish()));
-            }
-            encoder.add(row);
-            return true;
-        });
-        if (!encoder.isEmpty()) {
-            frames.add(KeptFrame.write(dataset, partition, encoder.finish()));
-        }
+        new BatchSerializer(context.codecs(), BlockStore.CHUNK_BYTES, context::checkCancelled)
+                .serialize(rows, batch -> {
+                    frames.add(KeptFrame.write(dataset, partition, batch));
+                    return true;
+                });
         return null;
     }
 }

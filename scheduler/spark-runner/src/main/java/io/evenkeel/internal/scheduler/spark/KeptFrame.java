@@ -3,7 +3,7 @@ package io.evenkeel.internal.scheduler.spark;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
-import io.evenkeel.internal.storage.block.RowChunk;
+import io.evenkeel.internal.storage.block.SerializedBatch;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -12,11 +12,11 @@ import java.nio.charset.StandardCharsets;
  *
  * @param chunk the rows, in the frame's own array
  */
-record KeptFrame(NodeId dataset, int partition, RowChunk chunk) {
+record KeptFrame(NodeId dataset, int partition, SerializedBatch chunk) {
 
     private static final int TAIL_BYTES = 4 * Integer.BYTES;
 
-    static byte[] write(NodeId dataset, int partition, RowChunk chunk) {
+    static byte[] write(NodeId dataset, int partition, SerializedBatch chunk) {
         byte[] codec = chunk.codec().getBytes(StandardCharsets.UTF_8);
         ByteWriter out = new ByteWriter(chunk.length() + codec.length + TAIL_BYTES);
         out.writeBytes(chunk.bytes(), 0, chunk.length());
@@ -39,6 +39,6 @@ record KeptFrame(NodeId dataset, int partition, RowChunk chunk) {
         return new KeptFrame(
                 dataset,
                 partition,
-                new RowChunk(new String(frame, length, codec, StandardCharsets.UTF_8), rows, frame, length));
+                new SerializedBatch(new String(frame, length, codec, StandardCharsets.UTF_8), rows, frame, length));
     }
 }

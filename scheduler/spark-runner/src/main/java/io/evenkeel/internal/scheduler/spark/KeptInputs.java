@@ -1,8 +1,8 @@
 package io.evenkeel.internal.scheduler.spark;
 
 import io.evenkeel.id.NodeId;
-import io.evenkeel.internal.storage.block.RowChunk;
-import io.evenkeel.internal.storage.block.RowChunks;
+import io.evenkeel.internal.storage.block.SerializedBatch;
+import io.evenkeel.internal.storage.block.SerializedBatches;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,7 +54,7 @@ final class KeptInputs {
     }
 
     /** Opens the rows of a partition. */
-    RowChunks open(NodeId dataset, int partition) {
+    SerializedBatches open(NodeId dataset, int partition) {
         Iterator<byte[]> frames = streamed;
         if (frames != null) {
             return new Chunks(() -> frames.hasNext() ? frames.next() : null);
@@ -68,10 +68,10 @@ final class KeptInputs {
         byte @Nullable [] next() throws IOException;
     }
 
-    private record Chunks(Frames frames) implements RowChunks {
+    private record Chunks(Frames frames) implements SerializedBatches {
 
         @Override
-        public @Nullable RowChunk next() throws IOException {
+        public @Nullable SerializedBatch next() throws IOException {
             byte[] frame = frames.next();
             return frame == null ? null : KeptFrame.read(frame).chunk();
         }

@@ -3,7 +3,7 @@ package io.evenkeel.internal.scheduler.spark;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.record.Records;
-import io.evenkeel.internal.storage.block.ChunkRows;
+import io.evenkeel.internal.storage.block.DeserializedRows;
 import org.apache.spark.SparkEnv;
 import org.apache.spark.TaskContext;
 
@@ -18,7 +18,7 @@ record RunningTask(TaskContext context, KeptInputs kept, FrameStore output, Code
 
     /** The rows of a persisted dataset. */
     Records<Object> kept(NodeId dataset, int partition) {
-        return new ChunkRows(kept.open(dataset, partition), codecs);
+        return DeserializedRows.of(kept.open(dataset, partition), codecs);
     }
 
     /** Asks Spark's driver, which lets one attempt at a partition publish. */

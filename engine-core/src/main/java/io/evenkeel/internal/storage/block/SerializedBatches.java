@@ -5,11 +5,11 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Chunks, one after the other. Confined to one thread; closing is idempotent. */
-public interface RowChunks extends Closeable {
+public interface SerializedBatches extends Closeable {
 
     /** The next chunk, valid until the next call; null at the end. */
     @Nullable
-    RowChunk next() throws IOException;
+    SerializedBatch next() throws IOException;
 
     @Override
     void close() throws IOException;

@@ -1,34 +1,34 @@
-package io.evenkeel.internal.spill;
+package io.evenkeel.internal.vector;
 
 import io.evenkeel.internal.codec.ByteWriter;
-import io.evenkeel.internal.vector.Batch;
-import io.evenkeel.internal.vector.BatchSerde;
 import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * Splits batches into blocks and serialises them. A block ends at {@link SortSettings#batchSize} rows, or when the decoded rows would
- * exceed {@link SortSettings#blockSize}; a larger row gets a block of its own. Confined to the task's thread.
+ * Splits batches into blocks and serialises them. A block ends at a number of rows, or when its decoded rows would exceed a number
+ * of bytes; a larger row gets a block of its own. Confined to the task's thread.
  */
-final class BlockEncoder {
+public final class BlockEncoder {
 
     /** Receives blocks. The bytes are valid until it returns. */
     @FunctionalInterface
-    interface Target {
+    public interface Target {
         void write(ByteWriter block, int rows) throws IOException;
     }
 
-    private final SortSettings settings;
+    private final int maxRows;
+    private final long maxBytes;
     private final BatchSerde serde = new BatchSerde();
     private ByteWriter block = new ByteWriter(0);
     private int[] positions = {};
     private int[] lengths = {};
 
-    BlockEncoder(SortSettings settings) {
-        this.settings = settings;
+    public BlockEncoder(int maxRows, long maxBytes) {
+        this.maxRows = Math.min(maxRows, Batch.MOST_ROWS);
+        this.maxBytes = maxBytes;
     }
 
-    void encode(Batch rows, Target target) throws IOException {
+    public void encode(Batch rows, Target target) throws IOException {
         if (positions.length < rows.size()) {
             positions = new int[rows.size()];
             lengths = new int[rows.size()];
@@ -42,15 +42,15 @@ final class BlockEncoder {
             target.write(block, to - from);
             from = to;
         }
-        if (block.array().length > 4L * settings.blockBytes()) {
+        if (block.array().length > 4 * maxBytes) {
             block = new ByteWriter(0);
         }
     }
 
     private int blockEnd(Batch rows, int from) {
-        int limit = Math.min(rows.size(), from + Math.min(settings.batchSize(), Batch.MOST_ROWS));
+        int limit = Math.min(rows.size(), from + maxRows);
         long words = (long) Long.BYTES * rows.columns();
-        long free = settings.blockBytes() - words - lengths[from];
+        long free = maxBytes - words - lengths[from];
         int to = from + 1;
         while (to < limit && words + lengths[to] <= free) {
             free -= words + lengths[to++];
