@@ -10,8 +10,8 @@ import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
 import io.evenkeel.internal.exec.aggregate.Combiners;
+import io.evenkeel.internal.exec.aggregate.GlobalAggregation;
 import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
-import io.evenkeel.internal.exec.aggregate.SingleGroup;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.operator.PartitionAction;
@@ -120,7 +120,7 @@ final class Actions {
             SerializableFunction<Object, Object> input, Combiner<Object, Object> combiner) {
         List<SerializableFunction<Object, Object>> readers = CombinerInputs.readers(combiner);
         return PartitionAction.ofAnyPartitions(readers == null ? null : ofInput(input, readers), (rows, context) -> {
-            SingleGroup group = new SingleGroup(input, combiner);
+            GlobalAggregation group = new GlobalAggregation(input, combiner);
             rows.forEachRemaining(group);
             return group.combined();
         });
@@ -141,7 +141,7 @@ final class Actions {
             SerializableSupplier<A> zero, SerializableBiFunction<A, ? super T, A> add) {
         return (rows, context) -> {
             SerializableBiFunction<A, A, A> neverMerged = (first, second) -> first;
-            SingleGroup group = new SingleGroup(
+            GlobalAggregation group = new GlobalAggregation(
                     SameValue.function(), Combiners.untyped(ObjectCombiner.from(zero, add, neverMerged)));
             rows.forEachRemaining(group);
             return new ArrayList<>(

@@ -50,7 +50,7 @@ final class PackageTable {
         // structures that grow with data
         "sort: hash spill vector compression storage memory codec config stats " + BASE,
         "combine: lambda rule spill hash vector column sort storage memory codec config stats " + BASE,
-        "exec.aggregate: combine lambda rule spill hash vector column sort storage memory codec config stats " + BASE,
+        "exec.aggregate: exec.exchange lambda spill hash vector column operator memory codec " + BASE,
         "aggregate: lambda codec combine exec.aggregate column " + BASE,
         // between two stages
         "shuffle: sketch spill storage memory codec config stats " + BASE,
@@ -91,7 +91,7 @@ final class PackageTable {
         // stores with libraries of their own
         "hadoop: store " + BASE,
         // writer families: the core's interfaces, never each other
-        "shuffle.sort: shuffle.format shuffle combine exec.aggregate sort storage memory codec config stats " + BASE,
+        "shuffle.sort: shuffle.format shuffle combine sort storage memory codec config stats " + BASE,
         "shuffle.bypass: shuffle.segment shuffle.format shuffle sort storage memory codec config stats " + BASE,
         "shuffle.hash: shuffle.segment shuffle.format shuffle sort storage memory codec config stats " + BASE,
         // skew

@@ -1,25 +1,11 @@
 package io.evenkeel.perf;
 
 import io.evenkeel.config.Configuration;
-import io.evenkeel.id.AttemptNumber;
-import io.evenkeel.id.PartitionIndex;
-import io.evenkeel.id.StageAttempt;
-import io.evenkeel.id.StageId;
-import io.evenkeel.id.TaskAttemptId;
-import io.evenkeel.internal.codec.ByteWriter;
-import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
-import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.exec.aggregate.ByteAggregationMap;
 import io.evenkeel.internal.exec.aggregate.Combiners;
 import io.evenkeel.internal.exec.aggregate.GroupTable;
-import io.evenkeel.internal.exec.aggregate.LongCombiner;
-import io.evenkeel.internal.memory.MemoryManager;
-import io.evenkeel.internal.memory.TaskMemory;
-import io.evenkeel.internal.spill.SortSettings;
 import io.evenkeel.internal.vector.Batch;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
@@ -38,9 +24,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What combining a long by its key costs in the map of bytes, and in the table of flat keys,
- * beside a {@link HashMap} of boxed values: whether these paths are worth having, for maps that fit the cache
- * and for those that don't. Time is for one row.
+ * The time per row of counting long keys in the aggregation's table and in a {@link HashMap} of boxes, for tables that fit the CPU
+ * cache and for those that do not.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -53,16 +38,13 @@ import org.openjdk.jmh.annotations.Warmup;
 public class AggregationBenchmark {
 
     private static final int ROWS = 1 << 20;
-    private static final TaskAttemptId ATTEMPT =
-            new TaskAttemptId(new StageId(0), new StageAttempt(0), new PartitionIndex(0), new AttemptNumber(0));
 
     /** How many distinct keys the rows have. */
     @Param({"1000", "1000000"})
     private int keys;
 
-    private final Codec<Object> longs = new CodecRegistry(
-                    AggregationBenchmark.class.getClassLoader(), CodecSettings.from(Configuration.empty()))
-            .forValue(0L);
+    private final CodecRegistry codecs =
+            new CodecRegistry(AggregationBenchmark.class.getClassLoader(), CodecSettings.from(Configuration.empty()));
 
     private long[] rows = {};
 
@@ -74,32 +56,14 @@ public class AggregationBenchmark {
 
     @Benchmark
     @OperationsPerInvocation(ROWS)
-    public int bytes() throws IOException {
-        ByteWriter key = new ByteWriter(16);
-        try (TaskMemory memory = new MemoryManager(1L << 30).forTask(ATTEMPT);
-                ByteAggregationMap map = ByteAggregationMap.emptiedByCaller(
-                        LongCombiner.Kind.SUM, memory, SortSettings.from(Configuration.empty()), 1L << 30)) {
-            for (long row : rows) {
-                key.reset();
-                key.writeLong(row);
-                if (!map.update(key.array(), 0, key.position(), StructuralHash.hash(row), 1)) {
-                    throw new IllegalStateException("the map is full at " + map.size() + " keys");
-                }
-            }
-            return map.size();
-        }
-    }
-
-    @Benchmark
-    @OperationsPerInvocation(ROWS)
-    public int flat() {
-        Batch pairs = Batch.ofPairs(longs, longs);
-        GroupTable table = new GroupTable(Combiners.untyped(Combiners.counting()), pairs.keys());
+    public int table() throws Exception {
+        Batch pairs = Batch.ofPairs(codecs.forValue(0L), codecs.forValue(0L));
+        GroupTable table = new GroupTable(Combiners.untyped(Combiners.counting()), codecs);
         pairs.column(1).fill(1);
         pairs.size(Batch.MOST_ROWS);
         for (int from = 0; from < ROWS; from += pairs.size()) {
             System.arraycopy(rows, from, pairs.column(0).open(pairs.size()), 0, pairs.size());
-            table.merge(pairs);
+            table.merge(pairs, Integer.MAX_VALUE);
         }
         return table.size();
     }

@@ -1,6 +1,8 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.error.Closing;
+import io.evenkeel.internal.exec.aggregate.AggregatedRows;
+import io.evenkeel.internal.exec.aggregate.AggregationContext;
 import io.evenkeel.internal.exec.exchange.LocalShuffle;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.operator.MapOperator;
@@ -32,7 +34,9 @@ record InPlaceOpener(List<MergedRows.Part> parts, List<KeyedSide> sides, ReduceI
 
     @Override
     public Records<Object> aggregate(ReduceOperator.Aggregate operator) throws Exception {
-        return Aggregation.inPlace(parts.get(0), sides.get(0), operator.combiner(), inputs.context(), inputs.spills());
+        KeyedSide side = sides.get(0);
+        AggregationContext context = AggregationContext.of(inputs.context(), inputs.spills());
+        return AggregatedRows.aggregate(parts.get(0).open(), side.key(), side.value(), operator.combiner(), context);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.task;
 
+import io.evenkeel.internal.exec.aggregate.AggregatedRows;
 import io.evenkeel.internal.exec.exchange.HashesOfKeys;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.group.GroupRecords;
@@ -29,7 +30,7 @@ record ReduceOpener(ReduceInputs inputs) implements ReduceVisitor<Records<Object
 
     @Override
     public Records<Object> aggregate(ReduceOperator.Aggregate operator) throws Exception {
-        return Aggregation.of(inputs, operator.combiner());
+        return AggregatedRows.merge(inputs, operator.combiner());
     }
 
     @Override

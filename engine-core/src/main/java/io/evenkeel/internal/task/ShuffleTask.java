@@ -2,7 +2,9 @@ package io.evenkeel.internal.task;
 
 import io.evenkeel.id.MapIndex;
 import io.evenkeel.internal.codegen.ComponentReads;
+import io.evenkeel.internal.exec.aggregate.AggregationContext;
 import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.aggregate.PartialAggregation;
 import io.evenkeel.internal.exec.exchange.ExchangeWriter;
 import io.evenkeel.internal.exec.exchange.KeyTracker;
 import io.evenkeel.internal.exec.exchange.PartitionFunction;
@@ -144,16 +146,9 @@ final class ShuffleTask {
             return new SortedRoundRobinOutput(output.value(), exchange, services.codecs(), spills);
         }
         if (combiner != null) {
-            return new CombiningOutput(
-                    output,
-                    combiner,
-                    exchange,
-                    partitioner,
-                    writer,
-                    services.codecs(),
-                    spills,
-                    services.combineBytes(),
-                    keys);
+            AggregationContext aggregation = AggregationContext.of(context, spills);
+            return new PartialAggregation(
+                    output.key(), output.value(), combiner, aggregation, exchange, services.combineBytes());
         }
         return new PartitionedOutput(output.key(), output.value(), exchange);
     }

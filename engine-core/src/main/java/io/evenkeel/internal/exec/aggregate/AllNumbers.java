@@ -27,7 +27,7 @@ public record AllNumbers<V>(SerializableToDoubleFunction<? super V> number) impl
     }
 
     @Override
-    public GroupedAccumulator<V, double[]> column() {
+    public GroupedAccumulator<V, double[]> accumulator() {
         return new GroupedNumbers<>(this);
     }
 

@@ -31,7 +31,7 @@ public record CoMomentsCombiner<V>(
     }
 
     @Override
-    public GroupedAccumulator<V, double[]> column() {
+    public GroupedAccumulator<V, double[]> accumulator() {
         return new GroupedDoubles<>(CoMoments.WIDTH) {
             @Override
             void create(int group, @Nullable V value) throws Exception {
@@ -54,7 +54,7 @@ public record CoMomentsCombiner<V>(
                 double[] firsts = rows.doubles(input);
                 double[] seconds = rows.doubles(input + 1);
                 for (int row = 0; row < rows.size(); row++) {
-                    CoMoments.add(combined, place(groups[row]) * CoMoments.WIDTH, firsts[row], seconds[row]);
+                    CoMoments.add(combined, id(groups[row]) * CoMoments.WIDTH, firsts[row], seconds[row]);
                 }
                 return input + 2;
             }

@@ -28,7 +28,7 @@ public sealed interface Combiner<V, C> extends Serializable
     C merge(C first, C second) throws Exception;
 
     /** A place to combine the values of many keys. */
-    default GroupedAccumulator<V, C> column() {
+    default GroupedAccumulator<V, C> accumulator() {
         return new GroupedObjects<>(this);
     }
 

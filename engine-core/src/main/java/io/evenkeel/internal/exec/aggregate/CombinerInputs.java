@@ -2,13 +2,16 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableToDoubleFunction;
+import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.codegen.RowWork.Input;
 import io.evenkeel.internal.codegen.RowWork.Kind;
+import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.lambda.SomeParts;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +41,31 @@ public final class CombinerInputs {
             }
         }
         return of(combiner).isEmpty() ? null : readers;
+    }
+
+    /** Returns whether the combiner takes nothing but primitives from a value. */
+    static boolean arePrimitive(List<Input> inputs) {
+        return !inputs.isEmpty()
+                && inputs.stream().noneMatch(input -> input.kind() == Kind.OBJECT || input.kind() == Kind.LATE);
+    }
+
+    /**
+     * Returns the record components that a value function and the inputs read together, or null for all.
+     *
+     * @param inputs empty if the combiner reads whole values
+     */
+    static @Nullable BitSet componentsRead(
+            ComponentReads reads, SerializableFunction<Object, Object> value, List<Input> inputs) {
+        return inputs.isEmpty() ? reads.components(value) : RowWork.componentsRead(reads, value, inputs);
+    }
+
+    /** Returns the parts of any row that they read. */
+    static PartsRead partsRead(SerializableFunction<Object, Object> value, List<Input> inputs) {
+        PartsRead ofValue = inputs.isEmpty() ? PartsRead.ALL : PartsRead.NOTHING;
+        for (Input input : inputs) {
+            ofValue = ofValue.and(input.partsRead());
+        }
+        return FunctionReads.of(value).read(ofValue);
     }
 
     private static boolean add(

@@ -144,7 +144,7 @@ abstract class CombiningLoops {
             int row = from;
             try {
                 for (int end = rows.size(); row < end; row++) {
-                    int group = GroupedAccumulator.place(groups[row]);
+                    int group = GroupedAccumulator.id(groups[row]);
                     int first = group * TOP.count();
                     int size = sizes[group];
                     int rank = size;

@@ -3,120 +3,310 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchHasher;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups without objects: flat keys, and the numbers that their values are combined to. It takes no memory by itself; who has it
- * asks what it will need. Confined to the task's thread.
+ * The groups of an aggregation in memory: a {@link GroupByHash} for the keys and a {@link GroupedAccumulator} for the states.
+ *
+ * <p>The table accepts keys of any row type. Its own key type only widens, and groups survive that, so results do not depend on
+ * when a null or a key of another class arrives. It reserves no memory; its owner asks {@link #bytes}. Confined to the task's
+ * thread.
  */
 public final class GroupTable {
-    /** What no table may take: its arrays have an end. */
-    public static final long MOST_BYTES = 1L << 30;
 
-    private final GroupedAccumulator<Object, Object> combined;
-    private GroupByHash table;
-    private int[] groups = {};
+    private final Combiner<Object, Object> combiner;
+    private final CodecRegistry codecs;
+    private final @Nullable RowType stateType;
+    private final StateEncoder encoder;
+    private final RowTypeMatcher stateTypeMatcher = new RowTypeMatcher();
+    private final RowTypeMatcher keyTypeMatcher = new RowTypeMatcher();
+    private final int[] groups = new int[Batch.MOST_ROWS];
+    private int[] lengths = {};
+
+    /** Null until the first key arrives. */
+    private @Nullable GroupByHash keys;
+
+    private GroupedAccumulator<Object, Object> states;
+    private StateSizes sizes;
     private int capacity;
 
-    /** One for keys such as these. */
-    public GroupTable(Combiner<Object, Object> combiner, Batch keys) {
-        this.combined = combiner.column();
-        this.table = new GroupByHash(keys);
-    }
-
-    /** The codec of what a combiner keeps of a group, if that is so many numbers. */
-    public static Optional<Codec<Object>> codecOf(Combiner<?, ?> combiner, CodecRegistry codecs) {
-        return combiner.column().numbers().map(codecs::fromDescriptor);
+    public GroupTable(Combiner<Object, Object> combiner, CodecRegistry codecs) {
+        this.combiner = combiner;
+        this.codecs = codecs;
+        this.states = combiner.accumulator();
+        this.sizes = new StateSizes(states, codecs.tagged());
+        this.stateType = states.stateDescriptor()
+                .map(codecs::fromDescriptor)
+                .map(RowType::of)
+                .orElse(null);
+        this.encoder = new StateEncoder(codecs, stateType);
     }
 
     public int size() {
-        return table.size();
+        return keys == null ? 0 : keys.size();
     }
 
-    /** What it takes once it has so many keys more. */
-    public long bytes(int more) {
-        return table.bytes(more) + combined.groupBytes() * table.capacity(more);
+    /** Returns the type of states that consist of a fixed number of primitives; null for other combiners. */
+    @Nullable
+    RowType stateType() {
+        return stateType;
     }
 
-    /** What the encoded parts of its keys take. */
+    boolean isStateType(RowType type) {
+        return stateType != null && stateTypeMatcher.matches(stateType, type);
+    }
+
+    /** Returns whether all current states are of the {@link #stateType}. */
+    boolean isColumnar() {
+        return stateType != null && !states.hasNulls();
+    }
+
+    /** Returns the memory use after adding {@code more} groups, except for their variable-width keys and states. */
+    long bytes(int more) {
+        long groupBytes = states.groupBytes() + (states.holdsObjects() ? StateSizes.GROUP_BYTES : 0);
+        return keys == null ? 0 : keys.bytes(more) + groupBytes * keys.capacity(more) + stateBytes();
+    }
+
+    /** Returns the part of {@link #bytes} that variable-width keys take. */
     long keyBytes() {
-        return table.valueBytes();
+        return keys == null ? 0 : keys.valueBytes();
     }
 
-    private int[] groups(int count) {
-        groups = groups.length < count ? new int[count] : groups;
-        return groups;
+    /** Returns the part of {@link #bytes} that states of variable size take. */
+    long stateBytes() {
+        return states.variableBytes() + (states.holdsObjects() ? sizes.bytes(size()) : 0);
     }
 
-    private int[] find(Batch keys) {
-        table.add(keys, groups(keys.size()));
+    /** Returns an estimate of how much the states can grow by merging these pairs. */
+    long maxGrowth(Batch pairs) {
+        if (stateType != null) {
+            return 0;
+        }
+        int[] encoded = lengths(pairs.values());
+        long total = 0;
+        for (int row = 0; row < pairs.size(); row++) {
+            total += encoded[row];
+        }
+        return total;
+    }
+
+    private int[] lengths(Batch batch) {
+        lengths = lengths.length < batch.size() ? new int[batch.size()] : lengths;
+        batch.lengths(lengths);
+        return lengths;
+    }
+
+    /** Widens the key type, if necessary, so that it covers another one. */
+    GroupByHash widen(RowType type) {
+        GroupByHash table = keys;
+        if (table == null) {
+            table = new GroupByHash(type);
+            keys = table;
+        } else if (!keyTypeMatcher.matches(table.rowType(), type)) {
+            Codec<Object> current = table.rowType().ownCodec();
+            Codec<Object> covering = codecs.covering(current, type.ownCodec()).orElse(codecs.tagged());
+            if (!covering.descriptor().equals(current.descriptor())) {
+                table.widen(RowType.of(covering));
+            }
+        }
+        return table;
+    }
+
+    /** Returns the keys as a batch of the table's key type. */
+    private Batch converted(Batch batch) {
+        RowType type = widen(batch.rowType()).rowType();
+        if (keyTypeMatcher.matches(type, batch.rowType())) {
+            return batch;
+        }
+        Batch wider = new Batch(type);
+        wider.recode(batch);
+        return wider;
+    }
+
+    private void addKeys(Batch batch) {
+        Batch converted = converted(batch);
+        Objects.requireNonNull(keys).add(converted, groups);
+        ensureCapacity(keys);
+    }
+
+    private void ensureCapacity(GroupByHash table) {
         if (capacity < table.size()) {
             capacity = table.capacity(0);
-            combined.resize(capacity);
+            states.resize(capacity);
         }
-        return groups;
     }
 
-    /** Combines what was taken from the values of rows with these keys. Throws what the combiner throws. */
-    public void add(Batch keys, RowValues values) throws Exception {
-        combined.addAll(find(keys), values, 0);
+    /** Adds a batch of rows. */
+    void add(Batch rowKeys, RowValues values) throws FailedRowException {
+        addKeys(rowKeys);
+        accumulate(states, values);
+        for (int row = 0, count = states.holdsObjects() ? values.size() : 0; row < count; row++) {
+            sizes.update(GroupedAccumulator.id(groups[row]), 0);
+        }
     }
 
-    /** Merges pairs of a key and what was combined for it. */
-    public void merge(Batch pairs) {
-        combined.mergeAll(find(pairs.keys()), pairs.values());
+    private void accumulate(GroupedAccumulator<Object, Object> into, RowValues values) throws FailedRowException {
+        try {
+            into.addAll(groups, values, 0);
+        } catch (Exception e) {
+            throw values.failed(e);
+        }
     }
 
-    /** The same where that is an object for each key. Throws what the combiner throws. */
-    public void merge(Batch keys, List<Object> more) throws Exception {
-        int[] found = find(keys);
-        for (int row = 0; row < keys.size(); row++) {
-            if (found[row] < 0) {
-                combined.put(~found[row], more.get(row));
+    /** Adds one row, and returns whether that made it measure a state. Throws what the combiner throws. */
+    boolean add(RowType keyType, @Nullable Object key, @Nullable Object value) throws Exception {
+        GroupByHash table = widen(keyType);
+        int group = table.add(key);
+        if (group < 0) {
+            ensureCapacity(table);
+            states.create(~group, value);
+        } else {
+            states.add(group, value);
+        }
+        return states.holdsObjects() && sizes.update(GroupedAccumulator.id(group), 0);
+    }
+
+    /** Writes each row with the state that it would have as the only row of its key. The table does not change. */
+    void passThrough(Batch rowKeys, RowValues values, HashAggregation.Output output) throws Exception {
+        for (int row = 0; row < values.size(); row++) {
+            groups[row] = ~row;
+        }
+        GroupedAccumulator<Object, Object> singletons = combiner.accumulator();
+        singletons.resize(values.size());
+        accumulate(singletons, values);
+        for (int from = 0, to; from < values.size(); from = to) {
+            Batch encoded = encoder.encode(singletons, from, values.size() - from);
+            to = from + encoded.size();
+            output.write(Batch.pairs(to - from == values.size() ? rowKeys : slice(rowKeys, from, to), encoded));
+        }
+    }
+
+    /**
+     * Merges pairs of keys and states, without growing beyond {@code maxGroups}. Throws what the combiner throws.
+     *
+     * @return the pairs whose keys did not fit, or null if there are none
+     */
+    public @Nullable Batch merge(Batch pairs, int maxGroups) throws Exception {
+        Batch rest = pairs;
+        while (size() < maxGroups) {
+            int room = maxGroups - size();
+            Batch first = room >= rest.size() ? rest : slice(rest, 0, room);
+            addKeys(first.keys());
+            mergeStates(first.values());
+            if (first == rest) {
+                return null;
+            }
+            rest = slice(rest, room, rest.size());
+        }
+        return maxGroups == 0 ? rest : mergeKnownKeys(rest);
+    }
+
+    private @Nullable Batch mergeKnownKeys(Batch pairs) throws Exception {
+        Batch converted = converted(pairs.keys());
+        Objects.requireNonNull(keys).find(converted, groups);
+        int[] known = IntStream.range(0, pairs.size())
+                .filter(row -> groups[row] != GroupByHash.NONE)
+                .toArray();
+        int[] others = IntStream.range(0, pairs.size())
+                .filter(row -> groups[row] == GroupByHash.NONE)
+                .toArray();
+        for (int i = 0; i < known.length; i++) {
+            groups[i] = groups[known[i]];
+        }
+        if (known.length > 0) {
+            mergeStates(select(pairs.values(), known));
+        }
+        return others.length == 0 ? null : select(pairs, others);
+    }
+
+    private void mergeStates(Batch partial) throws Exception {
+        if (isStateType(partial.rowType()) && isColumnar()) {
+            states.mergeAll(groups, partial);
+            return;
+        }
+        RowDecoder decoder = new RowDecoder(partial);
+        for (int row = 0; row < partial.size(); row++) {
+            int group = groups[row];
+            if (group < 0) {
+                states.put(~group, decoder.decode(row));
             } else {
-                combined.merge(found[row], more.get(row));
+                states.merge(group, decoder.decode(row));
+            }
+            if (states.holdsObjects()) {
+                sizes.update(GroupedAccumulator.id(group), decoder.length());
             }
         }
     }
 
-    /** Gives some groups, from one on, as pairs; false if only their keys are there, since some are no numbers. */
-    public boolean store(int first, Batch pairs) {
-        pairs.size(keys(first, pairs.keys()));
-        return combined.store(first, pairs.values());
+    private static Batch slice(Batch batch, int from, int to) {
+        return select(batch, IntStream.range(from, to).toArray());
     }
 
-    private int keys(int first, Batch into) {
-        int count = Math.min(table.rowsAtATime(), size() - first);
-        GroupByHash.ascend(first, count, groups(count));
-        table.keys(groups, count, into);
-        return count;
+    private static Batch select(Batch batch, int[] rows) {
+        Batch selected = new Batch(batch.rowType());
+        selected.pick(batch, rows, 0, rows.length);
+        return selected;
     }
 
-    /** What a group is combined to. */
-    public @Nullable Object combined(int group) {
-        return combined.get(group);
+    /** Returns the keys and states of as many groups from {@code first} on as fit a batch. */
+    Batch pairs(int first) {
+        Batch encoded = encoder.encode(states, first, batchSize(first));
+        return Batch.pairs(keys(first, encoded.size()), encoded);
     }
 
-    /**
-     * Goes on with keys of a codec that takes all that the one before did.
-     *
-     * @return false if that takes some of them for equal; nothing has changed then
-     */
-    public boolean widen(RowType before, RowType wider) {
-        Batch keys = new Batch(before);
-        Batch written = new Batch(wider);
-        GroupByHash widened = new GroupByHash(written);
-        for (int first = 0; first < size(); first += keys.size()) {
-            keys(first, keys);
-            written.recode(keys);
-            widened.add(written, groups);
+    /** Returns the keys of as many groups from {@code first} on as fit a batch. */
+    Batch keys(int first) {
+        return keys(first, batchSize(first));
+    }
+
+    private int batchSize(int first) {
+        return Math.min(Objects.requireNonNull(keys).rowsAtATime(), size() - first);
+    }
+
+    private Batch keys(int first, int count) {
+        Batch into = new Batch(Objects.requireNonNull(keys).rowType());
+        GroupByHash.ascend(first, count, groups);
+        keys.keys(groups, count, into);
+        return into;
+    }
+
+    /** Returns whether the keys of all groups from {@code first} on have the same hash. */
+    boolean hasOneHash(int first) {
+        BatchHasher hasher = new BatchHasher();
+        long hash = hasher.of(keys(first))[0];
+        for (int next = first; next < size(); ) {
+            Batch batch = keys(next);
+            if (Arrays.stream(hasher.of(batch), 0, batch.size()).anyMatch(other -> other != hash)) {
+                return false;
+            }
+            next += batch.size();
         }
-        table = widened.size() == size() ? widened : table;
-        return table == widened;
+        return true;
+    }
+
+    /** Returns the states of consecutive groups as objects. */
+    List<@Nullable Object> objects(int first, int count) {
+        @Nullable Object[] objects = new Object[count];
+        Arrays.setAll(objects, row -> states.get(first + row));
+        return Arrays.asList(objects);
+    }
+
+    /** Removes all groups. The key type stays, and batches that {@link #keys} has returned stay valid. */
+    void clear() {
+        if (keys != null && keys.size() > 0) {
+            keys = new GroupByHash(keys.rowType());
+            states = combiner.accumulator();
+            sizes = new StateSizes(states, codecs.tagged());
+            capacity = 0;
+        }
     }
 }

@@ -6,76 +6,78 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the values of groups are combined to, group beside group: a group is a place. Does what the {@link Combiner} does that it
- * comes from. Confined to the task's thread.
+ * The aggregation states of many groups, indexed by group id. It computes the same as the {@link Combiner} that created it, but
+ * built-in functions keep their states in primitive arrays and update them a batch at a time. Confined to the task's thread.
+ *
+ * <p>Methods that take an array of groups follow {@link io.evenkeel.internal.hash.GroupByHash#add}: the first row of a group has
+ * the complement {@code ~id}. All methods throw what the combiner throws.
  *
  * @param <V> the values
- * @param <C> what they are combined to
+ * @param <C> the states
  */
 abstract class GroupedAccumulator<V, C> {
 
-    /** Begins a group with a value. */
+    /** Starts a group with a value. */
     abstract void create(int group, @Nullable V value) throws Exception;
 
     /** Adds a value to a group. */
     abstract void add(int group, @Nullable V value) throws Exception;
 
-    /** Begins a group with what was combined elsewhere. */
-    abstract void put(int group, @Nullable C combined);
+    /** Starts a group with a partial state, which it may retain and modify. */
+    abstract void put(int group, @Nullable C state);
 
-    /** Adds what was combined elsewhere to a group. */
-    abstract void merge(int group, @Nullable C combined) throws Exception;
+    /** Merges a partial state into a group. */
+    abstract void merge(int group, @Nullable C state) throws Exception;
 
-    /** What a group is combined to. */
+    /** Returns the state of a group. */
     abstract @Nullable C get(int group);
 
     /**
-     * Combines what was taken from some rows, one for each group that is named; {@code ~group} is one that has no value yet.
-     * Throws what the combiner throws.
+     * Adds a batch of rows, each to its group.
      *
-     * @param input the first one that is this column's, in the order of {@link CombinerInputs#of}
-     * @return the one behind its last
+     * @param input the index of this accumulator's first input in {@link CombinerInputs#of}
+     * @return the index after its last input
      */
     abstract int addAll(int[] groups, RowValues rows, int input) throws Exception;
 
-    /** The descriptor of the codec whose columns are the numbers of a group; none where groups refer to objects. */
-    Optional<String> numbers() {
+    /** Returns the descriptor of the codec of the states, if they consist of a fixed number of primitives. */
+    Optional<String> stateDescriptor() {
         return Optional.empty();
     }
 
-    /** Puts groups, from one on, into the rows of that codec; false if one has something else than numbers. */
-    boolean store(int first, Batch into) {
+    /** Returns whether a state is or contains null, which that codec does not accept. */
+    boolean hasNulls() {
         return false;
     }
 
-    /** Merges rows of that codec, one for each group that is named, as by {@link #addAll}. */
-    void mergeAll(int[] groups, Batch rows) {
-        throw new IllegalStateException("groups are no numbers");
+    /** Fills a batch of that codec with the states of consecutive groups. Requires that there are no nulls. */
+    void store(int first, Batch into) {
+        throw new IllegalStateException("the states are not primitive");
     }
 
-    /** Makes room for so many groups. */
+    /** Merges a batch of that codec, each row into its group. Requires that there are no nulls. */
+    void mergeAll(int[] groups, Batch states) {
+        throw new IllegalStateException("the states are not primitive");
+    }
+
+    /** Grows to this many groups. */
     abstract void resize(int groups);
 
-    /** What a group takes here, without objects that it refers to. */
+    /** Returns the memory that every group takes, used or not. */
     abstract long groupBytes();
 
-    /** Whether groups refer to objects, which may grow with every value. */
-    final boolean hasObjects() {
-        return numbers().isEmpty();
+    /** Returns the memory beyond {@link #groupBytes} that is known without measuring objects. */
+    long variableBytes() {
+        return 0;
     }
 
-    /** The place of a group that is named as for {@link #addAll}. */
-    static int place(int group) {
-        return group ^ (group >> (Integer.SIZE - 1));
-    }
-
-    /** Whether groups may grow with their values at present, so that they have to be measured again and again. */
-    boolean mayGrow() {
+    /** Returns whether the states currently refer to objects, whose size only {@link StateSizes} can estimate. */
+    boolean holdsObjects() {
         return false;
     }
 
-    /** What all groups take beyond their first value, as far as that is known without measuring them. */
-    long grownBytes() {
-        return 0;
+    /** Returns a group id that may be complemented as it is. */
+    static int id(int group) {
+        return group ^ (group >> (Integer.SIZE - 1));
     }
 }

@@ -31,16 +31,15 @@ abstract class GroupedDoubles<V> extends GroupedAccumulator<V, double[]> {
     }
 
     @Override
-    final Optional<String> numbers() {
+    final Optional<String> stateDescriptor() {
         return Optional.of(TupleCodec.descriptor(double[].class, Collections.nCopies(width, "double")));
     }
 
     @Override
-    final boolean store(int first, Batch into) {
+    final void store(int first, Batch into) {
         for (int i = 0; i < width; i++) {
             store(first * width + i, into.size(), into.column(i).open(into.size()));
         }
-        return true;
     }
 
     private void store(int from, int rows, long[] into) {

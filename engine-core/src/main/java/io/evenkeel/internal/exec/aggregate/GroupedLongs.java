@@ -68,7 +68,7 @@ final class GroupedLongs<V> extends GroupedAccumulator<V, Long> {
     private void count(int[] groups, int rows) {
         long[] all = combined;
         for (int row = 0; row < rows; row++) {
-            all[place(groups[row])]++;
+            all[id(groups[row])]++;
         }
     }
 
@@ -81,14 +81,14 @@ final class GroupedLongs<V> extends GroupedAccumulator<V, Long> {
 
     private static void sum(long[] all, int[] groups, int rows, long[] numbers) {
         for (int row = 0; row < rows; row++) {
-            all[place(groups[row])] += numbers[row];
+            all[id(groups[row])] += numbers[row];
         }
     }
 
     /** @param turned all bits for the largest numbers, whose complements are the least */
     private static void keepEnds(long[] all, int[] groups, int rows, long[] numbers, long turned) {
         for (int row = 0; row < rows; row++) {
-            int group = place(groups[row]);
+            int group = id(groups[row]);
             all[group] = Math.min(all[group] ^ turned, numbers[row] ^ turned) ^ turned;
         }
     }
@@ -123,14 +123,18 @@ final class GroupedLongs<V> extends GroupedAccumulator<V, Long> {
     }
 
     @Override
-    Optional<String> numbers() {
+    Optional<String> stateDescriptor() {
         return Optional.of(EncodedLongs.DESCRIPTOR);
     }
 
     @Override
-    boolean store(int first, Batch into) {
+    boolean hasNulls() {
+        return !nulls.isEmpty();
+    }
+
+    @Override
+    void store(int first, Batch into) {
         System.arraycopy(combined, first, into.column(0).open(into.size()), 0, into.size());
-        return nulls.isEmpty();
     }
 
     @Override

@@ -60,14 +60,14 @@ final class GroupedMoments<V> extends GroupedDoubles<V> {
 
     private static void sum(double[] all, int[] groups, double[] numbers, int rows) {
         for (int row = 0; row < rows; row++) {
-            all[place(groups[row])] += numbers[row];
+            all[id(groups[row])] += numbers[row];
         }
     }
 
     private static void addToMeans(double[] all, int[] groups, double[] numbers, int rows) {
         int width = Moments.MEAN.width();
         for (int row = 0; row < rows; row++) {
-            Moments.addToMean(all, place(groups[row]) * width, numbers[row]);
+            Moments.addToMean(all, id(groups[row]) * width, numbers[row]);
         }
     }
 
@@ -90,7 +90,7 @@ final class GroupedMoments<V> extends GroupedDoubles<V> {
         }
         long[] sums = rows.column(0).words(rows.size());
         for (int row = 0; row < rows.size(); row++) {
-            combined[place(groups[row])] += Double.longBitsToDouble(sums[row]);
+            combined[id(groups[row])] += Double.longBitsToDouble(sums[row]);
         }
     }
 }

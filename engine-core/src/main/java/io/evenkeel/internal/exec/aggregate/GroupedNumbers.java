@@ -50,7 +50,7 @@ final class GroupedNumbers<V> extends GroupedAccumulator<V, double[]> {
     int addAll(int[] groups, RowValues rows, int input) {
         double[] taken = rows.doubles(input);
         for (int row = 0; row < rows.size(); row++) {
-            int group = place(groups[row]);
+            int group = id(groups[row]);
             put(group, AllNumbers.with(numbers[group], taken[row]));
         }
         return input + 1;
@@ -69,7 +69,7 @@ final class GroupedNumbers<V> extends GroupedAccumulator<V, double[]> {
     }
 
     @Override
-    long grownBytes() {
+    long variableBytes() {
         return Double.BYTES * room;
     }
 }

@@ -79,7 +79,12 @@ final class GroupedObjects<V, C> extends GroupedAccumulator<V, C> {
     }
 
     @Override
-    boolean mayGrow() {
+    long variableBytes() {
+        return combined.wordBytes();
+    }
+
+    @Override
+    boolean holdsObjects() {
         return combined.hasObjects();
     }
 }

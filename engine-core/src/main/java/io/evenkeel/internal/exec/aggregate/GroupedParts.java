@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.TupleCodec;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.vector.Batch;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
 
     /** A column, and what is taken from a value for it. */
-    record Part(SerializableFunction<Object, Object> input, GroupedAccumulator<Object, Object> column) {}
+    record Part(SerializableFunction<Object, Object> input, GroupedAccumulator<Object, Object> accumulator) {}
 
     private final Part[] parts;
 
@@ -26,7 +27,7 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
     @SuppressWarnings("NullAway") // values may be null
     void create(int group, @Nullable V value) throws Exception {
         for (Part part : parts) {
-            part.column().create(group, part.input().apply(value));
+            part.accumulator().create(group, part.input().apply(value));
         }
     }
 
@@ -34,21 +35,21 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
     @SuppressWarnings("NullAway") // values may be null
     void add(int group, @Nullable V value) throws Exception {
         for (Part part : parts) {
-            part.column().add(group, part.input().apply(value));
+            part.accumulator().add(group, part.input().apply(value));
         }
     }
 
     @Override
     void put(int group, Object @Nullable [] of) {
         for (int i = 0; i < parts.length; i++) {
-            parts[i].column().put(group, Objects.requireNonNull(of)[i]);
+            parts[i].accumulator().put(group, Objects.requireNonNull(of)[i]);
         }
     }
 
     @Override
     void merge(int group, Object @Nullable [] more) throws Exception {
         for (int i = 0; i < parts.length; i++) {
-            parts[i].column().merge(group, Objects.requireNonNull(more)[i]);
+            parts[i].accumulator().merge(group, Objects.requireNonNull(more)[i]);
         }
     }
 
@@ -57,7 +58,7 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
     Object[] get(int group) {
         Object[] combined = new Object[parts.length];
         for (int i = 0; i < parts.length; i++) {
-            combined[i] = parts[i].column().get(group);
+            combined[i] = parts[i].accumulator().get(group);
         }
         return combined;
     }
@@ -66,7 +67,7 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
     int addAll(int[] groups, RowValues rows, int input) throws Exception {
         int next = input;
         for (Part part : parts) {
-            next = part.column().addAll(groups, rows, next);
+            next = part.accumulator().addAll(groups, rows, next);
         }
         return next;
     }
@@ -74,7 +75,7 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
     @Override
     void resize(int groups) {
         for (Part part : parts) {
-            part.column().resize(groups);
+            part.accumulator().resize(groups);
         }
     }
 
@@ -82,16 +83,16 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
     long groupBytes() {
         long bytes = 0;
         for (Part part : parts) {
-            bytes += part.column().groupBytes();
+            bytes += part.accumulator().groupBytes();
         }
         return bytes;
     }
 
     @Override
-    Optional<String> numbers() {
+    Optional<String> stateDescriptor() {
         List<String> all = new ArrayList<>();
         for (Part part : parts) {
-            part.column().numbers().ifPresent(all::add);
+            part.accumulator().stateDescriptor().ifPresent(all::add);
         }
         return all.size() == parts.length && parts.length > 0
                 ? Optional.of(TupleCodec.descriptor(Object[].class, all))
@@ -99,25 +100,28 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
     }
 
     @Override
-    boolean store(int first, Batch into) {
-        boolean areNumbers = true;
+    boolean hasNulls() {
+        return Arrays.stream(parts).anyMatch(part -> part.accumulator().hasNulls());
+    }
+
+    @Override
+    void store(int first, Batch into) {
         for (int i = 0; i < parts.length; i++) {
-            areNumbers &= parts[i].column().store(first, into.part(i));
+            parts[i].accumulator().store(first, into.part(i));
         }
-        return areNumbers;
     }
 
     @Override
     void mergeAll(int[] groups, Batch rows) {
         for (int i = 0; i < parts.length; i++) {
-            parts[i].column().mergeAll(groups, rows.part(i));
+            parts[i].accumulator().mergeAll(groups, rows.part(i));
         }
     }
 
     @Override
-    boolean mayGrow() {
+    boolean holdsObjects() {
         for (Part part : parts) {
-            if (part.column().mayGrow()) {
+            if (part.accumulator().holdsObjects()) {
                 return true;
             }
         }
@@ -125,10 +129,10 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
     }
 
     @Override
-    long grownBytes() {
+    long variableBytes() {
         long bytes = 0;
         for (Part part : parts) {
-            bytes += part.column().grownBytes();
+            bytes += part.accumulator().variableBytes();
         }
         return bytes;
     }

@@ -79,8 +79,7 @@ final class GroupedTop<V> extends GroupedAccumulator<V, List<V>> {
         int row = 0;
         for (; row < rows.size() && (late == null || row == 0); row++) {
             rows.combining(row);
-            add(place(groups[row]), (V)
-                    (late == null ? rows.value(input, row) : CombiningLoops.value(late, rows, row)));
+            add(id(groups[row]), (V) (late == null ? rows.value(input, row) : CombiningLoops.value(late, rows, row)));
         }
         while (late != null && row < rows.size()) {
             kept.preferWords(); // the first value shows what they are
@@ -101,12 +100,12 @@ final class GroupedTop<V> extends GroupedAccumulator<V, List<V>> {
     }
 
     @Override
-    boolean mayGrow() {
+    boolean holdsObjects() {
         return kept.hasObjects();
     }
 
     @Override
-    long grownBytes() {
+    long variableBytes() {
         return kept.wordBytes();
     }
 }

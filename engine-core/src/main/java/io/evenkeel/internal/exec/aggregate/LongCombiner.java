@@ -55,7 +55,7 @@ public record LongCombiner<V>(Kind kind) implements Combiner<V, Long> {
     }
 
     @Override
-    public GroupedAccumulator<V, Long> column() {
+    public GroupedAccumulator<V, Long> accumulator() {
         return new GroupedLongs<>(kind);
     }
 

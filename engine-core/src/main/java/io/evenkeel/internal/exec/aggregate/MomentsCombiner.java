@@ -30,7 +30,7 @@ public record MomentsCombiner<V>(Moments moments, SerializableToDoubleFunction<?
     }
 
     @Override
-    public GroupedAccumulator<V, double[]> column() {
+    public GroupedAccumulator<V, double[]> accumulator() {
         return new GroupedMoments<>(moments, number);
     }
 

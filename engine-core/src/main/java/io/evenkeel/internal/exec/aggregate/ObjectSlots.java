@@ -137,7 +137,7 @@ final class ObjectSlots {
     void fetch(int[] groups, int count, int places) {
         long all = 0;
         for (int row = 0; row < count && length > FEW; row++) {
-            int at = (GroupedAccumulator.place(groups[row]) + 1) * places - 1;
+            int at = (GroupedAccumulator.id(groups[row]) + 1) * places - 1;
             all += type != null ? words[at * width] : objects[at] instanceof ArrayList ? 1 : 0;
         }
         touched = all;

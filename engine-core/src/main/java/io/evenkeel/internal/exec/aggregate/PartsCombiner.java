@@ -51,10 +51,10 @@ public record PartsCombiner<V>(List<Part> parts) implements Combiner<V, Object[]
     }
 
     @Override
-    public GroupedAccumulator<V, Object[]> column() {
+    public GroupedAccumulator<V, Object[]> accumulator() {
         List<GroupedParts.Part> columns = new ArrayList<>(parts.size());
         parts.forEach(part ->
-                columns.add(new GroupedParts.Part(part.input(), part.combiner().column())));
+                columns.add(new GroupedParts.Part(part.input(), part.combiner().accumulator())));
         return new GroupedParts<>(columns);
     }
 

@@ -52,7 +52,7 @@ public record TopCombiner<V>(int count, SerializableComparator<? super V> order)
     }
 
     @Override
-    public GroupedAccumulator<V, List<V>> column() {
+    public GroupedAccumulator<V, List<V>> accumulator() {
         return count <= MOST_IN_PLACE ? new GroupedTop<>(this) : new GroupedObjects<>(this);
     }
 

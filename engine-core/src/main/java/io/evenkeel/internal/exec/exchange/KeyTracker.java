@@ -53,14 +53,6 @@ public final class KeyTracker {
         }
     }
 
-    /** Counts an encoded pair that starts with its key. */
-    public void saw(long hash, Codec<Object> codec, ByteWriter pair, int keyBytes) {
-        KeySketcher counting = sketcher;
-        if (counting != null && counting.add(hash, pair.position())) {
-            counting.sample(sample(codec, pair.array(), keyBytes));
-        }
-    }
-
     /** Hashes sort keys, if they are tracked. Sort keys need no equality; tracking ends at the first that has none. */
     long[] hashes(Batch keys, BatchHasher hasher) {
         try {

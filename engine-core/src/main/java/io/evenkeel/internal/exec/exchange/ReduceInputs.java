@@ -189,12 +189,6 @@ public final class ReduceInputs {
         return !inputs.get(input).layouts().isEmpty();
     }
 
-    public boolean hasOnlyValuesOf(Codec<Object> codec) {
-        return inputs.stream()
-                .flatMap(input -> input.layouts().stream())
-                .allMatch(layout -> layout.valueCodec().equals(codec.descriptor()));
-    }
-
     public Optional<Codec<Object>> keyCodec() {
         return Optional.of(codecs().fromDescriptor(keyType().ownCodec().descriptor()));
     }

@@ -66,6 +66,11 @@ public final class ColumnWork {
                 : Optional.empty();
     }
 
+    /** Returns whether it gives keys numbers instead of computing them. */
+    public boolean numbersKeys() {
+        return numbers != null;
+    }
+
     /** Whether it can be done on these rows. */
     public boolean takes(ColumnRows rows) {
         if (rows.records() != records || rows.steps() != work.steps()) {

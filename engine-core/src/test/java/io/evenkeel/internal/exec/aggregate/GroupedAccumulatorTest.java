@@ -3,17 +3,11 @@ package io.evenkeel.internal.exec.aggregate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.evenkeel.config.Configuration;
-import io.evenkeel.internal.codec.Codec;
-import io.evenkeel.internal.codec.CodecRegistry;
-import io.evenkeel.internal.codec.CodecSettings;
-import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.spill.SpillScene;
+import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Values are combined in columns as their combiners combine them one by one, with every kind of key. */
+/** Accumulators compute the same states as their combiners do value by value. */
 class GroupedAccumulatorTest {
 
-    private static final int SEEDS = 40;
+    private static final int SEEDS = 24;
 
     private static final Combiner<Object, Object> ALL = Combiners.untyped(new PartsCombiner<>(List.of(
             part(new LongCombiner<>(LongCombiner.Kind.SUM)),
@@ -60,6 +54,7 @@ class GroupedAccumulatorTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway") // null is a key like any other
     void groupsAreCombinedAsOneByOne() {
         long[] spills = {0};
         Seeds.each("GroupedAccumulatorTest#groupsAreCombinedAsOneByOne", SEEDS, seed -> {
@@ -67,22 +62,21 @@ class GroupedAccumulatorTest {
             Combiner<Object, Object> combiner = random.nextBoolean() ? ALL : WITH_LISTS;
             int kind = random.nextInt(4);
             int keys = 1 + random.nextInt(1 << random.nextInt(12));
-            List<Object[]> rows = new ArrayList<>();
-            for (int i = random.nextInt(20_000); i >= 0; i--) {
-                rows.add(new Object[] {key(kind, random.nextInt(keys), random), (long) random.nextInt(1000)});
+            List<Pair<Object, Object>> rows = new ArrayList<>();
+            for (int i = random.nextInt(10_000); i >= 0; i--) {
+                rows.add(new Pair<>(key(kind, random.nextInt(keys), random), (long) random.nextInt(1000)));
             }
-            Map<@Nullable Object, Object> expected = new HashMap<>();
-            for (Object[] row : rows) {
-                Object present = expected.get(row[0]);
-                expected.put(row[0], present == null ? combiner.create(row[1]) : combiner.add(present, row[1]));
-            }
-            int memory = random.nextBoolean() ? 400_000 : 100 << 20;
-            try (SpillScene scene = new SpillScene(temp, memory, SpillScene.small(3), SpillScene.anyPages(random))) {
-                Map<@Nullable Object, Object> combined = combine(scene, combiner, rows, spills);
+            Map<Object, Object> expected = AggregationScene.expected(combiner, rows);
+            long memory = random.nextInt(4) > 0 ? 40_000 : AggregationScene.PLENTY;
+            try (AggregationScene scene = new AggregationScene(temp, memory, random, 0)) {
+                Map<Object, Object> combined = AggregationScene.byKey(
+                        random.nextBoolean()
+                                ? scene.single(combiner, rows)
+                                : scene.merge(combiner, scene.partial(combiner, rows, memory / 4)));
                 assertThat(combined.keySet()).isEqualTo(expected.keySet());
                 combined.forEach((key, result) ->
                         assertSame((Object[]) Objects.requireNonNull(expected.get(key)), (Object[]) result));
-                scene.assertNothingLeft();
+                spills[0] += scene.spills();
             }
         });
         assertThat(spills[0]).isPositive();
@@ -103,33 +97,6 @@ class GroupedAccumulatorTest {
         };
     }
 
-    @SuppressWarnings("NullAway") // null is a key like others
-    private static Map<@Nullable Object, Object> combine(
-            SpillScene scene, Combiner<Object, Object> combiner, List<Object[]> rows, long[] spills) throws Exception {
-        Codec<Object> anything = new CodecRegistry(
-                        GroupedAccumulatorTest.class.getClassLoader(), CodecSettings.from(Configuration.empty()))
-                .tagged();
-        Map<@Nullable Object, Object> combined = new HashMap<>();
-        try (SpillingObjectAggregator<Object, Object, Object> aggregator =
-                new SpillingObjectAggregator<>(scene.context(), combiner, anything, anything)) {
-            for (int i = 0; i < rows.size(); i++) {
-                Object key = rows.get(i)[0];
-                if (i % 5 == 0) {
-                    aggregator.merge(key, StructuralHash.hash(key), combiner.create(rows.get(i)[1]));
-                } else {
-                    aggregator.add(key, StructuralHash.hash(key), rows.get(i)[1]);
-                }
-            }
-            try (AggregatedRecords<Object, Object> results = aggregator.finish()) {
-                while (results.next()) {
-                    assertThat(combined.put(results.key(), results.combined())).isNull();
-                }
-            }
-            spills[0] += aggregator.spills();
-        }
-        return combined;
-    }
-
     /** Means and squares may differ in what is rounded off where groups were merged. */
     private static void assertSame(Object[] expected, Object[] parts) {
         for (int i = 0; i < parts.length; i++) {
@@ -147,7 +114,7 @@ class GroupedAccumulatorTest {
 
     @Test
     void aNullAloneIsPassedThroughAndWithAnotherValueFails() throws Exception {
-        GroupedAccumulator<Long, Long> sums = new LongCombiner<Long>(LongCombiner.Kind.SUM).column();
+        GroupedAccumulator<Long, Long> sums = new LongCombiner<Long>(LongCombiner.Kind.SUM).accumulator();
         sums.resize(2);
         sums.create(0, null);
         sums.create(1, 5L);

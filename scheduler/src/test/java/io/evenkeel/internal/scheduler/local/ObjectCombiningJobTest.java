@@ -23,9 +23,9 @@ final class ObjectCombiningJobTest {
     @TempDir
     private Path directory;
 
-    /** With so little memory, combining spills; every key still leaves each map task once, whatever the writer. */
+    /** With so little memory, a map task flushes its table and writes keys several times, whatever the writer. */
     @Test
-    void eachMapOutputHoldsEachKeyOnceThoughItWasSpilled() {
+    void aMapTaskFlushesItsTableWhenItIsFull() {
         for (String manager : new String[] {"auto", "hash"}) {
             ExecutorSize small = new ExecutorSize(1, 2, ByteSize.ofMib(64));
             try (TestCluster cluster = TestCluster.of(small, directory, "evenkeel.shuffle.manager", manager)) {
@@ -42,14 +42,13 @@ final class ObjectCombiningJobTest {
                 }
                 assertThat(found).hasSize(keys);
                 assertThat(found.values()).allMatch(value -> value.length() == ("v" + 5L * keys).length());
-                assertThat(cluster.spills()).isGreaterThan(2);
                 long written = cluster.events(EngineEvent.TaskEnded.class)
                         .mapToLong(event -> event.metrics().shuffleRecordsWritten())
                         .sum();
                 long mapTasks = cluster.events(EngineEvent.TaskEnded.class)
                         .filter(event -> event.metrics().shuffleRecordsWritten() > 0)
                         .count();
-                assertThat(written).isEqualTo(mapTasks * keys);
+                assertThat(written).isGreaterThan(mapTasks * keys);
             }
         }
     }
@@ -141,7 +140,6 @@ final class ObjectCombiningJobTest {
                                 .orElse(0))
                         .as("records of a task, where the hot reducer has a sixth of all")
                         .isLessThan(ROWS / 12);
-                assertThat(cluster.spills() > 0).isEqualTo(isShort);
             }
         }
     }

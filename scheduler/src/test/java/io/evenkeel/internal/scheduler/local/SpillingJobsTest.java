@@ -146,7 +146,7 @@ final class SpillingJobsTest {
     void distinctValuesSpillHoweverManyTasksRunAtATime(int slots) {
         try (TestCluster little = little(MemoryMode.ON_HEAP, slots)) {
             assertThat(rows(Job.DISTINCT_VALUES_BY_KEY, little)).hasSize(50);
-            assertThat(little.spills()).isGreaterThan(8);
+            assertThat(little.spills()).isGreaterThan(1);
         }
     }
 

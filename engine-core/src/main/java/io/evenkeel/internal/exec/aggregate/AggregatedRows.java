@@ -1,0 +1,132 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.error.Closing;
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.project.BatchReader;
+import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.record.Sink;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.record.Pair;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The result of a final or single aggregation: a pair of key and state for each key. Confined to the task's thread. */
+public final class AggregatedRows implements Records<Object> {
+
+    private final HashAggregation aggregation;
+    private @Nullable RowDecoder keys;
+    private List<@Nullable Object> states = List.of();
+    private int position;
+
+    private AggregatedRows(HashAggregation aggregation) {
+        this.aggregation = aggregation;
+    }
+
+    /** Reads and merges the states that partial aggregations have written for a reducer. */
+    public static Records<Object> merge(ReduceInputs inputs, Combiner<Object, Object> combiner) throws Exception {
+        AggregationContext context = AggregationContext.of(inputs.context(), inputs.spills());
+        HashAggregation aggregation = HashAggregation.spilling(HashAggregation.Step.FINAL, combiner, context);
+        try {
+            for (int input = 0; input < inputs.count(); input++) {
+                try (BatchSource pairs = inputs.batches(input)) {
+                    aggregation.merge(pairs);
+                }
+            }
+            aggregation.finish();
+            return of(aggregation);
+        } catch (Throwable e) {
+            Closing.after(e, aggregation);
+            throw e;
+        }
+    }
+
+    /** Reads, aggregates and closes rows that include all rows of their keys. */
+    public static Records<Object> aggregate(
+            Records<Object> rows,
+            SerializableFunction<Object, Object> key,
+            SerializableFunction<Object, Object> value,
+            Combiner<Object, Object> combiner,
+            AggregationContext context)
+            throws Exception {
+        HashAggregation aggregation = HashAggregation.spilling(HashAggregation.Step.SINGLE, combiner, context);
+        try {
+            AggregationInput input = new AggregationInput(aggregation, key, value, combiner, context.codecs());
+            try (rows) {
+                rows.forEachRemaining(input);
+            }
+            input.finish();
+            return of(aggregation);
+        } catch (Throwable e) {
+            Closing.after(e, aggregation);
+            throw e;
+        }
+    }
+
+    /** Returns the result of a finished aggregation; closing it closes the aggregation. */
+    static Records<Object> of(HashAggregation aggregation) {
+        return aggregation.isColumnar() ? new BatchReader(new Columns(aggregation)) : new AggregatedRows(aggregation);
+    }
+
+    @Override
+    public boolean tryAdvance(Sink<? super Object> sink) throws Exception {
+        Object pair = next();
+        if (pair != null) {
+            sink.accept(pair);
+        }
+        return pair != null;
+    }
+
+    @Override
+    public boolean forEachRemaining(Sink<? super Object> sink) throws Exception {
+        for (Object pair = next(); pair != null; pair = next()) {
+            if (!sink.accept(pair)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @SuppressWarnings("NullAway") // a pair may hold nulls, and a result that is not columnar has states
+    private @Nullable Object next() throws Exception {
+        if (position == states.size()) {
+            HashAggregation.Groups groups = aggregation.next();
+            if (groups == null) {
+                return null;
+            }
+            keys = new RowDecoder(groups.batch());
+            states = groups.states();
+            position = 0;
+        }
+        return new Pair<>(keys.decode(position), states.get(position++));
+    }
+
+    @Override
+    public void close() throws IOException {
+        position = states.size();
+        aggregation.close();
+    }
+
+    /** A result whose states are primitives, which downstream operators can process in columns. */
+    private record Columns(HashAggregation aggregation) implements BatchSource {
+
+        @Override
+        public @Nullable Batch next() throws IOException {
+            try {
+                HashAggregation.Groups groups = aggregation.next();
+                return groups == null ? null : groups.batch();
+            } catch (IOException | RuntimeException e) {
+                throw e;
+            } catch (Exception e) {
+                throw new IllegalStateException("primitive states are merged without user code", e);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            aggregation.close();
+        }
+    }
+}

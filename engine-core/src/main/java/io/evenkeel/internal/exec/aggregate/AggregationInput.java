@@ -1,0 +1,154 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codegen.ComponentReads;
+import io.evenkeel.internal.codegen.FailedRowException;
+import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.hash.KeyKind;
+import io.evenkeel.internal.lambda.FunctionReads;
+import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.record.Detachable;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchBuilder;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the key and value functions to rows and passes the results to a {@link HashAggregation}. Confined to the task's thread.
+ *
+ * <p>Rows in columns are evaluated a batch at a time. Single rows are buffered into batches if the combiner takes only primitives
+ * from them. Otherwise each is aggregated before the next one is read: its value may be a reused object, and a failure of the
+ * user's combiner must be reported with its own input row. Keys that are compared as objects are not buffered either, because
+ * they are hashed faster than they are encoded.
+ */
+class AggregationInput implements ColumnSink {
+
+    /** The number of rows per batch, small enough for the intermediate arrays to stay in the CPU cache. */
+    private static final int BATCH_ROWS = 1 << 11;
+
+    final HashAggregation aggregation;
+    private final SerializableFunction<Object, Object> keyOf;
+    private final SerializableFunction<Object, Object> valueOf;
+    private final List<RowWork.Input> inputs;
+    private final BatchBuilder keys;
+    private final RowValues values;
+    private final ColumnKeys columnKeys;
+
+    /** Whether the combiner can neither fail nor retain a value once its inputs have been extracted. */
+    private boolean hasPrimitiveInputs;
+
+    private boolean buffers;
+
+    /** The type of {@link #keys} when {@link #buffers} was decided; null before the first single row. */
+    private @Nullable RowType keyType;
+
+    AggregationInput(
+            HashAggregation aggregation,
+            SerializableFunction<Object, Object> keyOf,
+            SerializableFunction<Object, Object> valueOf,
+            Combiner<Object, Object> combiner,
+            CodecRegistry codecs) {
+        this.aggregation = aggregation;
+        this.keyOf = keyOf;
+        this.valueOf = valueOf;
+        this.inputs = CombinerInputs.of(combiner).orElse(List.of());
+        RowWork work = new RowWork(List.of(), keyOf, valueOf, inputs, RowWork.NO_COMPONENT);
+        this.keys = BatchBuilder.ofKeys(codecs);
+        this.values = new RowValues(work, BATCH_ROWS);
+        this.columnKeys = new ColumnKeys(work, keys, codecs);
+        this.hasPrimitiveInputs = CombinerInputs.arePrimitive(inputs);
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // rows and values may be null
+    public boolean accept(Object row) throws Exception {
+        Object key = keyOf.apply(row);
+        Object value = Detachable.detach(valueOf.apply(row));
+        if (buffers && keys.tryAdd(key)) {
+            buffer(value);
+        } else {
+            add(key, value);
+        }
+        return true;
+    }
+
+    private void buffer(Object value) throws Exception {
+        values.add(inputs, value);
+        if (values.size() == BATCH_ROWS || keys.isFull() || values.hasOthers(0)) {
+            flush();
+        }
+    }
+
+    private void add(@Nullable Object key, Object value) throws Exception {
+        if (keyType == null || !keyType.ownCodec().accepts(key)) {
+            flush();
+            keys.widen(key);
+            keyType = keys.rowType();
+            buffers = hasPrimitiveInputs && KeyKind.of(keyType) != KeyKind.OBJECT;
+        }
+        if (buffers) {
+            keys.add(key);
+            buffer(value);
+        } else {
+            aggregation.add(keyType, key, value);
+        }
+    }
+
+    /** Ends the input of the aggregation. */
+    void finish() throws Exception {
+        flush();
+        aggregation.finish();
+    }
+
+    private void flush() throws Exception {
+        if (values.size() > 0) {
+            try {
+                add(keys.build());
+            } catch (FailedRowException e) {
+                throw e.reason(); // only the row that was buffered last can fail
+            }
+        }
+    }
+
+    private void add(Batch rowKeys) throws Exception {
+        if (values.hasOthers(0)) {
+            // Where a Long is expected, a null becomes a state that makes the next value of its key fail.
+            hasPrimitiveInputs = false;
+            buffers = false;
+        }
+        aggregation.add(rowKeys, values);
+        keys.clear();
+        values.clear();
+    }
+
+    @Override
+    public int acceptAll(ColumnRows rows) throws Exception {
+        if (inputs.isEmpty() || !columnKeys.prepare(rows)) {
+            return rows.push(this);
+        }
+        flush();
+        for (int start = 0; start < rows.size(); start += BATCH_ROWS) {
+            Batch rowKeys = columnKeys.evaluate(rows, start, Math.min(BATCH_ROWS, rows.size() - start), values);
+            if (rowKeys != null) {
+                add(rowKeys);
+            }
+        }
+        return rows.size();
+    }
+
+    @Override
+    public @Nullable BitSet componentsRead(ComponentReads reads) {
+        return ComponentReads.union(reads.components(keyOf), CombinerInputs.componentsRead(reads, valueOf, inputs));
+    }
+
+    @Override
+    public PartsRead partsRead() {
+        return FunctionReads.of(keyOf).read(PartsRead.ALL).and(CombinerInputs.partsRead(valueOf, inputs));
+    }
+}

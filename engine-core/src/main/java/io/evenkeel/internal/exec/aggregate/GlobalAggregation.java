@@ -1,0 +1,116 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codegen.ComponentReads;
+import io.evenkeel.internal.codegen.FailedRowException;
+import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.ColumnWork;
+import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.record.Detachable;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Aggregates all rows of a partition into one state. It runs the same accumulators on the same inputs as a {@link HashAggregation},
+ * but needs no hash table and cannot spill. Confined to the task's thread.
+ */
+public final class GlobalAggregation implements ColumnSink {
+
+    private static final int BATCH_ROWS = 1 << 10;
+
+    private final SerializableFunction<Object, Object> valueOf;
+    private final List<RowWork.Input> inputs;
+    private final GroupedAccumulator<Object, Object> state;
+    private boolean hasState;
+
+    /** Evaluates the inputs on rows like the last ones in columns; null before those. */
+    private @Nullable Columns columns;
+
+    @SuppressWarnings("ArrayRecordComponent") // a reused buffer
+    private record Columns(ColumnWork work, RowValues values, int[] groups) {}
+
+    private record NoKey() implements SerializableFunction<Object, Object> {
+        @Override
+        public Object apply(Object row) {
+            return "";
+        }
+    }
+
+    /** @param valueOf returns the value of a row that the combiner receives */
+    public GlobalAggregation(SerializableFunction<Object, Object> valueOf, Combiner<Object, Object> combiner) {
+        this.valueOf = valueOf;
+        this.inputs = CombinerInputs.of(combiner).orElse(List.of());
+        this.state = combiner.accumulator();
+        state.resize(1);
+    }
+
+    /** Returns a list of the state, which is empty if there were no rows. */
+    @SuppressWarnings("NullAway") // the state may be null
+    public List<Object> combined() {
+        return hasState ? Collections.singletonList(state.get(0)) : List.of();
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // rows may be null
+    public boolean accept(Object row) throws Exception {
+        Object value = valueOf.apply(Detachable.detach(row));
+        if (hasState) {
+            state.add(0, value);
+        } else {
+            state.create(0, value);
+            hasState = true;
+        }
+        return true;
+    }
+
+    @Override
+    public int acceptAll(ColumnRows rows) throws Exception {
+        Columns batch = columns != null && columns.work().takes(rows) ? columns : plan(rows);
+        if (batch == null) {
+            return rows.push(this);
+        }
+        columns = batch;
+        for (int start = 0; start < rows.size(); start += BATCH_ROWS) {
+            batch.work().run(rows, start, Math.min(BATCH_ROWS, rows.size() - start), batch.values());
+            if (batch.values().size() > 0) {
+                add(batch.values(), batch.groups());
+            }
+        }
+        return rows.size();
+    }
+
+    private @Nullable Columns plan(ColumnRows rows) {
+        if (inputs.isEmpty()) {
+            return null;
+        }
+        RowWork described = new RowWork(rows.steps(), new NoKey(), valueOf, inputs, RowWork.NO_COMPONENT);
+        return ColumnWork.withoutKeys(rows, described)
+                .map(work -> new Columns(work, new RowValues(described, BATCH_ROWS), new int[BATCH_ROWS]))
+                .orElse(null);
+    }
+
+    private void add(RowValues values, int[] groups) throws FailedRowException {
+        groups[0] = hasState ? 0 : ~0;
+        hasState = true;
+        try {
+            state.addAll(groups, values, 0);
+        } catch (Exception e) {
+            throw values.failed(e);
+        }
+    }
+
+    @Override
+    public @Nullable BitSet componentsRead(ComponentReads reads) {
+        return CombinerInputs.componentsRead(reads, valueOf, inputs);
+    }
+
+    @Override
+    public PartsRead partsRead() {
+        return CombinerInputs.partsRead(valueOf, inputs);
+    }
+}

@@ -1,0 +1,304 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.memory.MemoryConsumer;
+import io.evenkeel.internal.memory.MemoryLease;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSource;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Aggregates rows by key in a {@link GroupTable}, for any key type and any combiner. The {@link Step} selects what the operator
+ * consumes and what it does when the table outgrows its memory.
+ *
+ * <p>The partial step flushes the table to its output and starts again, and stops aggregating if that does not reduce the rows.
+ * The other steps spill the table by hash partition, and later merge one partition at a time, recursively. They can be asked to
+ * spill at any time, also while their result is read. Once a merge has spilled, the rest of its input follows the table to disk
+ * unmerged. The states of a key are therefore merged one by one in their order of arrival, whatever the amount of memory.
+ *
+ * <p>Repartitioning cannot separate keys that have the same hash. If a spilled table holds only such keys, the next pass merges
+ * half as many keys and defers the rows of all others, like a block nested loop.
+ *
+ * <p>Confined to the task's thread.
+ */
+final class HashAggregation implements MemoryConsumer, Closeable {
+
+    /** The place of the operator in a plan. */
+    enum Step {
+        /** Turns rows into states before a shuffle. A key may be emitted several times. */
+        PARTIAL,
+        /** Merges states after a shuffle. */
+        FINAL,
+        /** Turns rows that are already partitioned by key into one state per key. */
+        SINGLE
+    }
+
+    /** Receives the keys and states of the partial step, and copies them before it returns. */
+    interface Output {
+        void write(Batch pairs) throws Exception;
+
+        void write(@Nullable Object key, @Nullable Object state) throws Exception;
+    }
+
+    /** The size limit of a table, which keeps its arrays within the maximum array length. */
+    private static final long MAX_TABLE_BYTES = 1L << 30;
+
+    /** A table with fewer groups is not spilled unless they are large, so that recursion ends with any amount of memory. */
+    private static final int MIN_SPILLED_GROUPS = 16;
+
+    /** The same for a flush, so that the partial step still reduces rows if it gets no memory. */
+    private static final int MIN_FLUSHED_GROUPS = 512;
+
+    private static final long MIN_SPILLED_BYTES = 1 << 15;
+
+    /** A single state that is larger fails the task if its memory is not granted. */
+    private static final long MAX_UNRESERVED_STATE_BYTES = 1 << 20;
+
+    /** Single rows check memory after this many rows, or after {@code NEW_GROUPS_PER_CHECK} new groups. */
+    private static final int ROWS_PER_CHECK = 1 << 10;
+
+    private static final int NEW_GROUPS_PER_CHECK = 16;
+
+    private final Step step;
+    private final Combiner<Object, Object> combiner;
+    private final GroupTable table;
+
+    /** Null except in the partial step. */
+    private final @Nullable Output output;
+
+    private final SpilledStates spilled;
+    private final PartialAggregationController controller = new PartialAggregationController();
+    private final MemoryLease memory;
+    private final long maxBytes;
+    private final Runnable checkCancelled;
+
+    /** The number of keys that the current merge keeps in memory; rows of other keys are spilled. */
+    private int maxGroups = Integer.MAX_VALUE;
+
+    /** The first group of the table that has not been emitted. */
+    private int nextGroup;
+
+    private int rowsUntilCheck;
+    private boolean isColumnar;
+
+    private HashAggregation(
+            Step step,
+            Combiner<Object, Object> combiner,
+            AggregationContext context,
+            @Nullable Output output,
+            long maxBytes) {
+        this.step = step;
+        this.combiner = combiner;
+        this.table = new GroupTable(combiner, context.codecs());
+        this.spilled = new SpilledStates(context.spills());
+        this.output = output;
+        this.memory = context.spills().memory().lease(this);
+        this.maxBytes = Math.min(maxBytes, MAX_TABLE_BYTES);
+        this.checkCancelled = context.checkCancelled();
+        this.isColumnar = table.isColumnar();
+    }
+
+    /** Creates the partial step, which uses at most {@code maxBytes} and writes pairs of keys and states to an output. */
+    static HashAggregation partial(
+            Combiner<Object, Object> combiner, AggregationContext context, Output output, long maxBytes) {
+        return new HashAggregation(Step.PARTIAL, combiner, context, output, maxBytes);
+    }
+
+    /** Creates the final or the single step, whose result is read with {@link #next}. */
+    static HashAggregation spilling(Step step, Combiner<Object, Object> combiner, AggregationContext context) {
+        return new HashAggregation(step, combiner, context, null, MAX_TABLE_BYTES);
+    }
+
+    @Override
+    public String name() {
+        return step.name().toLowerCase(Locale.ROOT) + " aggregation";
+    }
+
+    /**
+     * Adds a batch of rows.
+     *
+     * @throws FailedRowException if the combiner fails
+     */
+    void add(Batch keys, RowValues values) throws Exception {
+        checkCancelled.run();
+        if (!controller.passesThrough()) {
+            makeRoom(keys.size(), 0);
+        }
+        if (controller.passesThrough()) {
+            table.passThrough(keys, values, Objects.requireNonNull(output));
+        } else {
+            table.add(keys, values);
+            controller.addRows(keys.size(), table.size());
+        }
+    }
+
+    /** Adds one row, and does not retain its key. Throws what the combiner throws. */
+    @SuppressWarnings("NullAway") // values may be null, and only the partial step passes rows through
+    void add(RowType keyType, @Nullable Object key, @Nullable Object value) throws Exception {
+        if (rowsUntilCheck <= 0) {
+            rowsUntilCheck = ROWS_PER_CHECK;
+            makeRoom(NEW_GROUPS_PER_CHECK, 0);
+        }
+        if (controller.passesThrough()) {
+            output.write(key, combiner.create(value));
+            return;
+        }
+        int before = table.size();
+        boolean isMeasured = table.add(keyType, key, value);
+        int groups = table.size();
+        rowsUntilCheck -= isMeasured ? ROWS_PER_CHECK : groups > before ? ROWS_PER_CHECK / NEW_GROUPS_PER_CHECK : 1;
+        controller.addRows(1, groups);
+    }
+
+    /** Merges all pairs of keys and states that an input has. Throws what the combiner throws. */
+    void merge(BatchSource input) throws Exception {
+        for (Batch pairs = input.next(); pairs != null; pairs = input.next()) {
+            checkCancelled.run();
+            isColumnar &= table.isStateType(pairs.values().rowType());
+            table.widen(pairs.keys().rowType());
+            if (maxGroups > 0) {
+                makeRoom(pairs.size(), table.maxGrowth(pairs));
+            }
+            Batch deferred = table.merge(pairs, maxGroups);
+            if (deferred != null) {
+                spilled.add(deferred);
+            }
+        }
+    }
+
+    /** Reserves memory for more rows, or else empties the table. A table that is not worth emptying takes them regardless. */
+    private void makeRoom(int rows, long growth) throws Exception {
+        if (step == Step.PARTIAL) {
+            if (controller.wantsFlush(table.size())
+                    || (!memory.growWithin(roundedUp(table.bytes(rows)), maxBytes) && isWorthEmptying())) {
+                flush();
+            }
+            return;
+        }
+        long needed = roundedUp(table.bytes(rows) + growth);
+        if (needed > memory.bytes() && (needed > maxBytes || !memory.grow(needed - memory.bytes()))) {
+            spill(needed);
+            if (table.stateBytes() > MAX_UNRESERVED_STATE_BYTES && table.bytes(0) > memory.bytes()) {
+                memory.require(table.bytes(0) - memory.bytes());
+            }
+        }
+        memory.shrinkTo(roundedUp(table.bytes(rows) + growth));
+    }
+
+    /** Rounds up by at most a sixteenth, so that a growing table seldom calls the memory manager. */
+    private static long roundedUp(long bytes) {
+        return bytes | Math.max(0, (Long.highestOneBit(bytes) >> 4) - 1);
+    }
+
+    private boolean isWorthEmptying() {
+        int groups = table.size() - nextGroup;
+        boolean isLarge = table.keyBytes() + table.stateBytes() > MIN_SPILLED_BYTES;
+        return step == Step.PARTIAL
+                ? groups >= MIN_FLUSHED_GROUPS || isLarge
+                : groups >= MIN_SPILLED_GROUPS || (groups > 1 && isLarge);
+    }
+
+    /** The partial step cannot react, because its output may acquire memory; it is bounded by its own limit instead. */
+    @Override
+    public void spill(long wantedBytes) throws IOException {
+        if (step == Step.PARTIAL) {
+            return;
+        } else if (nextGroup == table.size()) {
+            clear();
+        } else if (isWorthEmptying()) {
+            spillTable();
+        }
+    }
+
+    private void spillTable() throws IOException {
+        int groups = table.size() - nextGroup;
+        if (groups > 1 && table.hasOneHash(nextGroup)) {
+            spilled.limitGroups(groups / 2);
+        }
+        isColumnar &= table.isColumnar();
+        while (nextGroup < table.size()) {
+            spilled.add(nextPairs());
+        }
+        clear();
+        spilled.flush();
+        maxGroups = 0;
+    }
+
+    private void flush() throws Exception {
+        controller.flushed(table.size());
+        while (nextGroup < table.size()) {
+            Objects.requireNonNull(output).write(nextPairs());
+        }
+        clear();
+    }
+
+    private Batch nextPairs() {
+        Batch pairs = table.pairs(nextGroup);
+        nextGroup += pairs.size();
+        return pairs;
+    }
+
+    private void clear() {
+        table.clear();
+        nextGroup = 0;
+        memory.close();
+    }
+
+    /** Ends the input. The partial step writes all that it holds. */
+    void finish() throws Exception {
+        isColumnar &= table.isColumnar();
+        if (step == Step.PARTIAL) {
+            flush();
+        } else if (!spilled.isWriting()) {
+            makeRoom(0, 0);
+        } else if (table.size() > 0) {
+            spillTable();
+        }
+    }
+
+    /** Returns whether all states of the result can be read as columns. Valid after {@link #finish}. */
+    boolean isColumnar() {
+        return isColumnar;
+    }
+
+    /** Returns the next groups of the result, or null at the end. Throws what the combiner throws. */
+    @Nullable
+    Groups next() throws Exception {
+        while (nextGroup == table.size()) {
+            clear();
+            BatchSource partition = spilled.nextPartition();
+            if (partition == null) {
+                return null;
+            }
+            maxGroups = spilled.maxGroups();
+            merge(partition);
+        }
+        if (isColumnar) {
+            return new Groups(nextPairs(), null);
+        }
+        Batch keys = table.keys(nextGroup);
+        nextGroup += keys.size();
+        return new Groups(keys, table.objects(nextGroup - keys.size(), keys.size()));
+    }
+
+    /**
+     * Some groups of the result, which stay valid if the table is spilled.
+     *
+     * @param batch pairs of keys and states if the result is columnar; otherwise only the keys
+     * @param states null if the result is columnar
+     */
+    record Groups(Batch batch, @Nullable List<@Nullable Object> states) {}
+
+    /** Frees the memory and deletes the spill files. Idempotent. */
+    @Override
+    public void close() throws IOException {
+        clear();
+        spilled.close();
+    }
+}

@@ -1,0 +1,87 @@
+package io.evenkeel.internal.exec.aggregate;
+
+/**
+ * Decides from the observed reduction how a partial aggregation continues. Confined to the task's thread.
+ *
+ * <p>After n rows drawn from k keys, the rate of new keys has fallen by the factor e<sup>-n/k</sup>. If the rate falls fast enough
+ * for at most {@value #MAX_KEYS} keys, the table may grow. Otherwise most keys will not return, and a large table would only cost
+ * cache misses. If rows are reduced nevertheless, by hot keys or by runs of equal keys, the table is flushed whenever it reaches a
+ * size that fits the CPU cache. If not, the remaining rows pass through.
+ */
+final class PartialAggregationController {
+
+    /** The number of rows before the first decision. The rate of new keys is compared between its two halves. */
+    private static final long FIRST_CHECK_ROWS = 1 << 17;
+
+    /** The number of rows at which a table that was allowed to grow is checked again. */
+    private static final long SECOND_CHECK_ROWS = 1 << 22;
+
+    private static final double MAX_KEYS = 1_500_000;
+
+    /** Aggregation stops if it emits more than this share of its rows. */
+    private static final double MAX_OUTPUT_RATIO = 0.8;
+
+    private static final int MIN_GROUP_LIMIT = 1 << 13;
+
+    /** The rows and the flushed groups since the last decision at a flush. */
+    private long rows;
+
+    private long flushedGroups;
+    private long nextCheck = FIRST_CHECK_ROWS / 2;
+
+    /** The counts halfway to the first check. */
+    private long earlyRows;
+
+    private int earlyGroups;
+    private int maxGroups = Integer.MAX_VALUE;
+    private boolean passesThrough;
+
+    /** Records that rows were added to the table, which now has this many groups. */
+    void addRows(int count, int groups) {
+        rows += count;
+        if (rows >= nextCheck) {
+            check(groups);
+        }
+    }
+
+    private void check(int groups) {
+        if (rows < FIRST_CHECK_ROWS) {
+            earlyRows = rows;
+            earlyGroups = groups;
+            nextCheck = FIRST_CHECK_ROWS;
+            return;
+        }
+        boolean isFirst = nextCheck == FIRST_CHECK_ROWS;
+        nextCheck = isFirst ? SECOND_CHECK_ROWS : Long.MAX_VALUE;
+        double earlyRate = (double) earlyGroups / Math.max(1, earlyRows);
+        double laterRate = (double) (groups - earlyGroups) / (rows - earlyRows);
+        if (laterRate <= earlyRate * Math.exp(-rows / 2.0 / MAX_KEYS)) {
+            return;
+        } else if (groups > MAX_OUTPUT_RATIO * rows) {
+            maxGroups = 0;
+        } else if (isFirst) {
+            maxGroups = Math.max(MIN_GROUP_LIMIT, earlyGroups);
+        }
+    }
+
+    /** Returns whether a table of this size should be flushed although it has memory. */
+    boolean wantsFlush(int groups) {
+        return groups > maxGroups;
+    }
+
+    /** Records a flush. From the first one on, only the ratio of output to input counts. */
+    void flushed(int groups) {
+        flushedGroups += groups;
+        nextCheck = Long.MAX_VALUE;
+        if (rows >= FIRST_CHECK_ROWS) {
+            passesThrough = maxGroups == 0 || flushedGroups > MAX_OUTPUT_RATIO * rows;
+            rows = 0;
+            flushedGroups = 0;
+        }
+    }
+
+    /** Returns whether all further rows should be emitted without aggregation. This changes only at a flush. */
+    boolean passesThrough() {
+        return passesThrough;
+    }
+}

@@ -1,0 +1,100 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.vector.HashSlots;
+import java.util.Arrays;
+
+/**
+ * Estimates the heap size of states that are objects, as {@value #OBJECT_FACTOR} times the length of their encoding. Confined to the
+ * task's thread.
+ *
+ * <p>Each group has a weight: the number of its updates, plus the size of the partial states that were merged into it. A group is
+ * measured whenever its weight has doubled, so a state that grows evenly is at most twice as large as measured, and measuring costs
+ * a fixed share of aggregating. Heavy groups and the first few are all measured. Of the others, one in {@value #SAMPLING_INTERVAL}
+ * is measured and represents the rest.
+ */
+final class StateSizes {
+
+    /** The memory that this class takes per group, and the header of the state object. */
+    static final int GROUP_BYTES = 2 * Integer.BYTES + 16;
+
+    private static final int OBJECT_FACTOR = 4;
+    private static final int SAMPLING_INTERVAL = 16;
+    private static final int HEAVY_WEIGHT = 64;
+    private static final int MAX_WEIGHT = 1 << 30;
+    private static final int BYTES_PER_WEIGHT = 64;
+    private static final int MAX_RETAINED_BUFFER_BYTES = 1 << 16;
+
+    private final GroupedAccumulator<Object, Object> states;
+    private final Codec<Object> codec;
+    private ByteWriter encoded = new ByteWriter(0);
+    private int[] weights = {};
+
+    /** The encoded length of each group at its last measurement; 0 if there was none. */
+    private int[] lengths = {};
+
+    private final Total exact = new Total();
+    private final Total sample = new Total();
+
+    private static final class Total {
+        long groups;
+        long bytes;
+
+        void add(int count, int length) {
+            groups += count;
+            bytes += (long) count * length;
+        }
+    }
+
+    /** @param codec accepts any state */
+    StateSizes(GroupedAccumulator<Object, Object> states, Codec<Object> codec) {
+        this.states = states;
+        this.codec = codec;
+    }
+
+    /**
+     * Records an update of a group, and returns whether the group was measured.
+     *
+     * @param mergedBytes the encoded length of the partial state that was merged; 0 for a single value
+     */
+    boolean update(int group, int mergedBytes) {
+        if (group >= weights.length) {
+            weights = Arrays.copyOf(weights, HashSlots.roundedUp(group + 1));
+            lengths = Arrays.copyOf(lengths, weights.length);
+        }
+        int before = weights[group];
+        int after = Math.min(MAX_WEIGHT, before + 1 + mergedBytes / BYTES_PER_WEIGHT);
+        weights[group] = after;
+        boolean hasDoubled = (before ^ after) > before;
+        if (!hasDoubled || (!isExact(group, after) && group % SAMPLING_INTERVAL != 0)) {
+            return false;
+        }
+        measure(group, before, after);
+        return true;
+    }
+
+    private static boolean isExact(int group, int weight) {
+        return weight >= HEAVY_WEIGHT || group < SAMPLING_INTERVAL;
+    }
+
+    @SuppressWarnings("NullAway") // the codec accepts null
+    private void measure(int group, int weightBefore, int weight) {
+        if (lengths[group] > 0) {
+            (isExact(group, weightBefore) ? exact : sample).add(-1, lengths[group]);
+        }
+        encoded.reset();
+        codec.write(states.get(group), encoded);
+        lengths[group] = Math.max(1, encoded.position());
+        (isExact(group, weight) ? exact : sample).add(1, lengths[group]);
+        if (encoded.array().length > MAX_RETAINED_BUFFER_BYTES) {
+            encoded = new ByteWriter(0);
+        }
+    }
+
+    /** Returns the estimate for a table with this many groups. */
+    long bytes(int groups) {
+        long average = sample.bytes / Math.max(1, sample.groups);
+        return OBJECT_FACTOR * (exact.bytes + average * (groups - exact.groups));
+    }
+}

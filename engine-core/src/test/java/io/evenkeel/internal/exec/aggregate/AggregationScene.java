@@ -1,0 +1,188 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.config.Configuration;
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.CodecSettings;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.spill.SpillScene;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchBuilder;
+import io.evenkeel.record.Pair;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/** Runs the steps of an aggregation in a task with a given amount of memory, which other consumers ask for now and then. */
+@SuppressWarnings("NullAway") // keys, values and states may be null
+final class AggregationScene implements AutoCloseable {
+
+    static final long PLENTY = 256 << 20;
+
+    /** Keeps all values in order, and modifies its first argument. */
+    static final Combiner<Object, Object> COLLECTING = Combiners.untyped(new ObjectCombiner<Object, List<Object>>(
+            value -> new ArrayList<>(Collections.singletonList(value)),
+            (list, value) -> {
+                list.add(value);
+                return list;
+            },
+            (first, second) -> {
+                first.addAll(second);
+                return first;
+            }));
+
+    private static final CodecRegistry CODECS =
+            new CodecRegistry(AggregationScene.class.getClassLoader(), CodecSettings.from(Configuration.empty()));
+
+    final SpillScene task;
+    private final AggregationContext context;
+    private final Random random;
+    private final int pressureInterval;
+
+    /** @param pressureInterval all memory is asked for at one in this many rows; 0 for never */
+    AggregationScene(Path directory, long memoryBytes, Random random, int pressureInterval) throws IOException {
+        this.task = new SpillScene(directory, memoryBytes, SpillScene.small(3), SpillScene.anyPages(random));
+        this.context = new AggregationContext(CODECS, task.context(), () -> {});
+        this.random = random;
+        this.pressureInterval = pressureInterval;
+    }
+
+    AggregationScene(Path directory, long memoryBytes) throws IOException {
+        this(directory, memoryBytes, new Random(0), 0);
+    }
+
+    private void press() throws IOException {
+        if (pressureInterval > 0 && random.nextInt(pressureInterval) == 0) {
+            task.takeAllAndGiveBack();
+        }
+    }
+
+    /** Returns the pairs of keys and states that the partial step emits. */
+    List<Pair<Object, Object>> partial(
+            Combiner<Object, Object> combiner, List<Pair<Object, Object>> rows, long maxBytes) throws Exception {
+        List<Pair<Object, Object>> emitted = new ArrayList<>();
+        HashAggregation.Output output = new HashAggregation.Output() {
+            @Override
+            public void write(Batch pairs) throws IOException {
+                for (int row = 0; row < pairs.size(); row++) {
+                    write(pairs.keys().value(row), pairs.values().value(row));
+                }
+            }
+
+            @Override
+            public void write(Object key, Object state) throws IOException {
+                press();
+                emitted.add(new Pair<>(key, state));
+            }
+        };
+        try (HashAggregation aggregation = HashAggregation.partial(combiner, context, output, maxBytes)) {
+            feed(aggregation, combiner, rows);
+        }
+        return emitted;
+    }
+
+    List<Pair<Object, Object>> single(Combiner<Object, Object> combiner, List<Pair<Object, Object>> rows)
+            throws Exception {
+        try (HashAggregation aggregation = HashAggregation.spilling(HashAggregation.Step.SINGLE, combiner, context)) {
+            feed(aggregation, combiner, rows);
+            return read(aggregation);
+        }
+    }
+
+    private void feed(HashAggregation aggregation, Combiner<Object, Object> combiner, List<Pair<Object, Object>> rows)
+            throws Exception {
+        AggregationInput input = new AggregationInput(
+                aggregation, row -> ((Pair<?, ?>) row).key(), row -> ((Pair<?, ?>) row).value(), combiner, CODECS);
+        for (Pair<Object, Object> row : rows) {
+            press();
+            input.accept(row);
+        }
+        input.finish();
+    }
+
+    /** Runs the final step on pairs of keys and states, in small batches whose types widen as the pairs require. */
+    List<Pair<Object, Object>> merge(Combiner<Object, Object> combiner, List<Pair<Object, Object>> states)
+            throws Exception {
+        RowType stateType = new GroupTable(combiner, CODECS).stateType();
+        BatchBuilder keys = BatchBuilder.ofKeys(CODECS);
+        BatchBuilder values = stateType == null ? BatchBuilder.ofValues(CODECS) : BatchBuilder.of(CODECS, stateType);
+        Iterator<Pair<Object, Object>> next = states.iterator();
+        try (HashAggregation aggregation = HashAggregation.spilling(HashAggregation.Step.FINAL, combiner, context)) {
+            aggregation.merge(() -> {
+                keys.clear();
+                values.clear();
+                for (int left = random.nextInt(50); left >= 0 && next.hasNext(); left--) {
+                    press();
+                    Pair<Object, Object> pair = next.next();
+                    keys.add(pair.key());
+                    values.add(pair.value());
+                }
+                return keys.size() == 0 ? null : Batch.pairs(keys.build(), values.build());
+            });
+            aggregation.finish();
+            return read(aggregation);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the result consists of pairs
+    private List<Pair<Object, Object>> read(HashAggregation aggregation) throws Exception {
+        List<Pair<Object, Object>> result = new ArrayList<>();
+        Records<Object> rows = AggregatedRows.of(aggregation);
+        rows.forEachRemaining(row -> {
+            press();
+            return result.add((Pair<Object, Object>) row);
+        });
+        assertThat(rows.tryAdvance(row -> true)).isFalse();
+        return result;
+    }
+
+    long spills() {
+        return task.counters().snapshot(0).spills();
+    }
+
+    /** Aggregates rows one by one in a hash map. */
+    static Map<Object, Object> expected(Combiner<Object, Object> combiner, List<Pair<Object, Object>> rows)
+            throws Exception {
+        Map<Object, Object> states = new HashMap<>();
+        for (Pair<Object, Object> row : rows) {
+            states.put(
+                    row.key(),
+                    states.containsKey(row.key())
+                            ? combiner.add(states.get(row.key()), row.value())
+                            : combiner.create(row.value()));
+        }
+        return states;
+    }
+
+    /** Returns a state for each row. */
+    static List<Pair<Object, Object>> states(Combiner<Object, Object> combiner, List<Pair<Object, Object>> rows)
+            throws Exception {
+        List<Pair<Object, Object>> states = new ArrayList<>();
+        for (Pair<Object, Object> row : rows) {
+            states.add(new Pair<>(row.key(), combiner.create(row.value())));
+        }
+        return states;
+    }
+
+    /** Returns pairs as a map, and asserts that no key occurs twice. */
+    static Map<Object, Object> byKey(List<Pair<Object, Object>> pairs) {
+        Map<Object, Object> map = new HashMap<>();
+        pairs.forEach(pair -> map.put(pair.key(), pair.value()));
+        assertThat(map.size()).as("distinct keys").isEqualTo(pairs.size());
+        return map;
+    }
+
+    @Override
+    public void close() throws IOException {
+        task.assertNothingLeft();
+        task.close();
+    }
+}
