@@ -26,6 +26,10 @@ final class EnumCodec implements Codec<Object> {
         encodings = Map.copyOf(byConstant);
     }
 
+    Class<?> type() {
+        return type;
+    }
+
     @Override
     public String descriptor() {
         return PREFIX + StoredNames.of(type);

@@ -35,15 +35,18 @@ public final class RecordCode {
                     .toMethodDescriptorString(),
             false);
 
+    private static final String NAME = Type.getInternalName(RecordCode.class) + "$Of";
+
     private final Class<?> parent;
     private final ClassWriter written = new ClassWriter(ClassWriter.COMPUTE_MAXS);
     private final List<Object> constants = new ArrayList<>();
+    private int helpers;
 
     /** @param parent a public class whose constructor takes nothing */
     public RecordCode(Class<?> parent) {
         this.parent = parent;
-        String name = Type.getInternalName(RecordCode.class) + "$Of";
-        written.visit(Opcodes.V17, Opcodes.ACC_FINAL, name, null, Type.getInternalName(parent), null);
+
+        written.visit(Opcodes.V17, Opcodes.ACC_FINAL, NAME, null, Type.getInternalName(parent), null);
         method("<init>", MethodType.methodType(void.class), code -> {
             code.visitVarInsn(Opcodes.ALOAD, 0);
             code.visitMethodInsn(Opcodes.INVOKESPECIAL, Type.getInternalName(parent), "<init>", "()V", false);
@@ -58,6 +61,18 @@ public final class RecordCode {
         body.accept(code);
         code.visitMaxs(0, 0);
         code.visitEnd();
+    }
+
+    /** Writes a method that others of this class {@link #invoke}, and returns its name. */
+    public String helper(MethodType type, Consumer<MethodVisitor> body) {
+        String name = "helper" + helpers++;
+        method(name, type, body);
+        return name;
+    }
+
+    /** Calls a method of this class, whose receiver and arguments are on the stack. */
+    public void invoke(MethodVisitor code, String name, MethodType type) {
+        code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, NAME, name, type.toMethodDescriptorString(), false);
     }
 
     /** Loads a constant. */

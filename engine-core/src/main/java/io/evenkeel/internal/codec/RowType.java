@@ -30,6 +30,8 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
         NUMBER,
         /** A column of values that can't be taken apart. */
         ENCODED,
+        /** The columns of a {@link LogicalType}: its words, and for decimals the encoded values that do not fit. */
+        LOGICAL,
         /** A column that tells whether there is a value, and the columns of that. */
         NULLABLE,
         /** The columns of a record's components, or of the elements of an array of a fixed length. */
@@ -61,11 +63,26 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
             RowType all = ofParts(record.shape().type(), codec, parts);
             return all.columns() <= MOST_COLUMNS ? all : leaf(Kind.ENCODED, declared, codec);
         }
-        Class<?> type = codec instanceof LeafCodec<?> leaf ? leaf.type() : declared;
+        Class<?> type = codec instanceof LeafCodec<?> leaf
+                ? leaf.type()
+                : codec instanceof EnumCodec constants ? constants.type() : declared;
+        boolean isExact = codec instanceof LeafCodec<?> || codec instanceof EnumCodec;
+        if (isExact && LogicalType.of(type).isPresent()) {
+            return logical(LogicalType.of(type).get(), codec);
+        }
         Class<?> number = MethodType.methodType(type).unwrap().returnType();
         return codec instanceof LeafCodec<?> && number.isPrimitive()
                 ? leaf(Kind.NUMBER, number, codec)
                 : leaf(Kind.ENCODED, type, codec);
+    }
+
+    private static RowType logical(LogicalType type, Codec<Object> codec) {
+        List<RowType> parts = new ArrayList<>();
+        type.words().forEach(word -> parts.add(leaf(Kind.NUMBER, word, null)));
+        if (type.hasOverflow()) {
+            parts.add(leaf(Kind.ENCODED, type.type(), codec));
+        }
+        return new RowType(Kind.LOGICAL, type.type(), codec, List.copyOf(parts), parts.size());
     }
 
     private static boolean isPlain(RecordShape shape) {

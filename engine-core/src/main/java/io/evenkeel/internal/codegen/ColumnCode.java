@@ -1,5 +1,6 @@
 package io.evenkeel.internal.codegen;
 
+import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordCode;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Elements;
@@ -11,6 +12,7 @@ import io.evenkeel.internal.vector.Vector;
 import java.lang.invoke.MethodType;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -19,6 +21,8 @@ import org.objectweb.asm.Type;
 public abstract class ColumnCode {
 
     private static final String VECTOR = Type.getInternalName(Vector.class);
+
+    private static final MethodType MAKE = MethodType.methodType(Object.class, Vector[].class, int.class);
 
     /** The columns that it reads. */
     private int[] inputs = {};
@@ -35,15 +39,15 @@ public abstract class ColumnCode {
         }
     }
 
-    /** What is there, or null. */
-    public static @Nullable Object perhaps(Object value, boolean isThere) {
-        return isThere ? value : null;
+    /** Returns the value of a logical type, given its words and the value of its overflow column. */
+    public static Object logical(LogicalType type, long first, long second, @Nullable Object overflow) {
+        return overflow != null ? overflow : type.make(first, second);
     }
 
     /** Generates the code. Columns outside {@code wanted} read as null or 0; null stands for all columns. */
     public static ColumnCode of(RowForm form, @Nullable BitSet wanted, ColumnRules rules) {
         RecordCode made = new RecordCode(ColumnCode.class);
-        made.method("make", MethodType.methodType(Object.class, Vector[].class, int.class), code -> {
+        made.method("make", MAKE, code -> {
             new Writing(made, code, wanted, rules.poisons()).load(form, Object.class);
             code.visitInsn(Opcodes.ARETURN);
         });
@@ -67,14 +71,9 @@ public abstract class ColumnCode {
                 nothing(argument);
                 return;
             } else if (form instanceof Perhaps perhaps) {
-                load(perhaps.form(), Object.class);
-                load(new Column(perhaps.number(), boolean.class), boolean.class);
-                code.visitMethodInsn(
-                        Opcodes.INVOKESTATIC,
-                        Type.getInternalName(ColumnCode.class),
-                        "perhaps",
-                        "(Ljava/lang/Object;Z)Ljava/lang/Object;",
-                        false);
+                load(perhaps);
+            } else if (form instanceof RowForm.Logical logical) {
+                load(logical);
             } else if (form instanceof Elements array) {
                 load(array);
             } else {
@@ -85,6 +84,54 @@ public abstract class ColumnCode {
             if (argument != Object.class) {
                 code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(argument));
             }
+        }
+
+        /** Calls a method of its own, so that the JIT has a profile of the nulls in this part alone. */
+        private void load(Perhaps perhaps) {
+            String name = made.helper(MAKE, helper -> {
+                Writing inner = new Writing(made, helper, wanted, poisons);
+                Label absent = new Label();
+                inner.load(new Column(perhaps.number(), boolean.class), boolean.class);
+                helper.visitJumpInsn(Opcodes.IFEQ, absent);
+                inner.load(perhaps.form(), Object.class);
+                helper.visitInsn(Opcodes.ARETURN);
+                helper.visitLabel(absent);
+                helper.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
+                helper.visitInsn(Opcodes.ACONST_NULL);
+                helper.visitInsn(Opcodes.ARETURN);
+            });
+            code.visitVarInsn(Opcodes.ALOAD, 0);
+            code.visitVarInsn(Opcodes.ALOAD, 1);
+            code.visitVarInsn(Opcodes.ILOAD, 2);
+            made.invoke(code, name, MAKE);
+        }
+
+        private void load(RowForm.Logical logical) {
+
+            if (wanted != null && !wanted.get(logical.first())) {
+                nothing(Object.class);
+                return;
+            }
+            made.load(code, logical.type(), LogicalType.class);
+            read(logical.first(), "get", "(I)J");
+            if (logical.second() >= 0) {
+                read(logical.second(), "get", "(I)J");
+            } else {
+                code.visitInsn(Opcodes.LCONST_0);
+            }
+            if (logical.overflow() >= 0) {
+                read(logical.overflow(), "value", "(I)Ljava/lang/Object;");
+            } else {
+                code.visitInsn(Opcodes.ACONST_NULL);
+            }
+            MethodType type =
+                    MethodType.methodType(Object.class, LogicalType.class, long.class, long.class, Object.class);
+            code.visitMethodInsn(
+                    Opcodes.INVOKESTATIC,
+                    Type.getInternalName(ColumnCode.class),
+                    "logical",
+                    type.toMethodDescriptorString(),
+                    false);
         }
 
         private void load(Elements array) {

@@ -6,6 +6,7 @@ import io.evenkeel.internal.rule.RuleName;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.internal.vector.Vector;
+import java.util.BitSet;
 
 /**
  * The optimizer rules that apply inside tasks. Immutable.
@@ -24,8 +25,26 @@ public record ColumnRules(boolean vectorizes, boolean prunes, boolean eliminates
     /** Fits every numeric type. As a boolean, the poison is true. */
     static final byte POISON_NUMBER = 113;
 
-    /** Returns a vector that stands in for a pruned column in tests. */
-    public static Vector poison(Class<?> type) {
+    /** Replaces the columns of a form that are not read with conspicuous ones, for tests. */
+    public static void poison(RowForm form, BitSet read, Vector[] columns) {
+        if (form instanceof RowForm.Made record) {
+            record.parts().forEach(part -> poison(part, read, columns));
+        } else if (form instanceof RowForm.Elements array) {
+            array.parts().forEach(part -> poison(part, read, columns));
+        } else if (form instanceof RowForm.Perhaps nullable) {
+            poison(new RowForm.Column(nullable.number(), boolean.class), read, columns);
+            poison(nullable.form(), read, columns);
+        } else if (form instanceof RowForm.Logical logical
+                && logical.valueType().isEnum()) {
+            poison(new RowForm.Column(logical.first(), Object.class), read, columns); // only 0 is surely an ordinal
+        } else if (form instanceof RowForm.Logical logical) {
+            logical.parts().forEach(part -> poison(part, read, columns));
+        } else if (form instanceof RowForm.Column column && !read.get(column.number())) {
+            columns[column.number()] = poison(column.type());
+        }
+    }
+
+    private static Vector poison(Class<?> type) {
         Vector column = new Vector();
         if (type == String.class) {
             column.use(Dictionary.flat(null, 1, 0));

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.codegen;
 
+import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordCode;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RowForm.Column;
@@ -30,6 +31,19 @@ public abstract class ComponentStore {
     /** Whether a value is there, and of a class. */
     public static boolean is(@Nullable Object value, Class<?> type) {
         return value != null && value.getClass() == type;
+    }
+
+    /** Writes a value of a logical type to the columns with the given numbers; a negative one does not exist. */
+    public static void store(
+            LogicalType type, Object value, VectorWriter[] columns, int first, int second, int overflow, int at) {
+        boolean fits = type.fits(value);
+        columns[first].setWord(at, fits ? type.first(value) : 0);
+        if (second >= 0) {
+            columns[second].setWord(at, fits ? type.second(value) : 0);
+        }
+        if (overflow >= 0) {
+            columns[overflow].set(at, fits ? null : value);
+        }
     }
 
     static ComponentStore of(RowForm form) {
@@ -89,6 +103,16 @@ public abstract class ComponentStore {
                 code.visitJumpInsn(Opcodes.IFNULL, end);
                 check(part, perhaps.form(), declared, other);
                 behind(code, end);
+            } else if (form instanceof RowForm.Logical logical) {
+                made.load(code, logical.type(), LogicalType.class);
+                part.load(made, code);
+                code.visitMethodInsn(
+                        Opcodes.INVOKEVIRTUAL,
+                        Type.getInternalName(LogicalType.class),
+                        "accepts",
+                        "(Ljava/lang/Object;)Z",
+                        false);
+                code.visitJumpInsn(Opcodes.IFEQ, other);
             } else if (form instanceof Column column) {
                 check(part, column.type(), declared, other);
             }
@@ -136,6 +160,8 @@ public abstract class ComponentStore {
                 behind(code, nothing);
                 putNothing(perhaps);
                 behind(code, end);
+            } else if (form instanceof RowForm.Logical logical) {
+                put(part, logical);
             } else if (form instanceof Column column) {
                 put(column, () -> {
                     part.load(made, code);
@@ -150,6 +176,31 @@ public abstract class ComponentStore {
         private void putNothing(RowForm form) {
             form.columns().stream()
                     .forEach(column -> put(new Column(column, long.class), () -> code.visitInsn(Opcodes.LCONST_0)));
+        }
+
+        private void put(Part part, RowForm.Logical logical) {
+            made.load(code, logical.type(), LogicalType.class);
+            part.load(made, code);
+            code.visitVarInsn(Opcodes.ALOAD, 2);
+            code.visitIntInsn(Opcodes.SIPUSH, logical.first());
+            code.visitIntInsn(Opcodes.SIPUSH, logical.second());
+            code.visitIntInsn(Opcodes.SIPUSH, logical.overflow());
+            code.visitVarInsn(Opcodes.ILOAD, 3);
+            MethodType type = MethodType.methodType(
+                    void.class,
+                    LogicalType.class,
+                    Object.class,
+                    VectorWriter[].class,
+                    int.class,
+                    int.class,
+                    int.class,
+                    int.class);
+            code.visitMethodInsn(
+                    Opcodes.INVOKESTATIC,
+                    Type.getInternalName(ComponentStore.class),
+                    "store",
+                    type.toMethodDescriptorString(),
+                    false);
         }
 
         private void put(Column column, Runnable value) {

@@ -2,6 +2,7 @@ package io.evenkeel.internal.codegen;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.ConstantClasses;
+import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.TemplateClass;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Made;
@@ -51,8 +52,11 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
 
     private static RowForm numbered(RowForm form, int first, List<Class<?>> types) {
         if (form instanceof Column column && column.number() == Projection.COMPUTED) {
-            types.add(column.type());
-            return new Column(first + types.size() - 1, column.type());
+            int[] next = {first + types.size()};
+            RowForm stored = RowForm.ofDeclared(column.type(), () -> next[0]++);
+            Class<?>[] all = stored.types();
+            types.addAll(Arrays.asList(all).subList(first + types.size(), all.length));
+            return stored;
         }
         return form instanceof Made made
                 ? new Made(
@@ -69,12 +73,13 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
                     made.shape(),
                     made.parts().stream().map(part -> onlyNew(part, first)).toList());
         }
-        return form instanceof Column column && column.number() >= first ? form : new Unread();
+        return form.columns().nextSetBit(0) >= first ? form : new Unread();
     }
 
-    /** Whether all that is new are numbers. */
+    /** Returns whether all new values are stored as words. */
     public boolean areNumbers() {
-        return types.stream().allMatch(Class::isPrimitive);
+        return types.stream()
+                .allMatch(type -> type.isPrimitive() || LogicalType.of(type).isPresent());
     }
 
     /** Returns the writers that {@link #compute} fills, which the caller reuses for all batches. */

@@ -1,13 +1,17 @@
 package io.evenkeel.internal.codegen;
 
+import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.InputShape;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.record.Pair;
+import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +32,7 @@ public sealed interface RowForm extends InputShape {
 
     /** Adds the columns that hold these parts of a row. */
     default void addColumns(PartsRead read, BitSet all) {
-        if (read.isAll() || this instanceof Column) {
+        if (read.isAll() || this instanceof Column || this instanceof Logical) {
             addColumns(all);
             return;
         } else if (this instanceof Perhaps perhaps) {
@@ -95,6 +99,72 @@ public sealed interface RowForm extends InputShape {
         @Override
         public Column moved(int by) {
             return new Column(number + by, type);
+        }
+    }
+
+    /**
+     * Returns the form of a column of a declared type that may hold null. Numbers and logical types are stored as words.
+     *
+     * @param next supplies the numbers of its columns
+     */
+    static RowForm ofDeclared(Class<?> type, IntSupplier next) {
+        Class<?> unboxed = MethodType.methodType(type).unwrap().returnType();
+        Optional<LogicalType> logical = LogicalType.of(type);
+        if (logical.isPresent()) {
+            Logical value = Logical.of(logical.get(), next);
+            return new Perhaps(next.getAsInt(), value);
+        }
+        boolean isBox = unboxed != type && unboxed != void.class;
+        Column value = new Column(next.getAsInt(), isBox ? unboxed : type);
+        return isBox ? new Perhaps(next.getAsInt(), value) : value;
+    }
+
+    /** A value of a logical type. Its columns are the words, followed by the overflow column if the type has one. */
+    record Logical(LogicalType type, List<Column> parts) implements RowForm {
+
+        /** Returns the form over the columns that a supplier numbers. */
+        public static Logical of(LogicalType type, IntSupplier next) {
+            List<Column> parts = new ArrayList<>();
+            type.words().forEach(word -> parts.add(new Column(next.getAsInt(), word)));
+            if (type.hasOverflow()) {
+                parts.add(new Column(next.getAsInt(), type.type()));
+            }
+            return new Logical(type, List.copyOf(parts));
+        }
+
+        /** Returns the column of the first word. */
+        public int first() {
+            return parts.get(0).number();
+        }
+
+        /** Returns the column of the second word, or -1. */
+        public int second() {
+            return type.words().size() > 1 ? parts.get(1).number() : -1;
+        }
+
+        /** Returns the column of the values that do not fit, or -1. */
+        public int overflow() {
+            return type.hasOverflow() ? parts.get(parts.size() - 1).number() : -1;
+        }
+
+        @Override
+        public Class<?> valueType() {
+            return type.type();
+        }
+
+        @Override
+        public void addColumns(BitSet all) {
+            parts.forEach(part -> part.addColumns(all));
+        }
+
+        @Override
+        public void addTypes(Class<?>[] all) {
+            parts.forEach(part -> part.addTypes(all));
+        }
+
+        @Override
+        public Logical moved(int by) {
+            return new Logical(type, parts.stream().map(part -> part.moved(by)).toList());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.codegen;
 
 import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Made;
@@ -8,6 +9,7 @@ import io.evenkeel.internal.codegen.RowForm.Perhaps;
 import io.evenkeel.internal.lambda.Primitives;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +61,9 @@ public final class SeenForm {
                     ? parts(record.shape(), record.parts(), value, depth)
                     : new Column(0, declared);
         }
+        if (form instanceof RowForm.Logical logical) {
+            return logical.type().accepts(value) ? form : new Column(0, declared);
+        }
         Class<?> type = ((Column) form).type();
         return type == declared || Primitives.box(type) == value.getClass() ? form : new Column(0, declared);
     }
@@ -75,6 +80,10 @@ public final class SeenForm {
             List<RowForm> unknown =
                     shape.components().stream().<RowForm>map(any -> NOTHING).toList();
             return parts(shape, unknown, value, depth);
+        }
+        Optional<LogicalType> logical = LogicalType.ofValue(value);
+        if (logical.isPresent()) {
+            return RowForm.Logical.of(logical.get(), () -> 0);
         }
         Class<?> number = Primitives.unbox(type);
         return new Column(
@@ -109,8 +118,10 @@ public final class SeenForm {
             return new Made(made.shape(), parts);
         } else if (form instanceof Perhaps perhaps) {
             return new Perhaps(next[0]++, numbered(perhaps.form(), next, declared));
+        } else if (form instanceof RowForm.Logical logical) {
+            return RowForm.Logical.of(logical.type(), () -> next[0]++);
         }
         Class<?> type = ((Column) form).type();
-        return new Column(next[0]++, type == Void.class ? declared : type);
+        return type == Void.class ? RowForm.ofDeclared(declared, () -> next[0]++) : new Column(next[0]++, type);
     }
 }

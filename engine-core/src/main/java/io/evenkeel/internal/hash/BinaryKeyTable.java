@@ -53,7 +53,7 @@ final class BinaryKeyTable implements KeyTable {
     }
 
     private static void addLeaves(RowType type, List<RowType> leaves) {
-        if (type.kind() != RowType.Kind.PARTS) {
+        if (type.kind() != RowType.Kind.PARTS && type.kind() != RowType.Kind.LOGICAL) {
             leaves.add(type);
         }
         type.parts().forEach(part -> addLeaves(part, leaves));

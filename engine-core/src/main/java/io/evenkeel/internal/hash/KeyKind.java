@@ -17,7 +17,7 @@ public enum KeyKind {
         KeyKind kind = switch (type.kind()) {
             case NUMBER -> type.type() == double.class || type.type() == float.class ? NORMALISED : BINARY;
             case ENCODED -> type.ownCodec().canonical() ? BINARY : OBJECT;
-            case NULLABLE, PARTS -> BINARY;
+            case LOGICAL, NULLABLE, PARTS -> BINARY;
         };
         for (RowType part : type.parts()) {
             KeyKind ofPart = of(part);

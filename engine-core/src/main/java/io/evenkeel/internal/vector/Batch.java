@@ -6,6 +6,8 @@ import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.EncodedLongs;
 import io.evenkeel.internal.codec.RowType;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +30,14 @@ public final class Batch {
      *
      * @param kind null for encoded values
      * @param below how many columns behind it have no value where it has 0
+     * @param logical the value that starts at this column, whose type is then {@code part}; otherwise null
      */
-    private record Leaf(Vector column, @Nullable PrimitiveKind kind, RowType part, int below) {}
+    private record Leaf(
+            Vector column,
+            @Nullable PrimitiveKind kind,
+            RowType part,
+            int below,
+            @Nullable LogicalVectors logical) {}
 
     public Batch(RowType rowType) {
         this.rowType = rowType;
@@ -63,13 +71,19 @@ public final class Batch {
     private int addLeaves(RowType part, int first) {
         int next = first;
         switch (part.kind()) {
-            case NUMBER -> leaves[next++] = new Leaf(new Vector(), PrimitiveKind.of(part.type()), part, 0);
-            case ENCODED -> leaves[next++] = new Leaf(new Vector(), null, part, 0);
-            case NULLABLE -> leaves[next++] = new Leaf(new Vector(), PrimitiveKind.BOOLEAN, part, part.columns() - 1);
-            case PARTS -> {}
+            case NUMBER -> leaves[next++] = new Leaf(new Vector(), PrimitiveKind.of(part.type()), part, 0, null);
+            case ENCODED -> leaves[next++] = new Leaf(new Vector(), null, part, 0, null);
+            case NULLABLE ->
+                leaves[next++] = new Leaf(new Vector(), PrimitiveKind.BOOLEAN, part, part.columns() - 1, null);
+            case PARTS, LOGICAL -> {}
         }
         for (RowType inner : part.parts()) {
             next = addLeaves(inner, next);
+        }
+        if (part.kind() == RowType.Kind.LOGICAL) {
+            List<Vector> columns =
+                    Arrays.stream(leaves, first, next).map(Leaf::column).toList();
+            leaves[first] = new Leaf(columns.get(0), leaves[first].kind(), part, 0, new LogicalVectors(part, columns));
         }
         return next;
     }
@@ -116,6 +130,11 @@ public final class Batch {
     @Nullable
     PrimitiveKind kind(int column) {
         return leaves[column].kind();
+    }
+
+    /** Returns the vectors of a batch of the kind {@code LOGICAL}. */
+    LogicalVectors logical() {
+        return Objects.requireNonNull(leaves[0].logical());
     }
 
     /** Returns the codec of a column of dictionary ids. */
@@ -178,7 +197,14 @@ public final class Batch {
     private void read(ByteReader in, int blanks) {
         int row = size++;
         int missing = blanks;
-        for (Leaf leaf : leaves) {
+        int next = 0;
+        while (next < leaves.length) {
+            Leaf leaf = leaves[next++];
+            if (leaf.logical() != null && missing == 0) {
+                leaf.logical().set(row, leaf.part().ownCodec().read(in));
+                next += leaf.part().columns() - 1;
+                continue;
+            }
             PrimitiveKind kind = leaf.kind();
             long word = 0;
             if (row == 0 && kind == null) {
@@ -206,7 +232,7 @@ public final class Batch {
     public void readAll(ByteReader in, int count) {
         int width = 0;
         for (Leaf leaf : leaves) {
-            width = width >= 0 && (leaf.kind() == PrimitiveKind.LONG) ? width + Long.BYTES : -1;
+            width = width >= 0 && leaf.kind() == PrimitiveKind.LONG && leaf.logical() == null ? width + Long.BYTES : -1;
         }
         if (width < 0) {
             for (size = 0; size < count; ) {
@@ -237,7 +263,10 @@ public final class Batch {
             Leaf leaf = leaves[next++];
             long word = leaf.column().get(row);
             PrimitiveKind kind = leaf.kind();
-            if (kind == null) {
+            if (leaf.logical() != null) {
+                leaf.part().ownCodec().write(leaf.logical().get(row), out);
+                next += leaf.part().columns() - 1;
+            } else if (kind == null) {
                 Dictionary dictionary = leaf.column().dictionary();
                 out.writeBytes(dictionary.array(), dictionary.start((int) word), dictionary.length((int) word));
             } else {
@@ -249,16 +278,26 @@ public final class Batch {
 
     /** Makes the object of a row, by way of its encoding. */
     public Object value(int row) {
+        if (rowType.kind() == RowType.Kind.LOGICAL) {
+            return logical().get(row);
+        }
         ByteWriter out = new ByteWriter(Long.BYTES * leaves.length);
         write(row, out);
         return codec().read(new ByteReader(out.array()));
     }
 
-    /** Tells how long the encoding of each row is; numbers count also where they are missing. */
+    /** Estimates the length of the encoding of each row. Fixed-width values count also where they are null. */
     public void lengths(int[] into) {
         int fixed = 0;
-        for (Leaf leaf : leaves) {
-            fixed += leaf.kind() == null ? 0 : leaf.kind().width();
+        for (int column = 0;
+                column < leaves.length;
+                column += leaves[column].logical() == null
+                        ? 1
+                        : leaves[column].part().columns()) {
+            Leaf leaf = leaves[column];
+            fixed += leaf.logical() != null
+                    ? leaf.logical().type().encodedLength()
+                    : leaf.kind() == null ? 0 : leaf.kind().width();
         }
         Arrays.fill(into, 0, size, fixed);
         for (Leaf leaf : leaves) {

@@ -21,6 +21,7 @@ public final class BatchHasher {
         switch (rowType.kind()) {
             case NUMBER -> ofBoxes(PrimitiveKind.of(rowType.type()), first.words(count), count, into);
             case ENCODED -> first.dictionary().hash(first.words(count), count, into);
+            case LOGICAL -> rows.logical().hash(count, into);
             case NULLABLE -> ofNulls(first, count, of(rows.part(0)));
             case PARTS -> ofRecords(rows, into);
         }

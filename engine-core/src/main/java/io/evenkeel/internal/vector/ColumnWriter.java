@@ -23,6 +23,7 @@ public abstract class ColumnWriter {
         return switch (type.kind()) {
             case NUMBER -> type.type() == long.class ? new OfLongs(target) : new OfNumbers(target);
             case ENCODED -> new OfEncoded(target);
+            case LOGICAL -> new OfLogical(target.logical());
             case NULLABLE -> new OfNullable(target);
             case PARTS -> type.type().isRecord() ? new OfRecords(target) : new ViaCodec(target);
         };
@@ -140,6 +141,25 @@ public abstract class ColumnWriter {
         void reset() {
             Dictionary before = column.dictionary();
             column.own(Dictionary.flat(codec, before.size(), Math.min(before.length(), BatchBuilder.MAX_BYTES)));
+        }
+    }
+
+    private static final class OfLogical extends ColumnWriter {
+
+        private final LogicalVectors columns;
+
+        OfLogical(LogicalVectors columns) {
+            this.columns = columns;
+        }
+
+        @Override
+        public long write(@Nullable Object value, int position) {
+            return columns.type().accepts(value) ? columns.set(position, value) : REJECTED;
+        }
+
+        @Override
+        void writeAbsent(int position) {
+            columns.set(position, null);
         }
     }
 

@@ -111,7 +111,8 @@ public abstract class PartitionFunction {
         @Override
         boolean needsKeyObjects(RowType keys) {
             return (keys.kind() == RowType.Kind.ENCODED && !EncodedTexts.isOf(keys.ownCodec()))
-                    || keys.parts().stream().anyMatch(this::needsKeyObjects);
+                    || (keys.kind() != RowType.Kind.LOGICAL
+                            && keys.parts().stream().anyMatch(this::needsKeyObjects));
         }
 
         @Override

@@ -37,7 +37,7 @@ final class BatchProjection {
         RowType rowType = into.rowType();
         if (form instanceof Perhaps perhaps) {
             parts.add(new BatchProjection(records, perhaps.form(), isNullable() ? into.part(0) : into));
-        } else if (isNullable() && (form instanceof Made || isNumber(form))) {
+        } else if (isNullable() && (form instanceof Made || form instanceof RowForm.Logical || isNumber(form))) {
             parts.add(new BatchProjection(records, form, into.part(0)));
         } else if (form instanceof Made made
                 && rowType.kind() == RowType.Kind.PARTS
@@ -67,6 +67,8 @@ final class BatchProjection {
         } else if (form instanceof Unread) {
             into.blank();
             return isPrimitive || isNullable() || encode(columns, positions, 1);
+        } else if (form instanceof RowForm.Logical logical && takeWords(logical, columns, positions, count)) {
+            return true;
         } else if (form instanceof Column column) {
             Vector source = columns[column.number()];
             if (isNumber(form) && (isPrimitive || into.rowType().type() == column.type())) {
@@ -77,6 +79,21 @@ final class BatchProjection {
             }
         }
         return encode(columns, positions, count);
+    }
+
+    /** Gathers the columns of a logical type. Returns false if the batch has another type. */
+    private boolean takeWords(RowForm.Logical logical, Vector[] columns, int[] positions, int count) {
+        RowType type = into.rowType();
+        if (type.kind() != RowType.Kind.LOGICAL
+                || type.type() != logical.valueType()
+                || (logical.overflow() >= 0
+                        && !columns[logical.overflow()].dictionary().isEncodedBy(type.ownCodec()))) {
+            return false;
+        }
+        for (int i = 0; i < logical.parts().size(); i++) {
+            into.column(i).pick(columns[logical.parts().get(i).number()], positions, 0, count);
+        }
+        return true;
     }
 
     private boolean takeParts(Vector[] columns, int[] positions, int count) {

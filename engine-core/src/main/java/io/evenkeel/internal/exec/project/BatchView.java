@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.project;
 
+import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.RecordLoops;
@@ -103,6 +104,9 @@ public final class BatchView {
         if (part.parts().isEmpty()) {
             mutable.set(first, part.kind() == RowType.Kind.ENCODED && !part.isImmutable());
             return new Column(first, part.type());
+        } else if (part.kind() == RowType.Kind.LOGICAL) {
+            int[] next = {first};
+            return RowForm.Logical.of(LogicalType.of(part.type()).orElseThrow(), () -> next[0]++);
         } else if (part.kind() == RowType.Kind.NULLABLE) {
             RowForm value = form(part.withoutNull(), first + 1);
             assumedPresent.set(first, !hasNulls.get(first) && part.withoutNull().kind() != RowType.Kind.ENCODED);

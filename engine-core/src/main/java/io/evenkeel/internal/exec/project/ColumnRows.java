@@ -118,12 +118,7 @@ public final class ColumnRows {
         Vector[] ruled = columns.clone();
         BitSet read = rules.poisons() ? sink.componentsRead(loops.reads()) : null;
         if (read != null) {
-            Class<?>[] types = loops.form().types();
-            for (int i = 0; i < types.length; i++) {
-                if (types[i] != null && !read.get(i)) {
-                    ruled[i] = ColumnRules.poison(types[i]);
-                }
-            }
+            ColumnRules.poison(loops.form(), read, ruled);
         }
         return new ColumnRows(loops, known, ruled, from, end, steps, loops, loops.maker(), pushed);
     }

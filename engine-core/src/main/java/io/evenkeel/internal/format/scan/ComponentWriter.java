@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.scan;
 
+import io.evenkeel.internal.codegen.ComponentStore;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
@@ -9,25 +10,36 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one component of a reader's records into its vectors. A primitive has one vector of numbers, a boxed primitive
- * a second one that is 1 where it is not null, and any other type one vector of dictionary ids. Confined to one thread.
+ * Writes one component of a reader's records into its vectors. A primitive has one vector of numbers. A boxed
+ * primitive or a logical type has its words and a flag that is 1 where it is not null. Any other type has dictionary ids.
+ * Confined to one thread.
  */
 public final class ComponentWriter {
 
+    private final VectorWriter[] writers;
+    private final RowForm.@Nullable Logical logical;
+
+    /** The writer of the only column of values, or of the last one of a logical type. */
     private final VectorWriter value;
+
     private final @Nullable VectorWriter isPresent;
 
-    /** The type of the numbers; null for dictionary ids. */
+    /** The type of the numbers; null for dictionary ids and logical types. */
     private final @Nullable PrimitiveKind kind;
 
     private final boolean isString;
     private final Vector[] vectors;
 
     ComponentWriter(RowForm form, VectorWriter[] writers) {
-        RowForm.Column column = (RowForm.Column) (form instanceof RowForm.Perhaps nullable ? nullable.form() : form);
+        RowForm present = form instanceof RowForm.Perhaps nullable ? nullable.form() : form;
+        this.writers = writers;
+        this.logical = present instanceof RowForm.Logical words ? words : null;
+        RowForm.Column column = logical == null
+                ? (RowForm.Column) present
+                : logical.parts().get(logical.parts().size() - 1);
         this.value = writers[column.number()];
         this.isPresent = form instanceof RowForm.Perhaps nullable ? writers[nullable.number()] : null;
-        this.kind = column.type().isPrimitive() ? PrimitiveKind.of(column.type()) : null;
+        this.kind = logical == null && column.type().isPrimitive() ? PrimitiveKind.of(column.type()) : null;
         this.isString = column.type() == String.class;
         this.vectors = form.columns().stream()
                 .mapToObj(number -> writers[number].vector())
@@ -54,11 +66,16 @@ public final class ComponentWriter {
 
     /** Sets the value of a row. */
     public void set(int row, @Nullable Object object) {
-        if (kind == null) {
+        if (kind != null) {
+            value.setWord(row, object == null ? 0 : kind.word(object));
+        } else if (logical == null) {
             value.set(row, object);
-            return;
+        } else if (object != null) {
+            ComponentStore.store(
+                    logical.type(), object, writers, logical.first(), logical.second(), logical.overflow(), row);
+        } else {
+            logical.parts().forEach(part -> writers[part.number()].setWord(row, 0));
         }
-        value.setWord(row, object == null ? 0 : kind.word(object));
         if (isPresent != null) {
             isPresent.setWord(row, object == null ? 0 : 1);
         }
@@ -89,6 +106,11 @@ public final class ComponentWriter {
     /** Returns whether the values are mostly distinct strings, which are best copied as bytes. */
     public boolean takesBytes() {
         return isString && isFlat();
+    }
+
+    /** Returns whether the values are stored in a dictionary, and not as words. */
+    boolean hasIds() {
+        return kind == null && logical == null;
     }
 
     /** Returns the dictionary in which the words that are written now are valid. */

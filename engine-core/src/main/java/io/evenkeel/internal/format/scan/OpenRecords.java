@@ -9,7 +9,6 @@ import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
-import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -67,15 +66,13 @@ public final class OpenRecords {
 
     private static RowForm.Made formOf(RecordShape shape) {
         List<RowForm> parts = new ArrayList<>();
-        int next = shape.components().size();
-        boolean shreds = next <= MAX_SHREDDED_COMPONENTS;
+        int[] next = {0};
+        boolean shreds = shape.components().size() <= MAX_SHREDDED_COMPONENTS;
         for (RecordShape.Component component : shape.components()) {
-            Class<?> type = component.type();
-            Class<?> unboxed = MethodType.methodType(type).unwrap().returnType();
             parts.add(
-                    shreds && unboxed != type && unboxed != void.class
-                            ? new RowForm.Perhaps(next++, new RowForm.Column(parts.size(), unboxed))
-                            : new RowForm.Column(parts.size(), type));
+                    shreds
+                            ? RowForm.ofDeclared(component.type(), () -> next[0]++)
+                            : new RowForm.Column(next[0]++, component.type()));
         }
         return new RowForm.Made(shape, parts);
     }
@@ -128,6 +125,11 @@ public final class OpenRecords {
         for (int column = 0; column < columns.length; column++) {
             if (wantedColumns != null && !wantedColumns.get(column)) {
                 columns[column] = new Vector();
+            }
+        }
+        for (RowForm part : form.parts()) {
+            if (part instanceof RowForm.Perhaps nullable) {
+                columns[nullable.number()].settle(size);
             }
         }
         return new ColumnRows(loops, columns, size, wantedColumns);

@@ -59,7 +59,7 @@ public final class SliceValues {
      */
     public int write(ComponentWriter into, int at, int count) {
         use(into.dictionary());
-        if (!into.isFlat() && remembers(count, into.isNumber() ? maxOthers : MAX_IN_DICTIONARY)) {
+        if (!into.isFlat() && remembers(count, into.hasIds() ? MAX_IN_DICTIONARY : maxOthers)) {
             number(count, false);
             return values.write(numbers, count, known.size(), into, at);
         }

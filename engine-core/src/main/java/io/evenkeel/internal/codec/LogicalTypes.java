@@ -1,0 +1,246 @@
+package io.evenkeel.internal.codec;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The implementations of {@link LogicalType}. */
+final class LogicalTypes {
+
+    static final List<LogicalType> BUILT_IN =
+            List.of(new OfDate(), new OfDateTime(), new OfInstant(), new OfDuration(), new OfUuid(), new OfDecimal());
+
+    private LogicalTypes() {}
+
+    /** The day since 1970-01-01. */
+    private static final class OfDate extends LogicalType {
+
+        private static final long FIRST_CACHED_DAY = -(1 << 14);
+
+        /**
+         * The dates from 1925 to 2104 that were needed so far, because computing one takes several divisions. As in {@link
+         * Long#valueOf}, the cache is not observable, and threads may race to fill it.
+         */
+        private static final @Nullable LocalDate[] CACHE = new LocalDate[1 << 16];
+
+        OfDate() {
+            super(LocalDate.class, long.class);
+        }
+
+        static LocalDate date(long day) {
+            long index = day - FIRST_CACHED_DAY;
+            LocalDate known = index >= 0 && index < CACHE.length ? CACHE[(int) index] : null;
+            return known != null ? known : compute(day, index);
+        }
+
+        private static LocalDate compute(long day, long index) {
+            LocalDate date = LocalDate.ofEpochDay(day);
+            if (index >= 0 && index < CACHE.length) {
+                CACHE[(int) index] = date;
+            }
+            return date;
+        }
+
+        @Override
+        public long first(Object value) {
+            return ((LocalDate) value).toEpochDay();
+        }
+
+        @Override
+        public Object make(long first, long second) {
+            return date(first);
+        }
+    }
+
+    /** The day since 1970-01-01, and the nanosecond of the day. */
+    private static final class OfDateTime extends LogicalType {
+
+        OfDateTime() {
+            super(LocalDateTime.class, long.class, long.class);
+        }
+
+        @Override
+        public long first(Object value) {
+            return ((LocalDateTime) value).toLocalDate().toEpochDay();
+        }
+
+        @Override
+        public long second(Object value) {
+            return ((LocalDateTime) value).toLocalTime().toNanoOfDay();
+        }
+
+        @Override
+        public Object make(long first, long second) {
+            return LocalDateTime.of(OfDate.date(first), LocalTime.ofNanoOfDay(second));
+        }
+    }
+
+    /** The second since 1970-01-01T00:00Z, and the nanosecond of that second. */
+    private static final class OfInstant extends LogicalType {
+
+        OfInstant() {
+            super(Instant.class, long.class, int.class);
+        }
+
+        @Override
+        public long first(Object value) {
+            return ((Instant) value).getEpochSecond();
+        }
+
+        @Override
+        @SuppressWarnings("JavaInstantGetSecondsGetNano") // the seconds are the first word
+        public long second(Object value) {
+            return ((Instant) value).getNano();
+        }
+
+        @Override
+        public Object make(long first, long second) {
+            return Instant.ofEpochSecond(first, second);
+        }
+    }
+
+    /** The seconds, and the nanoseconds that are added to them. */
+    private static final class OfDuration extends LogicalType {
+
+        OfDuration() {
+            super(Duration.class, long.class, int.class);
+        }
+
+        @Override
+        public long first(Object value) {
+            return ((Duration) value).toSeconds();
+        }
+
+        @Override
+        public long second(Object value) {
+            return ((Duration) value).toNanosPart();
+        }
+
+        @Override
+        public Object make(long first, long second) {
+            return Duration.ofSeconds(first, second);
+        }
+    }
+
+    /** The most and the least significant bits. */
+    private static final class OfUuid extends LogicalType {
+
+        OfUuid() {
+            super(UUID.class, long.class, long.class);
+        }
+
+        @Override
+        public long first(Object value) {
+            return ((UUID) value).getMostSignificantBits();
+        }
+
+        @Override
+        public long second(Object value) {
+            return ((UUID) value).getLeastSignificantBits();
+        }
+
+        @Override
+        public Object make(long first, long second) {
+            return new UUID(first, second);
+        }
+
+        @Override
+        public long hash(long first, long second) {
+            return StructuralHash.hash(make(first, second));
+        }
+    }
+
+    /** The unscaled value and the scale, so 1.0 and 1.00 differ as they do for {@link BigDecimal#equals}. */
+    private static final class OfDecimal extends LogicalType {
+
+        private static final int MAX_DIGITS = 18;
+
+        OfDecimal() {
+            super(BigDecimal.class, long.class, int.class);
+        }
+
+        @Override
+        public boolean hasOverflow() {
+            return true;
+        }
+
+        @Override
+        public boolean fits(Object value) {
+            return value.getClass() == BigDecimal.class && ((BigDecimal) value).precision() <= MAX_DIGITS;
+        }
+
+        @Override
+        public long first(Object value) {
+            BigDecimal decimal = (BigDecimal) value;
+            return decimal.scaleByPowerOfTen(decimal.scale())
+                    .longValue(); // unlike unscaledValue(), needs no BigInteger
+        }
+
+        @Override
+        public long second(Object value) {
+            return ((BigDecimal) value).scale();
+        }
+
+        @Override
+        public Object make(long first, long second) {
+            return BigDecimal.valueOf(first, (int) second);
+        }
+
+        @Override
+        public int encodedLength() {
+            return Integer.BYTES + 2;
+        }
+    }
+
+    /** The ordinal. */
+    static final class OfEnum extends LogicalType {
+
+        private final Object[] constants;
+        private final long[] hashes;
+        private final int encodedLength;
+
+        OfEnum(Class<?> type) {
+            super(type, int.class);
+            this.constants = type.getEnumConstants();
+            this.hashes =
+                    Arrays.stream(constants).mapToLong(StructuralHash::hash).toArray();
+            this.encodedLength = Arrays.stream(constants)
+                    .mapToInt(constant -> 1 + ((Enum<?>) constant).name().length())
+                    .max()
+                    .orElseThrow();
+        }
+
+        @Override
+        public boolean accepts(@Nullable Object value) {
+            return type().isInstance(value);
+        }
+
+        @Override
+        @SuppressWarnings("EnumOrdinal") // valid within a session, whose processes have the same classes
+        public long first(Object value) {
+            return ((Enum<?>) value).ordinal();
+        }
+
+        @Override
+        public Object make(long first, long second) {
+            return constants[(int) first];
+        }
+
+        @Override
+        public long hash(long first, long second) {
+            return hashes[(int) first];
+        }
+
+        @Override
+        public int encodedLength() {
+            return encodedLength;
+        }
+    }
+}
