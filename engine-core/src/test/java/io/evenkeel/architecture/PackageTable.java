@@ -98,7 +98,7 @@ final class PackageTable {
         "skew.**: skew.** compression command plan.adapt plan task csv json text packing file operator broadcast"
                 + " shuffle sketch combine exec.aggregate memory codec event.log event config stats "
                 + BASE,
-        "skew.strategy: lambda column dataset broadcast plan operator sketch memory codec config stats " + BASE,
+        "skew.strategy: exec.join lambda dataset broadcast plan operator sketch memory codec config stats " + BASE,
         // in Apache Spark's own jobs
         "spark: skew.spark",
         // the scheduler

@@ -106,7 +106,14 @@ public final class ExecutorBroadcasts implements AutoCloseable {
             }
             value = source.fetch(id, createdAt).decode(codecs);
         }
-        long bytes = sizes.of(value);
+        long bytes;
+        if (value instanceof BuiltOnExecutor serialized) {
+            BuiltOnExecutor.Built built = serialized.build(codecs);
+            value = built.value();
+            bytes = built.bytes();
+        } else {
+            bytes = sizes.of(value);
+        }
         if (!memory.acquireStorage(MemoryMode.ON_HEAP, bytes, false, evictor)) {
             throw new EngineException(
                     ErrorCode.OUT_OF_MEMORY,

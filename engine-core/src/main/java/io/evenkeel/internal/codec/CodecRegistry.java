@@ -178,6 +178,15 @@ public final class CodecRegistry {
                 : Optional.empty();
     }
 
+    /** Returns the narrowest codec for the values of all codecs with these descriptors; the tagged one if there is none. */
+    public Codec<Object> covering(Stream<String> descriptors) {
+        return descriptors
+                .distinct()
+                .map(this::fromDescriptor)
+                .reduce((one, other) -> covering(one, other).orElse(tagged))
+                .orElse(tagged);
+    }
+
     private static Codec<Object> withoutNull(Codec<Object> codec) {
         return codec instanceof NullableCodec nullable ? nullable.ofValues() : codec;
     }

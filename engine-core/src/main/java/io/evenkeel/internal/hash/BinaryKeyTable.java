@@ -24,6 +24,9 @@ final class BinaryKeyTable implements KeyTable {
     /** Null for columns that are not floating-point. */
     private final @Nullable FloatingColumn[] floating;
 
+    /** Integer or Long if that is the key type, possibly with null; otherwise null. */
+    private final @Nullable Class<?> integerClass;
+
     private final Vector[] words;
     private final ByteWriter encoded = new ByteWriter(0);
     private final int[] oneGroup = new int[1];
@@ -47,6 +50,8 @@ final class BinaryKeyTable implements KeyTable {
     private BinaryKeyTable(RowType type, PackedKeys packed) {
         this.type = type;
         this.packed = packed;
+        RowType value = type.withoutNull();
+        this.integerClass = value.type() == int.class ? Integer.class : value.type() == long.class ? Long.class : null;
         this.values = new DistinctValues[type.columns()];
         this.floating = new FloatingColumn[type.columns()];
         this.words = new Vector[type.columns()];
@@ -138,11 +143,18 @@ final class BinaryKeyTable implements KeyTable {
 
     @Override
     public int find(@Nullable Object key) {
-        if (!type.ownCodec().accepts(key)) {
+        if (key != null && key.getClass() == integerClass) {
+            return packed.findInteger(((Number) key).longValue());
+        } else if (!type.ownCodec().accepts(key)) {
             return GroupByHash.NONE;
         }
         find(batchOf(key), oneGroup);
         return oneGroup[0];
+    }
+
+    @Override
+    public boolean findsSingleKeys() {
+        return integerClass != null;
     }
 
     private Batch batchOf(@Nullable Object key) {

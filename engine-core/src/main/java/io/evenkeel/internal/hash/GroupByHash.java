@@ -115,7 +115,26 @@ public final class GroupByHash {
 
     /** Changes the key type to one whose codec accepts all keys in the table. Group ids stay the same. */
     public void widen(RowType wider) {
-        KeyTable widened = newTable(wider, comparesEncodings);
+        table = copyInto(newTable(wider, comparesEncodings), wider);
+        type = wider;
+    }
+
+    /**
+     * Returns a table with the same groups in which {@link #find(Object)} is fast. That is this table for integers and object keys.
+     * Other keys would have to be encoded for each call, so they are copied into a table of objects.
+     */
+    public GroupByHash forSingleKeys() {
+        return table.findsSingleKeys()
+                ? this
+                : new GroupByHash(type, false, copyInto(new ObjectKeyTable(type.ownCodec()), type));
+    }
+
+    /** Returns an estimate of the additional memory that {@link #forSingleKeys} takes. */
+    public long bytesForSingleKeys() {
+        return table.findsSingleKeys() ? 0 : (long) ObjectKeyTable.GROUP_BYTES * size() + valueBytes();
+    }
+
+    private KeyTable copyInto(KeyTable widened, RowType wider) {
         Batch keys = new Batch(type);
         Batch recoded = new Batch(wider);
         int[] groups = new int[Math.min(size(), rowsAtATime())];
@@ -131,8 +150,7 @@ public final class GroupByHash {
                     "distinct keys of " + type.ownCodec().descriptor() + " are equal as "
                             + wider.ownCodec().descriptor());
         }
-        type = wider;
-        table = widened;
+        return widened;
     }
 
     /**

@@ -26,6 +26,9 @@ sealed interface KeyTable permits BinaryKeyTable, ObjectKeyTable {
 
     int find(@Nullable Object key);
 
+    /** Returns whether {@link #find(Object)} works without encoding the key. */
+    boolean findsSingleKeys();
+
     void keys(int[] groups, int count, Batch into);
 
     KeyTable view();

@@ -38,6 +38,9 @@ final class PackedKeys {
 
     private int[] hashes = {};
 
+    /** The packed key in {@link #findInteger}. */
+    private final long[] single = new long[2];
+
     @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
     private long touched;
 
@@ -88,6 +91,30 @@ final class PackedKeys {
         if (!fits) {
             packing.dropOutside(columns, count, groups);
         }
+    }
+
+    /** Returns the group of one integer. The table has one column, or two of which the first is 1 where a key is not null. */
+    int findInteger(long value) {
+        if (!packing.packInteger(value, single)) {
+            return GroupByHash.NONE;
+        } else if (array.length > 0) {
+            return array[(int) single[0]] - 1;
+        }
+        boolean isShort = packing.bits() <= Integer.SIZE;
+        int hash = isShort ? hashShort(single[0]) : 0;
+        for (int word = 0; !isShort && word < keys.length; word++) {
+            hash = hash(hash, single[word]);
+        }
+        for (int at = hash >>> HashSlots.shift(slots); ; at = (at + 1) & (slots.length - 1)) {
+            int group = (int) slots[at] - 1;
+            if (group < 0 || (HashSlots.hash(slots[at]) == hash && (isShort || isSingleKey(group)))) {
+                return group;
+            }
+        }
+    }
+
+    private boolean isSingleKey(int group) {
+        return keys[0][group] == single[0] && (keys.length == 1 || keys[1][group] == single[1]);
     }
 
     /** Unpacks one column of the keys of some groups. */
@@ -194,17 +221,25 @@ final class PackedKeys {
         }
     }
 
-    /** A permutation of 32 bits. */
     private static void hashShort(long[] words, int count, int[] into) {
         for (int row = 0; row < count; row++) {
-            int hash = (int) words[row] * 0x9E3779B9;
-            into[row] = (hash ^ (hash >>> 15)) * 0x85EBCA6B;
+            into[row] = hashShort(words[row]);
         }
+    }
+
+    /** A permutation of 32 bits. */
+    private static int hashShort(long word) {
+        int hash = (int) word * 0x9E3779B9;
+        return (hash ^ (hash >>> 15)) * 0x85EBCA6B;
+    }
+
+    private static int hash(int previous, long word) {
+        return (int) StructuralHash.finish(StructuralHash.step(previous, word));
     }
 
     private static void hash(long[] words, int count, int previousMask, int[] into) {
         for (int row = 0; row < count; row++) {
-            into[row] = (int) StructuralHash.finish(StructuralHash.step(into[row] & previousMask, words[row]));
+            into[row] = hash(into[row] & previousMask, words[row]);
         }
     }
 

@@ -1,11 +1,8 @@
 package io.evenkeel.internal.operator;
 
 import io.evenkeel.function.SerializableBiConsumer;
-import io.evenkeel.internal.exec.project.ColumnJoin;
-import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.PlainSink;
-import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
@@ -38,15 +35,16 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
         return new Multiplied<>(input, function, null);
     }
 
-    /** Does what the function does with rows that lie in columns, where it can. */
+    /** A vectorised equivalent of the function. */
     public interface InColumns {
 
         /**
-         * Opens it for a sink.
+         * Returns the sink for the input.
          *
-         * @param rest gets what is due when the sink wants no more
+         * @param rowByRow applies the function to one row
+         * @param surplus takes the output that is left over when {@code next} wants no more
          */
-        ColumnJoin open(ColumnSink next, Consumer<Object> rest);
+        ColumnSink open(Sink<Object> rowByRow, ColumnSink next, Consumer<Object> surplus);
     }
 
     /** The rows that a function gives, which can also be made in another way of rows that lie in columns. */
@@ -110,14 +108,13 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
                 pushing.rethrow();
                 return !pushing.enough;
             };
-            return columns == null
-                    ? input.forEachRemaining(each)
-                    : pushColumns(each, columns.open(PlainSink.of(sink), this::keepAny));
+            return columns == null ? input.forEachRemaining(each) : pushColumns(each, columns, PlainSink.of(sink));
         }
 
         @SuppressWarnings("unchecked") // what flows is what the user's types say
-        private boolean pushColumns(Sink<I> each, ColumnJoin join) throws Exception {
-            return input.forEachRemaining((Sink<I>) (Sink<?>) new Joining((Sink<Object>) each, join));
+        private boolean pushColumns(Sink<I> each, InColumns vectorised, ColumnSink next) throws Exception {
+            return input.forEachRemaining(
+                    (Sink<I>) (Sink<?>) vectorised.open((Sink<Object>) each, next, this::keepAny));
         }
 
         @SuppressWarnings("unchecked") // as the function gives them
@@ -129,26 +126,6 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
         public void close() throws IOException {
             pending.clear();
             input.close();
-        }
-    }
-
-    /** Takes rows one by one, and in columns where they come so. */
-    private record Joining(Sink<Object> each, ColumnJoin columns) implements ColumnSink {
-
-        @Override
-        public boolean accept(Object row) throws Exception {
-            return each.accept(row);
-        }
-
-        @Override
-        public int acceptAll(ColumnRows rows) throws Exception {
-            int taken = columns.acceptAll(rows);
-            return taken == 0 ? rows.push(this) : taken;
-        }
-
-        @Override
-        public PartsRead partsRead() {
-            return columns.partsRead();
         }
     }
 

@@ -341,13 +341,27 @@ public final class Batch {
 
     /**
      * Prepares the rows to be read by several threads, which may only {@link #pick} from them. Each dictionary entry then has
-     * one object, which all rows share even if it is mutable.
+     * one object, which all rows share even if it is mutable. Equal immutable values get one entry.
+     *
+     * @return the memory that the rows take, including an estimate for these objects
      */
-    public void freeze() {
-        settle();
+    public long freeze() {
+        long bytes = 0;
         for (Leaf leaf : leaves) {
-            leaf.column().dictionary().shareObjects(!leaf.part().isImmutable());
+            Vector column = leaf.column();
+            if (leaf.part().isImmutable()
+                    && !column.isConstant()
+                    && column.dictionary().size() > 1) {
+                DistinctValues distinct = new DistinctValues(leaf.part().ownCodec());
+                System.arraycopy(distinct.ids(column, size, true).words(size), 0, column.open(size), 0, size);
+                column.use(distinct.dictionary());
+            }
+            Dictionary values = column.dictionary();
+            column.settle(size);
+            values.shareObjects(!leaf.part().isImmutable());
+            bytes += (column.isConstant() ? 0 : (long) Long.BYTES * size) + values.bytes() + values.objectBytes();
         }
+        return bytes;
     }
 
     /** What the rows take, without room for more. */

@@ -66,6 +66,28 @@ final class GroupByHashTest {
     }
 
     @Test
+    void singleIntegersAreFoundWhateverTheirRange() {
+        Seeds.each("GroupByHashTest#single", 100, seed -> {
+            Random random = new Random(seed);
+            LongSupplier numbers = numbers(random);
+            boolean hasNull = random.nextBoolean();
+            GroupByHash table = new GroupByHash(RowType.of(codecs.widened(codecs.forValue(0L), hasNull ? null : 0L)));
+            Map<Long, Integer> expected = new LinkedHashMap<>();
+            for (int row = random.nextInt(200); row > 0; row--) {
+                Long key = hasNull && random.nextInt(50) == 0 ? null : numbers.getAsLong();
+                table.add(key);
+                expected.putIfAbsent(key, expected.size());
+            }
+            Stream.concat(
+                            expected.keySet().stream(),
+                            Stream.generate(numbers::getAsLong).limit(50))
+                    .forEach(
+                            key -> assertThat(table.find(key)).isEqualTo(expected.getOrDefault(key, GroupByHash.NONE)));
+            assertThat(table.find(0L)).isEqualTo(expected.getOrDefault(0L, GroupByHash.NONE));
+        });
+    }
+
+    @Test
     void groupsAreThoseOfAHashMap() {
         Seeds.each("GroupByHashTest", 200, seed -> {
             Random random = new Random(new SplittableRandom(seed).nextLong());

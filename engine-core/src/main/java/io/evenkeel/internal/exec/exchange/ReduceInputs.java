@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,23 +103,17 @@ public final class ReduceInputs {
 
     /** Returns the narrowest type that accepts the keys of all inputs. */
     public RowType keyType() {
-        return RowType.of(covering(
-                inputs.stream().flatMap(input -> input.layouts().stream()).map(RecordLayout::keyCodec)));
+        return RowType.of(codecs().covering(inputs.stream()
+                .flatMap(input -> input.layouts().stream())
+                .map(RecordLayout::keyCodec)));
     }
 
     /** Returns the type of an input's pairs: {@link #keyType}, and the narrowest type that accepts its values. */
     public RowType pairType(int input) {
         return RowType.pair(
                 keyType(),
-                RowType.of(covering(inputs.get(input).layouts().stream().map(RecordLayout::valueCodec))));
-    }
-
-    private Codec<Object> covering(Stream<String> descriptors) {
-        return descriptors
-                .distinct()
-                .map(codecs()::fromDescriptor)
-                .reduce((one, other) -> codecs().covering(one, other).orElse(codecs().tagged()))
-                .orElse(codecs().tagged());
+                RowType.of(
+                        codecs().covering(inputs.get(input).layouts().stream().map(RecordLayout::valueCodec))));
     }
 
     /** Opens an input as batches of {@link #pairType}. The caller closes it. */

@@ -7,7 +7,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Converts batches of pairs to one row type that accepts them all. Confined to the task's thread. */
-final class WidenedSource implements BatchSource {
+public final class WidenedSource implements BatchSource {
 
     private final BatchSource input;
     private final Batch widened;
@@ -16,7 +16,7 @@ final class WidenedSource implements BatchSource {
     private boolean needsWidening;
 
     /** Takes over the input. */
-    WidenedSource(BatchSource input, RowType pairs) {
+    public WidenedSource(BatchSource input, RowType pairs) {
         this.input = input;
         this.widened = new Batch(pairs);
     }

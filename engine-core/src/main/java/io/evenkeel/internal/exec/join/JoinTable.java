@@ -54,11 +54,6 @@ final class JoinTable {
                 + (isUnique() ? 0 : rowBytes() + 4L * Integer.BYTES * size());
     }
 
-    /** Returns the memory use. Call it before {@link #finish}, after which the rows do not count the values that they refer to. */
-    long bytes() {
-        return keys.bytes(0) + rowBytes() + (long) Integer.BYTES * (groups.length + starts.length);
-    }
-
     private long rowBytes() {
         return values.bytes() + (rowKeys == null ? 0 : rowKeys.bytes());
     }

@@ -99,7 +99,7 @@ public final class ColumnRows {
     }
 
     /** Returns what creates the rows after the steps, or those before them if the rows are mapped. */
-    RecordLoops records() {
+    public RecordLoops records() {
         return rows == null ? source : rows;
     }
 
@@ -239,7 +239,7 @@ public final class ColumnRows {
         return new FailedRowException(from + index, cause);
     }
 
-    Vector[] columns() {
+    public Vector[] columns() {
         return columns;
     }
 

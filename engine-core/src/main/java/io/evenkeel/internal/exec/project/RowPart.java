@@ -23,6 +23,7 @@ public final class RowPart {
     private VectorWriter @Nullable [] writers;
     private @Nullable BatchProjection projection;
     private @Nullable Batch target;
+    private @Nullable ColumnCode maker;
 
     private RowPart(
             RecordLoops records,
@@ -53,7 +54,7 @@ public final class RowPart {
 
     /** Makes the part of the row at a place of the columns. */
     public Object make(ColumnRows rows, int place) throws Exception {
-        ColumnCode maker = (computed == null ? records.on(form) : records).maker();
+        maker = maker == null ? (computed == null ? records.on(form) : records).maker() : maker;
         maker.preload(rows.columns());
         Object made = maker.make(rows.columns(), place);
         return computed == null ? made : function.apply(made);

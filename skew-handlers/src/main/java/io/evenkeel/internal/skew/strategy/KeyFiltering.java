@@ -1,24 +1,17 @@
 package io.evenkeel.internal.skew.strategy;
 
-import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.internal.dataset.SkewRewriting;
-import io.evenkeel.internal.exec.project.ColumnJoin;
-import io.evenkeel.internal.exec.project.HeldSide;
-import io.evenkeel.internal.exec.project.PlacedValues;
-import io.evenkeel.internal.operator.MapMultiOperator;
-import io.evenkeel.internal.operator.Operator;
+import io.evenkeel.internal.exec.join.BloomFilter;
+import io.evenkeel.internal.exec.join.RuntimeFilterOperator;
 import io.evenkeel.internal.operator.PartitionAction;
-import io.evenkeel.internal.record.Records;
-import io.evenkeel.operator.TaskContext;
-import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Drops rows of one side of a join before its shuffle, by a {@link KeyFilter} of the keys that the other side has. Which ones it
+ * Drops rows of one side of a join before its shuffle, by a {@link BloomFilter} of the keys that the other side has. Which ones it
  * drops depends on their keys alone, so a task that runs again writes the same. Stateless.
  */
 final class KeyFiltering {
@@ -48,8 +41,8 @@ final class KeyFiltering {
         return all.areTooMany()
                 ? Optional.empty()
                 : rewriting
-                        .broadcast(KeyFilter.of(all.hashes))
-                        .map(filter -> rewriting.pipe(rows, new Passing<>(filter)));
+                        .broadcast(BloomFilter.of(all.hashes))
+                        .map(filter -> rewriting.pipe(rows, new RuntimeFilterOperator<>(filter)));
     }
 
     /** What a task tells: how many keys it has seen, and their hashes unless they are too many. */
@@ -86,43 +79,5 @@ final class KeyFiltering {
             rows.forEachRemaining(some -> own.addAll(new Seen(some.length, List.of(some))));
             return new Seen(own.keys, own.hashes);
         });
-    }
-
-    /** Hands on the rows whose keys pass. Immutable. */
-    private record Passing<K, V>(Broadcast<KeyFilter> filter) implements Operator<Pair<K, V>, Pair<K, V>> {
-
-        @Override
-        public String name() {
-            return "filter by the keys of the other side";
-        }
-
-        @Override
-        public boolean seesPartitions() {
-            return false;
-        }
-
-        @Override
-        public boolean isBuiltInPure() {
-            return true;
-        }
-
-        @Override
-        public boolean acceptsBatches() {
-            return true;
-        }
-
-        @Override
-        public Records<Pair<K, V>> open(Records<Pair<K, V>> input, TaskContext context) throws Exception {
-            KeyFilter keys = filter.value();
-            return MapMultiOperator.<Pair<K, V>, Pair<K, V>>opened(
-                    input,
-                    (row, taker) -> {
-                        if (keys.find(row.key()) != HeldSide.NONE) {
-                            taker.accept(row);
-                        }
-                    },
-                    (next, rest) ->
-                            new ColumnJoin(ColumnJoin.Kind.SEMI, keys, false, PlacedValues.of(List.of()), next, rest));
-        }
     }
 }

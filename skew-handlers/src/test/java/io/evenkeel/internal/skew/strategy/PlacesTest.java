@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.dataset.SkewStep.Side;
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.exec.project.HeldSide;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -16,7 +14,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Where the parts of a key go, and lookups of a broadcast side. */
+/** Where the parts of a key go. */
 final class PlacesTest {
 
     private static int reducer(@Nullable Object key, int part, int reducers) {
@@ -56,35 +54,5 @@ final class PlacesTest {
             parts.add(right.partOfNulls(reducer, Side.RIGHT));
         }
         assertThat(parts).hasSize(100);
-    }
-
-    private static List<Object> values(HashedRows rows, @Nullable Object key) {
-        List<Object> values = new ArrayList<>();
-        for (int at = rows.find(key); at != HeldSide.NONE; at = rows.next(at)) {
-            values.add(rows.values().values().apply(at));
-        }
-        return values;
-    }
-
-    @Test
-    void numbersAreFoundByTheirHashes() {
-        HashedRows rows = HashedRows.of(List.of(1, 2, 1), List.of("a", "b", "c"));
-        assertThat(values(rows, 1)).containsExactly("a", "c");
-        assertThat(values(rows, 3)).isEmpty();
-        assertThat(values(rows, 1L)).as("another class").isEmpty();
-    }
-
-    @Test
-    void aBroadcastSideIsFoundByContentWithItsDuplicates() {
-        List<Object> keys = Arrays.asList("a", null, "b", "a", new int[] {1, 2}, -0.0);
-        HashedRows rows = HashedRows.of(keys, List.of(1, 2, 3, 4, 5, 6));
-        assertThat(values(rows, "a")).containsExactly(1, 4);
-        assertThat(values(rows, null)).containsExactly(2);
-        assertThat(values(rows, new int[] {1, 2})).containsExactly(5);
-        assertThat(values(rows, 0.0)).containsExactly(6);
-        assertThat(values(rows, "c")).isEmpty();
-        assertThat(rows.contains("b")).isTrue();
-        assertThat(rows.contains(1)).isFalse();
-        assertThat(HashedRows.of(List.of(), List.of()).contains("a")).isFalse();
     }
 }

@@ -1,0 +1,42 @@
+package io.evenkeel.internal.exec.join;
+
+import io.evenkeel.broadcast.Broadcast;
+import io.evenkeel.internal.operator.Operator;
+import io.evenkeel.internal.plan.JoinType;
+import io.evenkeel.internal.record.Records;
+import io.evenkeel.operator.TaskContext;
+import io.evenkeel.record.Pair;
+
+/**
+ * Joins its input with a broadcast build side. The join must not preserve that side, because no task sees all of the other one. The
+ * output keeps the order of the input and has its keys. Immutable.
+ *
+ * @param side a broadcast of a {@link BroadcastSide}, which executors replace with its table
+ */
+public record BroadcastJoinOperator<K, V>(JoinType type, boolean buildsLeft, Broadcast<Object> side)
+        implements Operator<Pair<K, V>, Pair<K, Object>> {
+
+    @Override
+    public String name() {
+        return type.describe() + ", " + (buildsLeft ? "left" : "right") + " side broadcast";
+    }
+
+    @Override
+    public boolean isBuiltInPure() {
+        return true;
+    }
+
+    @Override
+    public boolean acceptsBatches() {
+        return true;
+    }
+
+    @Override
+    public Records<Pair<K, Object>> open(Records<Pair<K, V>> input, TaskContext context) {
+        Object table = side.value();
+        if (table instanceof BroadcastSide serialized) { // a runner without executors
+            table = serialized.build(context.codecs()).value();
+        }
+        return StreamingProbe.open(input, new JoinSpec(type, buildsLeft), ((BroadcastTable) table).newLookup());
+    }
+}

@@ -1,0 +1,113 @@
+package io.evenkeel.internal.exec.join;
+
+import io.evenkeel.internal.broadcast.BuiltOnExecutor;
+import io.evenkeel.internal.codec.ByteReader;
+import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.exec.exchange.WidenedSource;
+import io.evenkeel.internal.hash.GroupByHash;
+import io.evenkeel.internal.plan.JoinType;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchBuilder;
+import io.evenkeel.internal.vector.BatchSerde;
+import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.internal.vector.PairBatchBuilder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The build side of a broadcast join in transit. Tasks serialise their rows with a {@link Writer}, the driver concatenates the blocks
+ * without decoding them, and each executor builds one {@link BroadcastTable}. Immutable.
+ */
+public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltOnExecutor {
+
+    /** A serialised batch of pairs, with the descriptors of its codecs. */
+    @SuppressWarnings("ArrayRecordComponent") // never modified
+    public record Block(String keyCodec, String valueCodec, byte[] bytes) {}
+
+    /** Serialises the rows of one partition. Confined to the task's thread. */
+    public static final class Writer {
+        private final JoinType type;
+        private final PairBatchBuilder builder;
+        private final BatchSerde serde = new BatchSerde();
+        private final List<Block> blocks = new ArrayList<>();
+
+        public Writer(JoinType type, CodecRegistry codecs) {
+            this.type = type;
+            this.builder = new PairBatchBuilder(BatchBuilder.ofKeys(codecs), BatchBuilder.ofValues(codecs));
+        }
+
+        /** Copies a row, unless its key can match nothing. A semi or anti join ignores the value. */
+        public void add(@Nullable Object key, @Nullable Object value) {
+            if (key != null || type.matchesNull()) {
+                builder.add(key, type.givesPairs() ? value : false);
+                if (builder.isFull()) {
+                    flush();
+                }
+            }
+        }
+
+        /** Returns the blocks of all rows. */
+        public List<Block> finish() {
+            if (builder.size() > 0) {
+                flush();
+            }
+            return blocks;
+        }
+
+        private void flush() {
+            Batch pairs = builder.build();
+            int[] positions = new int[pairs.size()];
+            GroupByHash.ascend(0, positions.length, positions);
+            ByteWriter out = new ByteWriter(0);
+            serde.serialize(pairs, positions, 0, positions.length, out);
+            blocks.add(new Block(
+                    pairs.keys().codec().descriptor(), pairs.values().codec().descriptor(), out.toByteArray()));
+            builder.clear();
+        }
+    }
+
+    @Override
+    public Built build(CodecRegistry codecs) {
+        // The key type accepts null, so that probe batches with null keys can be converted to it.
+        RowType pairType = RowType.pair(
+                RowType.of(codecs.widened(covering(Block::keyCodec, codecs), null)),
+                RowType.of(covering(Block::valueCodec, codecs)));
+        JoinTable table = new JoinTable(pairType, !type.givesPairs(), false);
+        try (BatchSource rows = new WidenedSource(read(codecs), pairType)) {
+            for (Batch pairs = rows.next(); pairs != null; pairs = rows.next()) {
+                table.add(pairs);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        BroadcastTable shared = new BroadcastTable(table);
+        return new Built(shared, shared.bytes());
+    }
+
+    private Codec<Object> covering(Function<Block, String> descriptor, CodecRegistry codecs) {
+        return codecs.covering(blocks.stream().map(descriptor));
+    }
+
+    private BatchSource read(CodecRegistry codecs) {
+        Iterator<Block> remaining = blocks.iterator();
+        BatchSerde serde = new BatchSerde();
+        return () -> {
+            if (!remaining.hasNext()) {
+                return null;
+            }
+            Block block = remaining.next();
+            Batch pairs =
+                    Batch.ofPairs(codecs.fromDescriptor(block.keyCodec()), codecs.fromDescriptor(block.valueCodec()));
+            serde.deserialize(new ByteReader(block.bytes()), pairs);
+            return pairs;
+        };
+    }
+}

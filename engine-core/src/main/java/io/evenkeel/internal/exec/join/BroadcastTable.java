@@ -1,0 +1,80 @@
+package io.evenkeel.internal.exec.join;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.exec.project.BatchView;
+import io.evenkeel.internal.hash.GroupByHash;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.Vector;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link JoinTable} that all tasks of an executor probe. Each build value is decoded at most once, so output rows share its
+ * objects. Thread-safe: each task has its own {@link Lookup}.
+ */
+final class BroadcastTable {
+    private final GroupByHash keys;
+    private final Lookup.Rows rows;
+    private final long bytes;
+
+    /** The same groups for tasks that probe row by row; built when the first one does. */
+    @GuardedBy("this")
+    private @Nullable GroupByHash singleKeys;
+
+    /** Takes over a table to which all rows have been added. */
+    BroadcastTable(JoinTable table) {
+        table.finish();
+        Batch values = table.values();
+        Vector[] columns = new Vector[values.columns()];
+        Arrays.setAll(columns, values::column);
+        this.keys = table.keys();
+        this.bytes = values.freeze()
+                + (long) Integer.BYTES * table.starts().length
+                + keys.bytes(0)
+                + keys.bytesForSingleKeys();
+        this.rows = new Lookup.Rows(table.starts(), columns, BatchView.formOf(values));
+    }
+
+    /** Returns the memory that it takes, including what is built on demand. */
+    long bytes() {
+        return bytes;
+    }
+
+    private synchronized GroupByHash singleKeys() {
+        if (singleKeys == null) {
+            singleKeys = keys.view().forSingleKeys();
+        }
+        return singleKeys;
+    }
+
+    Lookup newLookup() {
+        return new Lookup() {
+            private final GroupByHash batches = keys.view();
+            private @Nullable GroupByHash single;
+
+            @Override
+            public int find(@Nullable Object key) {
+                if (single == null) {
+                    single = singleKeys().view();
+                }
+                return single.find(key);
+            }
+
+            @Override
+            public RowType keyType(@Nullable Object sample) {
+                return keys.rowType();
+            }
+
+            @Override
+            public void find(Batch probeKeys, int[] groups) {
+                batches.find(probeKeys, groups);
+            }
+
+            @Override
+            public Rows rows() {
+                return rows;
+            }
+        };
+    }
+}

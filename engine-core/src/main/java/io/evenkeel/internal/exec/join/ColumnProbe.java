@@ -1,0 +1,192 @@
+package io.evenkeel.internal.exec.join;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codegen.FailedRowException;
+import io.evenkeel.internal.codegen.RowForm.Made;
+import io.evenkeel.internal.exec.join.Matches.Emit;
+import io.evenkeel.internal.exec.project.ChosenPlaces;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.RowPart;
+import io.evenkeel.internal.hash.KeyKind;
+import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.record.Sink;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.record.Pair;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The batch path of a {@link StreamingProbe}. It applies the pending filters, looks up the key columns of the remaining rows, and
+ * passes the {@link JoinedColumns} on. Confined to the task's thread.
+ */
+final class ColumnProbe implements ColumnSink {
+
+    private record KeyOfPair() implements SerializableFunction<Object, Object> {
+        @Override
+        @SuppressWarnings("NullAway") // keys may be null
+        public Object apply(Object pair) {
+            return ((Pair<?, ?>) pair).key();
+        }
+    }
+
+    /** How batches of one form are joined. */
+    private record Plan(ChosenPlaces filters, RowPart key, JoinedColumns output) {}
+
+    private final JoinSpec spec;
+    private final Lookup lookup;
+    private final Sink<Object> rowByRow;
+    private final ColumnSink next;
+    private final Consumer<Object> surplus;
+    private final Emit emit;
+    private final Matches matches;
+
+    /** The positions of the probe rows that pass the filters, and their groups. */
+    private final int[] selected = new int[Batch.MOST_ROWS];
+
+    private final int[] groups = new int[Batch.MOST_ROWS];
+
+    /** The probe position of each output row. */
+    private final int[] positions = new int[Batch.MOST_ROWS];
+
+    private @Nullable ColumnRows planned;
+    private @Nullable Plan plan;
+
+    /** The keys of the selected rows; null until a batch has shown that they can be looked up in columns. */
+    private @Nullable Batch keys;
+
+    private long emitted;
+
+    /**
+     * @param rowByRow joins a single row
+     * @param surplus takes the output that the current batch still has when {@code next} wants no more
+     */
+    ColumnProbe(JoinSpec spec, Lookup lookup, Sink<Object> rowByRow, ColumnSink next, Consumer<Object> surplus) {
+        this.spec = spec;
+        this.lookup = lookup;
+        this.rowByRow = rowByRow;
+        this.next = next;
+        this.surplus = surplus;
+        this.matches = new Matches(lookup.rows().starts(), Batch.MOST_ROWS);
+        if (spec.type().givesPairs()) {
+            this.emit = spec.preservesProbe() ? Emit.PAIRS_OR_UNMATCHED : Emit.PAIRS;
+        } else {
+            this.emit = spec.preservesProbe() ? Emit.UNMATCHED : Emit.MATCHED;
+        }
+    }
+
+    @Override
+    public boolean accept(Object row) throws Exception {
+        return rowByRow.accept(row);
+    }
+
+    @Override
+    public PartsRead partsRead() {
+        PartsRead value = next.partsRead().value();
+        if (spec.type().givesPairs()) {
+            value = spec.buildsLeft() ? value.value() : value.key();
+        }
+        return new PartsRead(false, Map.of(PartsRead.KEY, PartsRead.ALL, PartsRead.VALUE, value));
+    }
+
+    @Override
+    public int acceptAll(ColumnRows rows) throws Exception {
+        if (!rows.isLike(planned)) {
+            planned = rows;
+            plan = plan(rows).orElse(null);
+        }
+        Plan current = plan;
+        if (current == null) {
+            return rows.push(this);
+        }
+        for (int done = 0; done < rows.size(); ) {
+            int size = Math.min(Batch.MOST_ROWS, rows.size() - done);
+            int count = current.filters().find(rows, done, size, selected);
+            done += size;
+            if (count > 0 && !join(rows, current, count)) {
+                return ~done;
+            }
+        }
+        return rows.size();
+    }
+
+    private Optional<Plan> plan(ColumnRows rows) {
+        if (rows.isMapped()
+                || !(rows.records().form() instanceof Made pair)
+                || pair.shape().type() != Pair.class) {
+            return Optional.empty();
+        }
+        return ChosenPlaces.of(rows, Batch.MOST_ROWS)
+                .flatMap(filters -> RowPart.of(rows, new KeyOfPair())
+                        .map(key -> new Plan(filters, key, new JoinedColumns(spec, rows, pair, lookup.rows(), next))));
+    }
+
+    /** Returns false if the next sink wants no more. */
+    private boolean join(ColumnRows rows, Plan current, int count) throws Exception {
+        findGroups(rows, current.key(), count);
+        matches.start(groups, count, emit);
+        boolean wantsMore = true;
+        for (int size = matches.next(Batch.MOST_ROWS); size > 0; size = matches.next(Batch.MOST_ROWS)) {
+            int[] indexes = matches.probePositions();
+            for (int row = 0; row < size; row++) {
+                positions[row] = selected[indexes[row]];
+            }
+            boolean isPrefix = matches.emitsAtMostOnce() && positions[size - 1] == size - 1;
+            ColumnRows joined = current.output().gather(rows, positions, isPrefix, matches.buildPositions(), size);
+            wantsMore = emit(joined, wantsMore);
+        }
+        return wantsMore;
+    }
+
+    /** Object keys are looked up as objects, which is cheaper than encoding them. So are keys that do not fit the key type. */
+    private void findGroups(ColumnRows rows, RowPart key, int count) throws Exception {
+        Batch batch = keys;
+        if (batch == null) {
+            RowType type = lookup.keyType(key.make(rows, selected[0]));
+            batch = KeyKind.of(type) == KeyKind.OBJECT ? null : new Batch(type);
+        }
+        if (batch != null && key.flatten(rows, selected, count, batch)) {
+            keys = batch;
+            lookup.find(batch, groups);
+            return;
+        }
+        keys = null;
+        for (int row = 0; row < count; row++) {
+            try {
+                groups[row] = lookup.find(key.make(rows, selected[row]));
+            } catch (RuntimeException e) {
+                throw new FailedRowException(selected[row], e);
+            }
+        }
+    }
+
+    /** Passes output rows on, and attributes a failure to the probe row. Returns whether the next sink still wants more. */
+    private boolean emit(ColumnRows joined, boolean wantsMore) throws Exception {
+        emitted += joined.size();
+        int taken = 0;
+        try {
+            if (wantsMore && emitted >= ColumnRows.FEWEST_ROWS) {
+                taken = next.acceptAll(joined);
+            }
+        } catch (FailedRowException e) {
+            throw new FailedRowException(positions[e.at()], e.reason());
+        }
+        boolean continues = wantsMore && taken >= 0;
+        for (int index = taken < 0 ? ~taken : taken; index < joined.size(); index++) {
+            Object row = joined.row(index);
+            if (!continues) {
+                surplus.accept(row);
+                continue;
+            }
+            try {
+                continues = next.accept(row);
+            } catch (Exception e) {
+                throw new FailedRowException(positions[index], e);
+            }
+        }
+        return continues;
+    }
+}
