@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class CodecRegistry {
 
     static final String ARRAY = "array:";
+    private static final String BEAN = "bean:";
 
     /** How deep codecs chosen by a value go: deeper parts are tagged, or a chain of records would become a descriptor. */
     private static final int CHOSEN_DEPTH = 3;
@@ -46,6 +47,7 @@ public final class CodecRegistry {
     /** Two threads may make the codec of one class; the two are equal, and either will do. */
     private final ConcurrentHashMap<Class<?>, Codec<Object>> byClass = new ConcurrentHashMap<>();
 
+    private final ConcurrentHashMap<Class<?>, Codec<Object>> beans = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, Codec<Object>> byDescriptor = new ConcurrentHashMap<>();
 
     /**
@@ -121,23 +123,44 @@ public final class CodecRegistry {
 
     /** The codec for this value and others like it, by its run-time class; the tagged codec for null. */
     public Codec<Object> forValue(@Nullable Object value) {
-        return chosenFor(value, CHOSEN_DEPTH);
+        return chosenFor(value, CHOSEN_DEPTH, false);
     }
 
-    private Codec<Object> chosenFor(@Nullable Object value, int depth) {
+    private Codec<Object> chosenFor(@Nullable Object value, int depth, boolean splitsBeans) {
         if (value == null) {
             return tagged;
         }
         Codec<Object> codec = forClass(value.getClass());
-        return codec instanceof RecordCodec ofRecord ? narrowed(ofRecord, value, depth) : codec;
+        if (splitsBeans && codec == fallback) {
+            return beans.computeIfAbsent(value.getClass(), this::forBean);
+        }
+        return codec instanceof RecordCodec ofRecord ? narrowed(ofRecord, value, depth, splitsBeans) : codec;
+    }
+
+    /** Returns the codec that writes the fields of a flat bean, or the fallback for another class. */
+    private Codec<Object> forBean(Class<?> type) {
+        if (settings.serializer() != CodecSettings.Serializer.KRYO
+                || settings.kryoRegistrationRequired()
+                || !BeanShapes.isFlatBean(type)) {
+            return fallback;
+        }
+        RecordShape shape = RecordShape.of(type);
+        RecordCodec codec = new RecordCodec(shape, BEAN + StoredNames.of(type), false);
+        codec.link(shape.components().stream()
+                .map(field -> field.type().isPrimitive()
+                        ? new RecordCodec.Part(field, null, false)
+                        : new RecordCodec.Part(
+                                field, new NullableCodec(forClass(field.type())), !isFinal(field.type())))
+                .toList());
+        return codec;
     }
 
     /** Chooses codecs for the components that may be of any class, such as key and value of a pair. */
-    private Codec<Object> narrowed(RecordCodec codec, Object value, int depth) {
+    private Codec<Object> narrowed(RecordCodec codec, Object value, int depth, boolean splitsBeans) {
         List<Codec<Object>> chosen = codec.parts().stream()
                 .filter(RecordCodec::isOpen)
                 .map(part -> nullable(
-                        depth == 0 ? tagged : chosenFor(part.component().valueOf(value), depth - 1)))
+                        depth == 0 ? tagged : chosenFor(part.component().valueOf(value), depth - 1, splitsBeans)))
                 .toList();
         if (chosen.stream().allMatch(part -> part == tagged)) {
             return codec;
@@ -152,6 +175,7 @@ public final class CodecRegistry {
 
     /**
      * The narrowest codec that takes a value and all that another one does: null alone does not make it the tagged one.
+     * It may write a flat bean field by field, which is valid within a session only and must not be stored.
      *
      * @param present null where there was no value before
      */
@@ -159,7 +183,7 @@ public final class CodecRegistry {
         if (present != null && present.accepts(value)) {
             return present;
         }
-        Codec<Object> own = value == null ? orNull(none) : forValue(value);
+        Codec<Object> own = value == null ? orNull(none) : chosenFor(value, CHOSEN_DEPTH, !isForFiles);
         return present == null ? own : covering(present, own).orElse(tagged);
     }
 
@@ -224,6 +248,12 @@ public final class CodecRegistry {
     private Codec<Object> rebuild(String descriptor) {
         if (descriptor.startsWith(NullableCodec.PREFIX)) {
             return new NullableCodec(fromDescriptor(descriptor.substring(NullableCodec.PREFIX.length())));
+        }
+        if (descriptor.startsWith(BEAN)) {
+            Codec<Object> codec = beans.computeIfAbsent(find(descriptor.substring(BEAN.length())), this::forBean);
+            if (codec != fallback) {
+                return codec;
+            }
         }
         if (descriptor.startsWith(TupleCodec.PREFIX)) {
             return TupleCodec.parse(descriptor, this);

@@ -183,8 +183,9 @@ final class RecordCodec implements Codec<Object> {
     private EngineException refused(Throwable e) {
         return new EngineException(
                 ErrorCode.VALUE_NOT_SERIALIZABLE,
-                "the constructor of record " + shape.type().getName()
-                        + " refuses the components that a value of it had: " + Thrown.textOf(e),
+                "the constructor of " + (shape.type().isRecord() ? "record " : "")
+                        + shape.type().getName() + " refuses the components that a value of it had: "
+                        + Thrown.textOf(e),
                 e);
     }
 

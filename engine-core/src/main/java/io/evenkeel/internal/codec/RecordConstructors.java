@@ -94,7 +94,9 @@ final class RecordConstructors {
 
     private static MethodHandle comparing(RecordShape shape, Consumer<String> onChange) {
         MethodHandle constructor = shape.constructor();
-        if (shape.compilersConstructor() || shape.components().isEmpty()) {
+        if (shape.compilersConstructor()
+                || shape.components().isEmpty()
+                || !shape.type().isRecord()) {
             return constructor;
         }
         // (record, components...) -> record, with one check folded in for each scalar component

@@ -16,7 +16,7 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What there is to know about one record class. Immutable.
+ * The components and constructor of a record class, or of a {@linkplain BeanShapes flat bean}. Immutable.
  *
  * @param type the class
  * @param components in the order of the canonical constructor
@@ -37,7 +37,7 @@ public record RecordShape(
     private static final ClassValue<RecordShape> SHAPES = new ClassValue<>() {
         @Override
         protected RecordShape computeValue(Class<?> type) {
-            return inspect(type);
+            return type.isRecord() ? inspect(type) : BeanShapes.inspect(type);
         }
     };
 

@@ -34,7 +34,7 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
         LOGICAL,
         /** A column that tells whether there is a value, and the columns of that. */
         NULLABLE,
-        /** The columns of a record's components, or of the elements of an array of a fixed length. */
+        /** The columns of a record's components, a flat bean's fields, or the elements of a fixed-length array. */
         PARTS
     }
 
@@ -53,7 +53,7 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
                 parts.add(of(part, Object.class, open));
             }
             return ofParts(tuple.type(), codec, parts);
-        } else if (codec instanceof RecordCodec record && isPlain(record.shape()) && open.add(codec)) {
+        } else if (codec instanceof RecordCodec record && hasColumns(record.shape()) && open.add(codec)) {
             List<RowType> parts = new ArrayList<>();
             for (RecordCodec.Part part : record.parts()) {
                 Class<?> type = part.component().type();
@@ -85,10 +85,11 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
         return new RowType(Kind.LOGICAL, type.type(), codec, List.copyOf(parts), parts.size());
     }
 
-    private static boolean isPlain(RecordShape shape) {
-        return shape.compilersConstructor()
-                && shape.compilersEquality()
-                && !shape.components().isEmpty();
+    private static boolean hasColumns(RecordShape shape) {
+        return !shape.type().isRecord()
+                || (shape.compilersConstructor()
+                        && shape.compilersEquality()
+                        && !shape.components().isEmpty());
     }
 
     private static RowType leaf(Kind kind, Class<?> type, @Nullable Codec<Object> codec) {
@@ -123,6 +124,11 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
     /** Whether its values never change, so that rows may share one. */
     public boolean isImmutable() {
         return codec instanceof EnumCodec || (codec instanceof LeafCodec<?> && ConstantClasses.isValue(type));
+    }
+
+    /** Returns whether the values are beans. They are stored in columns, but are mutable and define their own equality. */
+    public boolean isBean() {
+        return kind == Kind.PARTS && !type.isRecord() && !type.isArray();
     }
 
     /** That of the values which are not null. */

@@ -58,7 +58,7 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
 
     /** Returns the loops for rows of a form. */
     public static RecordLoops of(RowForm form) {
-        return of(form instanceof Made made ? made.shape().type() : Pair.class)
+        return of(form instanceof Made made && made.valueType().isRecord() ? made.valueType() : Pair.class)
                 .orElseThrow()
                 .on(form);
     }

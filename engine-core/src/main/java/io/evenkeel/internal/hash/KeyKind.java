@@ -17,7 +17,8 @@ public enum KeyKind {
         KeyKind kind = switch (type.kind()) {
             case NUMBER -> type.type() == double.class || type.type() == float.class ? NORMALISED : BINARY;
             case ENCODED -> type.ownCodec().canonical() ? BINARY : OBJECT;
-            case LOGICAL, NULLABLE, PARTS -> BINARY;
+            case PARTS -> type.isBean() ? OBJECT : BINARY;
+            case LOGICAL, NULLABLE -> BINARY;
         };
         for (RowType part : type.parts()) {
             KeyKind ofPart = of(part);

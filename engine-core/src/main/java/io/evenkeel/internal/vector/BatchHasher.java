@@ -14,6 +14,11 @@ public final class BatchHasher {
 
     /** The hashes that the rows have as objects; good until the next call. */
     public long[] of(Batch rows) {
+        return of(rows, null);
+    }
+
+    /** Returns the hashes. That of a row whose null flag is 0 is meaningless. */
+    private long[] of(Batch rows, @Nullable Vector isPresent) {
         int count = rows.size();
         long[] into = hashes.open(count);
         RowType rowType = rows.rowType();
@@ -22,8 +27,14 @@ public final class BatchHasher {
             case NUMBER -> ofBoxes(PrimitiveKind.of(rowType.type()), first.words(count), count, into);
             case ENCODED -> first.dictionary().hash(first.words(count), count, into);
             case LOGICAL -> rows.logical().hash(count, into);
-            case NULLABLE -> ofNulls(first, count, of(rows.part(0)));
-            case PARTS -> ofRecords(rows, into);
+            case NULLABLE -> ofNulls(first, count, of(rows.part(0), first));
+            case PARTS -> {
+                if (rowType.isBean()) {
+                    ofBeans(rows, isPresent, into);
+                } else {
+                    ofRecords(rows, into);
+                }
+            }
         }
         return into;
     }
@@ -45,6 +56,12 @@ public final class BatchHasher {
         long ofNull = StructuralHash.hash(null);
         for (int row = 0; row < count; row++) {
             into[row] = isThere.get(row) == 0 ? ofNull : into[row];
+        }
+    }
+
+    private static void ofBeans(Batch rows, @Nullable Vector isPresent, long[] into) {
+        for (int row = 0; row < rows.size(); row++) {
+            into[row] = isPresent != null && isPresent.get(row) == 0 ? 0 : StructuralHash.hash(rows.value(row));
         }
     }
 

@@ -25,7 +25,7 @@ public abstract class ColumnWriter {
             case ENCODED -> new OfEncoded(target);
             case LOGICAL -> new OfLogical(target.logical());
             case NULLABLE -> new OfNullable(target);
-            case PARTS -> type.type().isRecord() ? new OfRecords(target) : new ViaCodec(target);
+            case PARTS -> type.type().isArray() ? new ViaCodec(target) : new OfRecords(target);
         };
     }
 

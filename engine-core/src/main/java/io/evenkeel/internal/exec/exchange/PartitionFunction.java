@@ -110,7 +110,8 @@ public abstract class PartitionFunction {
 
         @Override
         boolean needsKeyObjects(RowType keys) {
-            return (keys.kind() == RowType.Kind.ENCODED && !EncodedTexts.isOf(keys.ownCodec()))
+            return keys.isBean()
+                    || (keys.kind() == RowType.Kind.ENCODED && !EncodedTexts.isOf(keys.ownCodec()))
                     || (keys.kind() != RowType.Kind.LOGICAL
                             && keys.parts().stream().anyMatch(this::needsKeyObjects));
         }

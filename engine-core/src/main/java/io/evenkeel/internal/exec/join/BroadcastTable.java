@@ -5,8 +5,6 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.vector.Batch;
-import io.evenkeel.internal.vector.Vector;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,14 +24,15 @@ final class BroadcastTable {
     BroadcastTable(JoinTable table) {
         table.finish();
         Batch values = table.values();
-        Vector[] columns = new Vector[values.columns()];
-        Arrays.setAll(columns, values::column);
+        long valueBytes = values.freeze();
+        BatchView.Shared shared = BatchView.share(values);
         this.keys = table.keys();
-        this.bytes = values.freeze()
+        this.bytes = valueBytes
+                + shared.bytes()
                 + (long) Integer.BYTES * table.starts().length
                 + keys.bytes(0)
                 + keys.bytesForSingleKeys();
-        this.rows = new Lookup.Rows(table.starts(), columns, BatchView.formOf(values));
+        this.rows = new Lookup.Rows(table.starts(), shared.columns(), shared.form());
     }
 
     /** Returns the memory that it takes, including what is built on demand. */

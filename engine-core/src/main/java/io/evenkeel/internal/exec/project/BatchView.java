@@ -3,19 +3,27 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codegen.ColumnCode;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Elements;
 import io.evenkeel.internal.codegen.RowForm.Made;
 import io.evenkeel.internal.codegen.RowForm.Perhaps;
+import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.memory.RowSizes;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Presents the batches of one {@link RowType} to user functions. The vectors are not copied. A nullable part is treated
@@ -32,8 +40,11 @@ public final class BatchView {
 
     private final BitSet hasNulls = new BitSet();
 
-    /** The columns of mutable values, of which each row needs an object of its own. */
+    /** The columns of mutable values. Each row gets one object of its own, which all steps share. */
     private final BitSet mutable = new BitSet();
+
+    /** Creates the beans of such a column from their fields. Other mutable values are decoded. */
+    private final Map<Integer, ColumnCode> beans = new HashMap<>();
 
     private RecordLoops loops;
 
@@ -54,9 +65,15 @@ public final class BatchView {
         Vector[] columns = new Vector[batch.columns()];
         Arrays.setAll(columns, batch::column);
         adapt(batch);
+        Vector[] stored = mutable.isEmpty() ? columns : columns.clone();
         mutable.stream().forEach(column -> {
+            ColumnCode bean = beans.get(column);
+            Vector ids = stored[column];
+            IntFunction<@Nullable Object> create = bean != null
+                    ? row -> bean.make(stored, row)
+                    : row -> ids.dictionary().decode((int) ids.get(row));
             columns[column] = new Vector();
-            columns[column].defer(into -> decode(batch.column(column), size, into));
+            columns[column].defer(into -> fill(create, size, into));
             if (!isLazy) {
                 columns[column].preload();
             }
@@ -64,11 +81,28 @@ public final class BatchView {
         return new ColumnRows(loops, columns, size, null);
     }
 
-    /** Returns the form of a {@linkplain Batch#freeze frozen} batch over its columns, or over vectors picked from them. */
-    public static RowForm formOf(Batch frozen) {
+    /**
+     * The vectors of a frozen batch as user functions read them. Any thread may read them, or pick rows from them.
+     *
+     * @param bytes the estimated size of the beans that were created for them
+     */
+    @SuppressWarnings("ArrayRecordComponent") // shared for reading
+    public record Shared(RowForm form, Vector[] columns, long bytes) {}
+
+    /** Returns the vectors of a {@linkplain Batch#freeze frozen} batch. All readers share the objects of mutable values. */
+    public static Shared share(Batch frozen) {
         BatchView view = new BatchView(frozen.rowType(), true);
         view.adapt(frozen);
-        return view.loops.form();
+        Vector[] stored = new Vector[frozen.columns()];
+        Arrays.setAll(stored, frozen::column);
+        Vector[] columns = stored.clone();
+        RowSizes sizes = new RowSizes(new ObjectSizes());
+        view.beans.forEach((column, bean) -> {
+            columns[column] = new Vector();
+            fill(row -> bean.make(stored, row), frozen.size(), columns[column]);
+            IntStream.range(0, frozen.size()).forEach(row -> sizes.add(columns[column].value(row)));
+        });
+        return new Shared(view.loops.form(), columns, sizes.bytes());
     }
 
     /** Makes the parts nullable that have a null in this batch. */
@@ -83,16 +117,11 @@ public final class BatchView {
         }
     }
 
-    private static void decode(Vector encoded, int size, Vector into) {
-        Dictionary source = encoded.dictionary();
-        if (source.size() == 1) {
-            into.fill(0);
-            return;
-        }
+    private static void fill(IntFunction<@Nullable Object> create, int size, Vector into) {
         Dictionary objects = Dictionary.flat(null, size, 0);
         long[] ids = new long[size];
         for (int row = 0; row < size; row++) {
-            Object value = source.decode((int) encoded.get(row));
+            Object value = create.apply(row);
             ids[row] = value == null ? 0 : objects.addObject(value);
         }
         into.use(objects);
@@ -101,7 +130,17 @@ public final class BatchView {
 
     /** Returns the form of a part whose columns start at {@code first}. */
     private RowForm form(RowType part, int first) {
-        if (part.parts().isEmpty()) {
+        RowType present = part.withoutNull();
+        if (present.isBean()) {
+            int fields = first + part.columns() - present.columns();
+            RowForm bean = partsOf(present, fields);
+            mutable.set(fields);
+            beans.put(
+                    fields,
+                    RecordLoops.of(part.isBean() ? bean : new Perhaps(first, bean))
+                            .maker());
+            return new Column(fields, present.type());
+        } else if (part.parts().isEmpty()) {
             mutable.set(first, part.kind() == RowType.Kind.ENCODED && !part.isImmutable());
             return new Column(first, part.type());
         } else if (part.kind() == RowType.Kind.LOGICAL) {
@@ -112,6 +151,10 @@ public final class BatchView {
             assumedPresent.set(first, !hasNulls.get(first) && part.withoutNull().kind() != RowType.Kind.ENCODED);
             return hasNulls.get(first) ? new Perhaps(first, value) : value;
         }
+        return partsOf(part, first);
+    }
+
+    private RowForm partsOf(RowType part, int first) {
         List<RowForm> forms = new ArrayList<>();
         int next = first;
         for (RowType inner : part.parts()) {

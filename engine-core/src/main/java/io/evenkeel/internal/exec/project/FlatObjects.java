@@ -25,7 +25,7 @@ public final class FlatObjects {
     private static boolean sharesNothing(RowType part) {
         return part.kind() == RowType.Kind.ENCODED
                 ? part.isImmutable()
-                : part.parts().stream().allMatch(FlatObjects::sharesNothing);
+                : !part.isBean() && part.parts().stream().allMatch(FlatObjects::sharesNothing);
     }
 
     /** Makes those of some rows by their places, as often as wanted, also when the rows have gone. */
