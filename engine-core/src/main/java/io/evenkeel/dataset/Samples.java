@@ -4,7 +4,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.StructuralHash;
-import io.evenkeel.internal.combine.GroupValues;
+import io.evenkeel.internal.exec.group.GroupValues;
 import io.evenkeel.internal.operator.RowDraws;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.record.Pair;
@@ -39,7 +39,7 @@ final class Samples {
         }
 
         private static long count(Iterable<?> values) {
-            if (values instanceof GroupValues<?> known) {
+            if (values instanceof GroupValues known) {
                 return known.count();
             }
             long counted = 0;

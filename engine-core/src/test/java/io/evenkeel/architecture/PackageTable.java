@@ -82,7 +82,7 @@ final class PackageTable {
                 + BASE,
         "optimizer: rule lambda plan checkpoint file packing operator combine exec.aggregate column storage " + BASE,
         // the front door
-        "dataset: optimizer lambda rule aggregate broadcast checkpoint task plan jdbc csv json text packing file store operator sketch"
+        "dataset: exec.group optimizer lambda rule aggregate broadcast checkpoint task plan jdbc csv json text packing file store operator sketch"
                 + " combine exec.aggregate column shuffle codec memory storage config event.log event stats "
                 + BASE,
         // formats with libraries of their own

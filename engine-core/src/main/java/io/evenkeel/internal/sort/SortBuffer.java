@@ -40,9 +40,9 @@ final class SortBuffer {
     /** After sorting: for each row a word that decided its position, and its index. */
     private long[] sorted = {};
 
-    SortBuffer(SortOrder order, RowType valueType) {
+    SortBuffer(SortOrder order, RowContainer values) {
         this.order = order;
-        this.values = new RowContainer(new Batch(valueType));
+        this.values = values;
         this.keys = order.isExact() ? null : new SortKeys(order);
         this.distinct = order.isExact() ? null : GroupByHash.ofEncodings(new Batch(order.keyType()));
     }

@@ -66,7 +66,7 @@ public final class Sorter implements MemoryConsumer, Closeable {
         this.pairType = RowType.pair(order.storedType(), valueType);
         this.bufferMemory = context.memory().lease(this);
         this.readerMemory = context.memory().lease(this);
-        this.buffer = new SortBuffer(order, valueType);
+        this.buffer = new SortBuffer(order, context.newContainer(valueType));
     }
 
     /** Creates a sorter of rows that are their own keys. */
@@ -149,7 +149,7 @@ public final class Sorter implements MemoryConsumer, Closeable {
         });
         run.recordSpill();
         runs.add(run);
-        buffer = new SortBuffer(order, valueType);
+        buffer = new SortBuffer(order, context.newContainer(valueType));
         isBufferSorted = false;
     }
 
@@ -289,7 +289,7 @@ public final class Sorter implements MemoryConsumer, Closeable {
             return;
         }
         phase = Phase.CLOSED;
-        buffer = new SortBuffer(order, valueType);
+        buffer = new SortBuffer(order, context.newContainer(valueType));
         bufferMemory.close();
         readerMemory.close();
         Cleanup.closeAll(runs);

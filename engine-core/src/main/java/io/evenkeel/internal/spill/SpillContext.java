@@ -1,5 +1,7 @@
 package io.evenkeel.internal.spill;
 
+import io.evenkeel.internal.vector.RowContainer;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.memory.TaskMemory;
@@ -58,6 +60,11 @@ public final class SpillContext {
 
     public TaskCounters counters() {
         return counters;
+    }
+
+    /** Returns an empty row container. Its pages are reused by later tasks. */
+    public RowContainer newContainer(RowType rowType) {
+        return new RowContainer(rowType, memory::newBytes, settings.maxPageBytes());
     }
 
     /** Returns the buffer for a compressed block. All spillers of the task share it, each for one call. */

@@ -1,77 +1,73 @@
 package io.evenkeel.internal.vector;
 
 import java.util.Arrays;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
-
+import io.evenkeel.internal.codec.RowType;
 /**
- * Rows in memory that are read in random order. The words of a row are adjacent, so reading it costs one cache miss. Equal
- * encoded values are stored once, unless most values of their column are distinct. It does not reserve memory: the owner
- * asks for {@link #bytes} before it adds rows. Confined to the task's thread.
+ * Rows in memory that are read in any order. The fixed-width part of a row is contiguous, so reading it costs one cache miss;
+ * variable-width values are in a {@link StoredValues} per column. Both are stored in pages that are not copied as the container grows.
+ *
+ * <p>It reserves no memory: the owner asks for {@link #bytes} before it adds rows. Confined to the task's thread.
  */
 public final class RowContainer {
 
     private static final int PAGE_BITS = 12;
     private static final int PAGE_ROWS = 1 << PAGE_BITS;
 
-    /** The number of rows from which a column is no longer hashed if more than three in four values are distinct. */
-    private static final int SAMPLE_ROWS = 1 << 16;
-
     /** The offset of each column in a row, in ints, followed by the width of a row. */
     private final int[] starts;
 
     private final int width;
 
-    /** By column; null for numbers. An index is also null once it is no longer used. */
-    private final @Nullable Dictionary[] dictionaries;
-
-    private final @Nullable DistinctValues[] indexes;
-    private long[] ids = {};
+    /** By column; null for numbers. */
+    private final @Nullable StoredValues[] values;
 
     /** The first page grows; later ones have their full size at once. */
     private int[][] pages = {{}};
 
     private int size;
 
-    /** Creates a container for rows of the same type as a batch. */
-    public RowContainer(Batch like) {
+    /**
+     * @param allocator returns a page of a given length for variable-width values, with any content
+     * @param maxPageBytes the limit of that length
+     */
+    public RowContainer(RowType rowType, IntFunction<byte[]> allocator, int maxPageBytes) {
+        Batch like = new Batch(rowType);
         this.starts = new int[like.columns() + 1];
-        this.dictionaries = new Dictionary[like.columns()];
-        this.indexes = new DistinctValues[like.columns()];
-        for (int column = 0; column < indexes.length; column++) {
+        this.values = new StoredValues[like.columns()];
+        for (int column = 0; column < values.length; column++) {
             PrimitiveKind kind = like.kind(column);
-            if (kind == null) {
-                DistinctValues index = new DistinctValues(like.codecOf(column));
-                indexes[column] = index;
-                dictionaries[column] = index.dictionary();
-            }
-            starts[column + 1] = starts[column] + (kind != null && kind.width() > Integer.BYTES ? 2 : 1);
+            values[column] = kind == null ? new StoredValues(like.codecOf(column), allocator, maxPageBytes) : null;
+            starts[column + 1] = starts[column] + (kind == null || kind.width() > Integer.BYTES ? 2 : 1);
         }
-        this.width = starts[indexes.length];
+        this.width = starts[values.length];
     }
 
-    /** Returns a bound for its memory after these rows are added. Dictionaries grow by doubling. */
+    /** Returns an estimate of the memory after adding these rows. */
     public long bytes(Batch more) {
         long rows = (long) size + more.size();
         long bytes = (rows + Math.min(rows, PAGE_ROWS)) * width * Integer.BYTES;
-        for (int column = 0; column < indexes.length; column++) {
-            Dictionary values = dictionaries[column];
-            DistinctValues index = indexes[column];
-            if (values != null) {
-                long added = (long) more.size() * more.column(column).longestValue();
-                bytes += 2 * ((index == null ? values.bytes() : index.bytes()) + added);
-            }
+        for (int column = 0; column < values.length; column++) {
+            StoredValues stored = values[column];
+            bytes += stored == null ? 0 : stored.bytes(more.column(column), more.size());
         }
         return bytes;
     }
 
+    /** Appends a copy of some rows. */
     public void add(Batch rows) {
         int count = rows.size();
         grow(size + count);
-        for (int column = 0; column < indexes.length; column++) {
-            long[] words = wordsOf(column, rows.column(column), count);
-            put(words, count, starts[column], 0);
-            if (starts[column + 1] - starts[column] > 1) {
-                put(words, count, starts[column] + 1, Integer.SIZE);
+        for (int column = 0; column < values.length; column++) {
+            StoredValues stored = values[column];
+            Vector vector = rows.column(column);
+            long[] words = stored == null ? vector.words(count) : stored.add(vector, count);
+            for (int from = 0; from < count; ) {
+                int position = size + from;
+                int to = Math.min(count, from + PAGE_ROWS - (position & (PAGE_ROWS - 1)));
+                put(words, from, to, pages[position >>> PAGE_BITS], offset(position) + starts[column], isLong(column));
+                from = to;
             }
         }
         size += count;
@@ -87,51 +83,44 @@ public final class RowContainer {
         }
     }
 
-    /** Returns the words to store for a column, and copies the values behind its ids. */
-    private long[] wordsOf(int column, Vector source, int count) {
-        Dictionary values = dictionaries[column];
-        if (values == null) {
-            return source.words(count);
-        } else if (size >= SAMPLE_ROWS && values.size() > size - size / 4) {
-            indexes[column] = null;
-        }
-        DistinctValues index = indexes[column];
-        if (index != null) {
-            return index.ids(source, count, true).words(count);
-        }
-        ids = ids.length < count ? new long[count] : ids;
-        Dictionary from = source.dictionary();
-        for (int row = 0; row < count; row++) {
-            int id = (int) source.get(row);
-            ids[row] = id == 0 ? 0 : values.add(from, id);
-        }
-        return ids;
+    private boolean isLong(int column) {
+        return starts[column + 1] - starts[column] > 1;
     }
 
-    private void put(long[] words, int count, int start, int shift) {
-        for (int row = 0; row < count; row++) {
-            int position = size + row;
-            pages[position >>> PAGE_BITS][(position & (PAGE_ROWS - 1)) * width + start] = (int) (words[row] >> shift);
+    private int offset(int position) {
+        return (position & (PAGE_ROWS - 1)) * width;
+    }
+
+    private void put(long[] words, int from, int to, int[] page, int start, boolean isLong) {
+        for (int row = from, at = start; row < to; row++, at += width) {
+            page[at] = (int) words[row];
+            if (isLong) {
+                page[at + 1] = (int) (words[row] >> Integer.SIZE);
+            }
         }
     }
 
-    /** Returns how many of its rows a batch may have. */
+    /** Returns the number of rows that one batch may hold, given the longest values. */
     public int rowsAtATime() {
         long longest = 1;
-        for (Dictionary values : dictionaries) {
-            longest += values == null ? 0 : values.longest();
+        for (StoredValues stored : values) {
+            longest += stored == null ? 0 : stored.longest();
         }
         return Batch.rowsAtATime(longest);
     }
 
-    /** Replaces the rows of a batch with those at the given positions. */
+    /** Replaces the rows of a batch with those at the given positions. The batch does not refer to any page afterwards. */
     public void take(int[] positions, int count, Batch into) {
-        for (int column = 0; column < indexes.length; column++) {
-            into.column(column).use(dictionaries[column]);
-            if (starts[column + 1] - starts[column] > 1) {
-                takeLongs(positions, count, starts[column], into.column(column).open(count));
+        for (int column = 0; column < values.length; column++) {
+            Vector vector = into.column(column);
+            if (isLong(column)) {
+                takeLongs(positions, count, starts[column], vector.open(count));
             } else {
-                takeInts(positions, count, starts[column], into.column(column).open(count));
+                takeInts(positions, count, starts[column], vector.open(count));
+            }
+            StoredValues stored = values[column];
+            if (stored != null) {
+                stored.resolve(vector, count);
             }
         }
         into.size(count);
@@ -140,14 +129,14 @@ public final class RowContainer {
 
     private void takeInts(int[] positions, int count, int start, long[] into) {
         for (int row = 0; row < count; row++) {
-            into[row] = pages[positions[row] >>> PAGE_BITS][(positions[row] & (PAGE_ROWS - 1)) * width + start];
+            into[row] = pages[positions[row] >>> PAGE_BITS][offset(positions[row]) + start];
         }
     }
 
     private void takeLongs(int[] positions, int count, int start, long[] into) {
         for (int row = 0; row < count; row++) {
             int[] page = pages[positions[row] >>> PAGE_BITS];
-            int at = (positions[row] & (PAGE_ROWS - 1)) * width + start;
+            int at = offset(positions[row]) + start;
             into[row] = (page[at] & 0xFFFFFFFFL) | ((long) page[at + 1] << Integer.SIZE);
         }
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * iteration. They are valid until the next key is requested; after that they fail with an {@link IllegalStateException} instead of
  * showing the values of another key. Confined to the task's thread.
  */
-final class GroupValues extends Detachable implements Iterable<@Nullable Object> {
+public final class GroupValues extends Detachable implements Iterable<@Nullable Object> {
 
     private final GroupRecords owner;
     private final long ordinal;
@@ -21,6 +21,12 @@ final class GroupValues extends Detachable implements Iterable<@Nullable Object>
         this.owner = owner;
         this.ordinal = owner.ordinal();
         this.values = values;
+    }
+
+    /** Returns the number of values without reading them. */
+    public long count() {
+        checkCurrent();
+        return values.count();
     }
 
     private void checkCurrent() {

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.group;
 
+import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.exec.project.RowDecoder;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.vector.Batch;
@@ -40,10 +41,10 @@ final class GroupedValues {
 
     private Window lastWindow = new Window(0, 0, position -> null);
 
-    GroupedValues(RowDecoder decoder) {
+    GroupedValues(SpillContext context, RowDecoder decoder) {
         this.decoder = decoder;
         this.batch = new Batch(decoder.rowType());
-        this.container = new RowContainer(batch);
+        this.container = context.newContainer(decoder.rowType());
     }
 
     int size() {

@@ -47,7 +47,7 @@ final class Grouping implements Closeable {
         this.schema = schema;
         this.maxTableBytes = maxTableBytes;
         this.memory = context.memory().lease(new Unspillable("table of groups"));
-        this.table = inputBytes > maxTableBytes ? null : new HashGroups(schema);
+        this.table = inputBytes > maxTableBytes ? null : new HashGroups(context, schema);
         this.sorted = new SortedSides(context, schema);
         this.hotKeys = new HotKeyLists(context, schema);
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.group;
 
+import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.sort.PointerSort;
 import io.evenkeel.internal.vector.Batch;
@@ -35,11 +36,11 @@ final class HashGroups implements GroupCursor {
     private int decodedFrom;
     private int decodedTo;
 
-    HashGroups(GroupSchema schema) {
+    HashGroups(SpillContext context, GroupSchema schema) {
         this.schema = schema;
         this.table = new GroupByHash(schema.keyType());
         this.keys = new Batch(schema.keyType());
-        this.sides = schema.values().stream().map(GroupedValues::new).toArray(GroupedValues[]::new);
+        this.sides = schema.values().stream().map(decoder -> new GroupedValues(context, decoder)).toArray(GroupedValues[]::new);
     }
 
     /** Returns the memory needed to hold and order the groups after adding these pairs. */

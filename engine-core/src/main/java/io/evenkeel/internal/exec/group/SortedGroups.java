@@ -86,7 +86,7 @@ final class SortedGroups implements GroupCursor {
     }
 
     private GroupCursor groupInMemory(SortedSides pairs, long lastLabel) throws IOException {
-        HashGroups window = new HashGroups(schema);
+        HashGroups window = new HashGroups(context, schema);
         for (int side = 0; side < schema.sides(); side++) {
             Batch rows = pairs.next(side, lastLabel);
             if (rows != null) {
