@@ -48,10 +48,9 @@ final class PackageTable {
         "storage.block: lambda column spill hash vector storage memory codec config stats " + BASE,
         "broadcast: compression memory codec config " + BASE,
         // structures that grow with data
-        "sort: hash spill vector compression storage memory codec config stats " + BASE,
-        "combine: lambda rule spill hash vector column sort storage memory codec config stats " + BASE,
+        "sort: hash spill vector memory codec " + BASE,
         "exec.aggregate: exec.exchange lambda spill hash vector column operator memory codec " + BASE,
-        "aggregate: lambda codec combine exec.aggregate column " + BASE,
+        "aggregate: lambda codec exec.aggregate column " + BASE,
         // between two stages
         "shuffle: sketch spill storage memory codec config stats " + BASE,
         "shuffle.format: compression shuffle storage memory codec config stats " + BASE,
@@ -74,16 +73,16 @@ final class PackageTable {
         "event: shuffle storage codec config stats " + BASE,
         "event.log: compression event storage config stats " + BASE,
         // what is to be done, and the part of it that an executor does
-        "plan: lambda rule operator combine exec.aggregate shuffle storage event codec config stats " + BASE,
-        "plan.adapt: plan operator sketch combine exec.aggregate shuffle storage event codec config stats " + BASE,
+        "plan: lambda rule operator exec.aggregate shuffle storage event codec config stats " + BASE,
+        "plan.adapt: plan operator sketch exec.aggregate shuffle storage event codec config stats " + BASE,
         "exec.join: exec.exchange plan operator broadcast lambda column spill hash memory codec " + BASE,
-        "task: exec.join exec.group exec.sort exec.exchange lambda rule spill hash vector column broadcast plan.adapt plan operator sketch combine exec.aggregate read shuffle.format shuffle sort storage.block"
+        "task: exec.join exec.group exec.sort exec.exchange lambda rule spill hash vector column broadcast plan.adapt plan operator sketch exec.aggregate read shuffle.format shuffle sort storage.block"
                 + " storage memory codec config event stats "
                 + BASE,
-        "optimizer: rule lambda plan checkpoint file packing operator combine exec.aggregate column storage " + BASE,
+        "optimizer: rule lambda plan checkpoint file packing operator exec.aggregate column storage " + BASE,
         // the front door
         "dataset: exec.group optimizer lambda rule aggregate broadcast checkpoint task plan jdbc csv json text packing file store operator sketch"
-                + " combine exec.aggregate column shuffle codec memory storage config event.log event stats "
+                + " exec.aggregate column shuffle codec memory storage config event.log event stats "
                 + BASE,
         // formats with libraries of their own
         "parquet: column packing compression dataset text file store operator codec config stats " + BASE,
@@ -91,18 +90,18 @@ final class PackageTable {
         // stores with libraries of their own
         "hadoop: store " + BASE,
         // writer families: the core's interfaces, never each other
-        "shuffle.sort: shuffle.format shuffle combine sort storage memory codec config stats " + BASE,
+        "shuffle.sort: shuffle.format shuffle sort storage memory codec config stats " + BASE,
         "shuffle.bypass: shuffle.segment shuffle.format shuffle sort storage memory codec config stats " + BASE,
         "shuffle.hash: shuffle.segment shuffle.format shuffle sort storage memory codec config stats " + BASE,
         // skew
         "skew.**: skew.** compression command plan.adapt plan task csv json text packing file operator broadcast"
-                + " shuffle sketch combine exec.aggregate memory codec event.log event config stats "
+                + " shuffle sketch exec.aggregate memory codec event.log event config stats "
                 + BASE,
         "skew.strategy: exec.join lambda dataset broadcast plan operator sketch memory codec config stats " + BASE,
         // in Apache Spark's own jobs
         "spark: skew.spark",
         // the scheduler
-        "scheduler.dag: exec.exchange task plan.adapt plan operator combine exec.aggregate shuffle storage codec config event "
+        "scheduler.dag: exec.exchange task plan.adapt plan operator exec.aggregate shuffle storage codec config event "
                 + BASE,
         "scheduler.task: scheduler.dag task plan.adapt plan shuffle event config stats " + BASE,
         "scheduler.job: scheduler.task scheduler.dag task plan.adapt plan sketch shuffle storage.block codec config"
@@ -116,7 +115,7 @@ final class PackageTable {
                 + " event stats "
                 + BASE,
         "scheduler.spark: scheduler.job scheduler.task scheduler.dag broadcast task plan.adapt plan operator sketch"
-                + " read file store combine exec.aggregate shuffle.format shuffle storage.block storage memory codec config event stats "
+                + " read file store exec.aggregate shuffle.format shuffle storage.block storage memory codec config event stats "
                 + BASE,
         "launcher: command event.log event config " + BASE,
         "rpc: " + BASE,
@@ -127,11 +126,11 @@ final class PackageTable {
         "packages: command",
         // programs
         "perf.**: exec.exchange perf.** column aggregate command examples.** parquet skew.** scheduler.task scheduler.dag dataset task"
-                + " plan.adapt plan jdbc csv json text file operator combine exec.aggregate spill hash vector read shuffle.format shuffle sort sketch"
+                + " plan.adapt plan jdbc csv json text file operator exec.aggregate spill hash vector read shuffle.format shuffle sort sketch"
                 + " broadcast storage.block storage memory codec config event stats "
                 + BASE,
         "examples.demo: skew.diagnosis aggregate command dataset event stats " + BASE,
-        "examples.**: examples.** aggregate command launcher kafka parquet dataset jdbc csv json text packing file combine exec.aggregate"
+        "examples.**: examples.** aggregate command launcher kafka parquet dataset jdbc csv json text packing file exec.aggregate"
                 + " codec config "
                 + BASE,
     };

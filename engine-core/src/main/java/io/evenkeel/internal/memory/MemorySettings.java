@@ -75,7 +75,7 @@ public record MemorySettings(
                     "evenkeel.memory.offHeap.enabled",
                     false,
                     "Whether to use off-heap memory for datasets cached with OFF_HEAP, and for the encoded"
-                            + " records of sorts, groups, joins and aggregations. Set the amount with"
+                            + " records of sorts, large groups and shuffles. Set the amount with"
                             + " evenkeel.memory.offHeap.size.")
             .withAliases(
                     Alias.of("spark.memory.offHeap.enabled"),

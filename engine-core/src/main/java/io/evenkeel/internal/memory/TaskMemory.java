@@ -140,7 +140,12 @@ public final class TaskMemory implements AutoCloseable {
 
     /** Pages for an owner: outside the heap where there is such memory, else on the heap. */
     public Pages pages(MemoryConsumer owner) {
-        return new Pages(this, owner, manager.has(MemoryMode.OFF_HEAP) ? MemoryMode.OFF_HEAP : MemoryMode.ON_HEAP);
+        return new Pages(this, owner, hasOffHeap() ? MemoryMode.OFF_HEAP : MemoryMode.ON_HEAP);
+    }
+
+    /** Returns whether off-heap memory is enabled. */
+    public boolean hasOffHeap() {
+        return manager.has(MemoryMode.OFF_HEAP);
     }
 
     /**

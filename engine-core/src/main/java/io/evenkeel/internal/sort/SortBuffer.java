@@ -1,6 +1,5 @@
 package io.evenkeel.internal.sort;
 
-import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.RowContainer;

@@ -1,13 +1,11 @@
 package io.evenkeel.internal.sort;
 
 import io.evenkeel.error.Cleanup;
-import io.evenkeel.error.Closing;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.memory.MemoryConsumer;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.spill.SortSettings;
 import io.evenkeel.internal.spill.SpillContext;
-import io.evenkeel.internal.spill.Spiller;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
 import java.io.Closeable;
@@ -18,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stable external merge sort of keys with values. Rows are collected in a {@link SortBuffer}. When memory runs short, the buffer is
- * sorted and written as a run, and in the end a {@link RunMerger} merges the runs. An input that fits is the case of zero runs.
+ * sorted and written as a {@link SortedRun}, and in the end a {@link RunMerger} merges the runs. An input that fits is the case of zero runs.
  *
  * <p>The sorter can be asked to spill at any time, also while its result is being read, and the result is the same. If not even one
  * batch fits, that batch becomes a run of its own. The only memory that the sorter requires is that for reading two runs; if there are
@@ -33,6 +31,8 @@ public final class Sorter implements MemoryConsumer, Closeable {
 
     private enum Phase {
         ADDING,
+        /** The sorter itself is acquiring memory or writing a run, and ignores requests to spill. */
+        MAKING_ROOM,
         MERGING,
         READING_BUFFER,
         READING_RUNS,
@@ -47,7 +47,7 @@ public final class Sorter implements MemoryConsumer, Closeable {
     private final MemoryLease readerMemory;
 
     /** In the order of their rows' arrival. */
-    private final List<Spiller> runs = new ArrayList<>();
+    private final List<SortedRun> runs = new ArrayList<>();
 
     private Phase phase = Phase.ADDING;
     private SortBuffer buffer;
@@ -84,14 +84,18 @@ public final class Sorter implements MemoryConsumer, Closeable {
         requirePhase(Phase.ADDING);
         if (keys.size() == 0) {
             return;
-        } else if (isBufferSorted) { // an earlier spill has failed
-            spillBuffer();
         }
-        boolean isReserved = reserve(keys, values);
+        phase = Phase.MAKING_ROOM;
+        boolean isReserved = !isBufferSorted && reserve(keys, values); // it is sorted if a spill has failed
+        if (!isReserved && buffer.size() > 0) {
+            spillBuffer(true);
+            isReserved = reserve(keys, values);
+        }
         buffer.add(keys, values);
         if (!isReserved) {
-            spillBuffer();
+            spillBuffer(true);
         }
+        phase = Phase.ADDING;
     }
 
     /** Adds a copy of some rows to a sorter without values. They are the keys of the {@link #sorted} pairs. */
@@ -102,53 +106,49 @@ public final class Sorter implements MemoryConsumer, Closeable {
         add(keys, zeros);
     }
 
-    /** Reserves memory for more rows, spilling if necessary. Returns false if they do not even fit into an empty buffer. */
     private boolean reserve(Batch keys, Batch values) throws IOException {
-        while (true) {
-            SortBuffer before = buffer;
-            long needed = before.bytes(keys, values);
-            boolean isGranted = needed <= bufferMemory.bytes()
-                    || (needed <= MAX_BUFFER_BYTES && bufferMemory.grow(needed - bufferMemory.bytes()));
-            if (buffer == before) { // otherwise the request has made this sorter spill
-                if (isGranted || buffer.size() == 0) {
-                    return isGranted;
-                }
-                spillBuffer();
-            }
-        }
+        long needed = buffer.bytes(keys, values);
+        return needed <= bufferMemory.bytes()
+                || (needed <= MAX_BUFFER_BYTES && bufferMemory.grow(needed - bufferMemory.bytes()));
     }
 
     @Override
     public void spill(long wantedBytes) throws IOException {
         if (phase == Phase.ADDING) {
-            spillBuffer();
+            spillBuffer(false);
         } else if (phase == Phase.READING_BUFFER
                 && bufferMemory.bytes() > 4L * context.settings().blockBytes()) {
-            writeBuffer();
+            writeBuffer(false);
             bufferMemory.shrinkTo(readerBytes(runs));
             phase = Phase.READING_RUNS;
         }
     }
 
-    private void spillBuffer() throws IOException {
+    private void spillBuffer(boolean mayAcquire) throws IOException {
         if (buffer.size() > 0) {
-            writeBuffer();
+            writeBuffer(mayAcquire);
             bufferMemory.close();
         }
     }
 
-    /** Writes the rows of the buffer that were not returned yet as a run, and replaces the buffer. */
-    private void writeBuffer() throws IOException {
+    /**
+     * Writes the rows of the buffer that were not returned yet as a run, and replaces the buffer.
+     *
+     * @param mayAcquire false while another consumer waits for the memory, when none can be acquired for an off-heap run
+     */
+    private void writeBuffer(boolean mayAcquire) throws IOException {
         sortBuffer();
         Batch pairs = new Batch(pairType);
         int[] next = {returned};
-        Spiller run = write(() -> {
+        BatchSource rest = () -> {
             pairs.size(buffer.read(next[0], pairs.keys(), pairs.values()));
             next[0] += pairs.size();
             return pairs.size() == 0 ? null : pairs;
-        });
-        run.recordSpill();
-        runs.add(run);
+        };
+        runs.add(
+                mayAcquire && context.hasOffHeapMemory()
+                        ? SortedRun.offHeap(context, pairType, rest)
+                        : SortedRun.spilled(context, pairType, rest));
         buffer = new SortBuffer(order, context.newContainer(valueType));
         isBufferSorted = false;
     }
@@ -157,18 +157,6 @@ public final class Sorter implements MemoryConsumer, Closeable {
         if (!isBufferSorted) {
             buffer.sort();
             isBufferSorted = true;
-        }
-    }
-
-    private Spiller write(BatchSource pairs) throws IOException {
-        Spiller run = new Spiller(context, pairType, 1);
-        try {
-            run.write(0, pairs);
-            run.finish();
-            return run;
-        } catch (Throwable e) {
-            Closing.after(e, run);
-            throw e;
         }
     }
 
@@ -192,8 +180,7 @@ public final class Sorter implements MemoryConsumer, Closeable {
             sortBuffer();
             phase = Phase.READING_BUFFER;
         } else {
-            spillBuffer();
-            bufferMemory.close();
+            spillBuffer(true);
             while (!reserveFinalMerge()) {
                 mergeNeighbours();
             }
@@ -222,10 +209,10 @@ public final class Sorter implements MemoryConsumer, Closeable {
         while (width > 2 && !readerMemory.grow(readerBytes(runs.subList(mergeAt, mergeAt + width)))) {
             width = Math.max(2, width / 2);
         }
-        List<Spiller> inputs = runs.subList(mergeAt, mergeAt + width);
+        List<SortedRun> inputs = runs.subList(mergeAt, mergeAt + width);
         readerMemory.require(readerBytes(inputs) - readerMemory.bytes());
-        Spiller merged = write(merge(inputs, true));
-        List<Spiller> replaced = List.copyOf(inputs);
+        SortedRun merged = SortedRun.merged(context, pairType, merge(inputs, true));
+        List<SortedRun> replaced = List.copyOf(inputs);
         inputs.clear();
         runs.add(mergeAt, merged);
         Cleanup.closeAll(replaced);
@@ -233,12 +220,12 @@ public final class Sorter implements MemoryConsumer, Closeable {
         mergeAt = mergeAt + 2 < runs.size() ? mergeAt + 1 : 0;
     }
 
-    private BatchSource merge(List<Spiller> inputs, boolean withKeys) throws IOException {
-        return new RunMerger(inputs.stream().map(run -> run.read(0)).toList(), pairType, order, withKeys);
+    private BatchSource merge(List<SortedRun> inputs, boolean withKeys) throws IOException {
+        return new RunMerger(inputs.stream().map(SortedRun::read).toList(), pairType, order, withKeys);
     }
 
-    private static long readerBytes(List<Spiller> inputs) {
-        return inputs.stream().mapToLong(Spiller::readerBytes).sum();
+    private static long readerBytes(List<SortedRun> inputs) {
+        return inputs.stream().mapToLong(SortedRun::readerBytes).sum();
     }
 
     private final class Result implements BatchSource {

@@ -44,7 +44,8 @@ public final class BatchList implements MemoryConsumer, Closeable {
     private @Nullable Spiller file;
 
     private long rows;
-    private boolean isRead;
+    private long readerBytes;
+    private boolean isFinished;
     private boolean isClosed;
 
     public BatchList(SpillContext context, RowType rowType) {
@@ -75,10 +76,11 @@ public final class BatchList implements MemoryConsumer, Closeable {
 
     /** Appends a copy of a batch of {@code count} rows that {@link BatchSerde} has serialised. */
     public void addSerialized(ByteWriter block, int count) throws IOException {
-        if (isRead || isClosed) {
+        if (isFinished || isClosed) {
             throw new IllegalStateException("rows cannot be added to a list that was read or closed");
         }
         rows += count;
+        readerBytes = Math.max(readerBytes, Spiller.readerBytes(rowType, block, count));
         int length = block.position();
         if (file == null && capacity - used < length) {
             addPage(length);
@@ -122,6 +124,9 @@ public final class BatchList implements MemoryConsumer, Closeable {
             for (Block block : blocks) {
                 spiller.write(0, copy(block, bytes), block.rows());
             }
+            if (isFinished) {
+                spiller.finish();
+            }
         } catch (Throwable e) {
             Closing.after(e, spiller);
             throw e;
@@ -139,9 +144,23 @@ public final class BatchList implements MemoryConsumer, Closeable {
         return into;
     }
 
+    /** Ends the appending, so that a list on disk holds no file handle until it is read. */
+    public void finish() throws IOException {
+        isFinished = true;
+        if (file != null) {
+            file.recordSpill();
+            file.finish();
+        }
+    }
+
+    /** Returns the most memory that one reader holds. */
+    public long readerBytes() {
+        return readerBytes;
+    }
+
     /** Returns a reader of all rows. It is valid until the list is closed, and needs no closing itself. */
     public BatchSource read() {
-        isRead = true;
+        isFinished = true;
         if (file != null) {
             file.recordSpill();
         }

@@ -6,13 +6,13 @@ import io.evenkeel.internal.config.Alias;
 import io.evenkeel.internal.config.Setting;
 
 /**
- * How structures hold records in memory and spill them. Immutable.
+ * The settings of sorting and spilling. Immutable.
  *
- * @param mergeFactor how many spill files are merged at a time
- * @param pageSize the largest page of records in memory; the first ones are smaller, a larger record has its own
- * @param blockSize how many bytes of a spill file are compressed, checked and read at a time
- * @param compress whether blocks of spill files are compressed
- * @param batchSize after so many records a block ends, however few bytes it holds
+ * @param mergeFactor the maximum number of runs that are merged at once
+ * @param pageSize the maximum size of a memory page; the first pages of a buffer are smaller, and a larger row has its own
+ * @param blockSize the size of the unit in which spill files are compressed, checksummed and read
+ * @param compress whether those blocks are compressed
+ * @param batchSize the maximum number of rows in a block
  */
 public record SortSettings(int mergeFactor, ByteSize pageSize, ByteSize blockSize, boolean compress, int batchSize) {
 
@@ -40,7 +40,7 @@ public record SortSettings(int mergeFactor, ByteSize pageSize, ByteSize blockSiz
             new ByteSize(64),
             ByteSize.ofMib(64),
             "Size of a block of a spill file, the unit that is compressed, checksummed and read. A"
-                    + " merge needs this much memory per file.");
+                    + " merge needs about twice this much memory per file.");
 
     public static final Setting<Boolean> COMPRESS = Setting.flag(
                     "evenkeel.spill.compress", true, "Whether to compress spill files with LZ4.")
@@ -63,11 +63,6 @@ public record SortSettings(int mergeFactor, ByteSize pageSize, ByteSize blockSiz
                 configuration.get(BLOCK_SIZE),
                 configuration.get(COMPRESS),
                 configuration.get(BATCH_SIZE));
-    }
-
-    /** The size of a structure's first page: small structures are many. */
-    public int firstPageBytes() {
-        return (int) Math.max(64, pageSize.bytes() / 16);
     }
 
     public int maxPageBytes() {

@@ -1,23 +1,21 @@
 package io.evenkeel.internal.spill;
 
-import io.evenkeel.internal.vector.RowContainer;
-import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.storage.BlockFiles;
 import io.evenkeel.internal.storage.LocalDirectories;
 import io.evenkeel.internal.vector.BlockEncoder;
+import io.evenkeel.internal.vector.RowContainer;
 import io.evenkeel.stats.TaskCounters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * What structures that spill work with: the task's memory and the executor's disks. One for each task attempt, shared by
- * all its structures, so that no two files have the same name.
- *
- * <p>Confined to the task's thread.
+ * The resources of operators that spill: the task's memory and the executor's disks. All operators of a task attempt share one, so
+ * that their file names are unique. Confined to the task's thread.
  */
 public final class SpillContext {
 
@@ -54,12 +52,17 @@ public final class SpillContext {
         return settings;
     }
 
-    public BlockFiles files() {
+    BlockFiles files() {
         return files;
     }
 
-    public TaskCounters counters() {
+    TaskCounters counters() {
         return counters;
+    }
+
+    /** Returns whether a {@link BatchList} keeps its rows off-heap. */
+    public boolean hasOffHeapMemory() {
+        return memory.hasOffHeap();
     }
 
     /** Returns an empty row container. Its pages are reused by later tasks. */
@@ -73,8 +76,8 @@ public final class SpillContext {
         return compressed;
     }
 
-    /** A path that no other spill file of this attempt has. */
-    public Path newFile() throws IOException {
+    /** Returns a path that no other spill file of this attempt has. */
+    Path newFile() throws IOException {
         return directories.fileFor("spill-" + attempt.fileToken() + "-" + nextFile.getAndIncrement());
     }
 

@@ -101,7 +101,7 @@ public final class Spiller implements Closeable {
         index.writeVarInt(rows);
         index.writeInt(checksum(stored));
         sizes[partition] += block.position() + (long) Long.BYTES * rows;
-        readerBytes = Math.max(readerBytes, 2L * block.position() + (long) Long.BYTES * rows * rowType.columns());
+        readerBytes = Math.max(readerBytes, readerBytes(rowType, block, rows));
         unrecordedRows += rows;
         unrecordedBytes += stored.position();
     }
@@ -165,6 +165,10 @@ public final class Spiller implements Closeable {
     /** Returns the most memory that one reader holds: a block and its batch. */
     public long readerBytes() {
         return readerBytes;
+    }
+
+    static long readerBytes(RowType rowType, ByteWriter block, int rows) {
+        return 2L * block.position() + (long) Long.BYTES * rows * rowType.columns();
     }
 
     /** Returns a reader of a partition. It is valid until this spiller is closed, and needs no closing itself. */

@@ -13,7 +13,6 @@ public final class RunningFunction {
             "io.evenkeel.internal.codegen.",
             "io.evenkeel.internal.exec.project.",
             "io.evenkeel.internal.format.scan.",
-            "io.evenkeel.internal.combine.",
             "io.evenkeel.internal.exec.",
             "io.evenkeel.internal.operator.",
             "io.evenkeel.internal.record.",

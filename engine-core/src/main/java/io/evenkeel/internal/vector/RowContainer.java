@@ -1,9 +1,10 @@
 package io.evenkeel.internal.vector;
 
+import io.evenkeel.internal.codec.RowType;
 import java.util.Arrays;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
-import io.evenkeel.internal.codec.RowType;
+
 /**
  * Rows in memory that are read in any order. The fixed-width part of a row is contiguous, so reading it costs one cache miss;
  * variable-width values are in a {@link StoredValues} per column. Both are stored in pages that are not copied as the container grows.

@@ -1,8 +1,9 @@
 package io.evenkeel.internal.vector;
 
-import java.util.Arrays;
 import io.evenkeel.internal.codec.Codec;
+import java.util.Arrays;
 import java.util.function.IntFunction;
+
 /**
  * The variable-width values of one column of a {@link RowContainer}, each identified by a word. Values that repeat are stored once, in a
  * dictionary of limited size. All others are copied into pages, which are never moved.
@@ -20,6 +21,7 @@ final class StoredValues {
 
     /** Every page has more than an eighth of this, so the pages of 2 GB can be addressed. */
     private static final int MIN_PAGE_BYTES = 1 << 13;
+
     private static final int MAX_PAGE_BYTES = 1 << 20;
 
     /** The dictionary takes no more batches beyond this size, at which a lookup costs more than a copy. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.evenkeel.testing.Seeds;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -57,12 +59,26 @@ class StructuralHashTest {
         Seeds.each("StructuralHashTest", 400, seed -> {
             byte[] word = new byte[(int) (seed % (Long.BYTES + 1))];
             new Random(seed).nextBytes(word);
-            byte[] undone = new byte[Long.BYTES + 3];
-            StructuralHash.unhash(StructuralHash.hashBytes(word, 0, word.length), undone, 1, word.length);
-            assertThat(Arrays.copyOfRange(undone, 1, 1 + word.length)).isEqualTo(word);
-            assertThat(undone[0]).isZero();
-            assertThat(undone[word.length + 1]).isZero();
+            assertThat(unhash(StructuralHash.hashBytes(word, 0, word.length), word.length))
+                    .isEqualTo(word);
         });
+    }
+
+    private static byte[] unhash(long hash, int length) {
+        long word = (hash ^ hash >>> 32) * inverse(0xBF58476D1CE4E5B9L);
+        word ^= word >>> 29 ^ word >>> 58;
+        word = (word ^ word >>> 32) * inverse(0x9FB21C651E98DF25L) ^ 0x243F6A8885A308D3L ^ length;
+        ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES).putLong(0, word);
+        if (length < Integer.BYTES) {
+            return Arrays.copyOfRange(bytes.array(), Long.BYTES - length, Long.BYTES);
+        }
+        return Arrays.copyOf(bytes.putInt(length - Integer.BYTES, (int) word).array(), length);
+    }
+
+    private static long inverse(long odd) {
+        return BigInteger.valueOf(odd)
+                .modInverse(BigInteger.ONE.shiftLeft(Long.SIZE))
+                .longValue();
     }
 
     private static Map<String, IntFunction<Object>> keys() {

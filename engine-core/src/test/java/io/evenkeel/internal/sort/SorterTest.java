@@ -10,6 +10,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.memory.MemoryMode;
 import io.evenkeel.internal.spill.SortSettings;
 import io.evenkeel.internal.spill.SpillScene;
 import io.evenkeel.internal.spill.TestBatches;
@@ -127,7 +128,7 @@ final class SorterTest {
                     1 + random.nextInt(100));
             long memory = random.nextBoolean() ? 8 << 20 : 12_000L + random.nextInt(200_000);
             int rarity = random.nextBoolean() ? Integer.MAX_VALUE : 5;
-            try (SpillScene scene = new SpillScene(temp, memory, settings)) {
+            try (SpillScene scene = new SpillScene(temp, memory, settings, SpillScene.anyPages(random))) {
                 Cleanup.Step disturb = () -> {
                     if (random.nextInt(rarity) == 0) {
                         scene.takeAllAndGiveBack();
@@ -180,6 +181,20 @@ final class SorterTest {
             }
         }
         assertThat(results.get(0)).isEqualTo(results.get(1)).containsExactlyInAnyOrderElementsOf(rows);
+    }
+
+    @Test
+    void keepsRunsOffHeapIfThatIsEnabled() throws IOException {
+        List<Long> keys = new Random(1).longs(40_000).boxed().toList();
+        for (MemoryMode mode : MemoryMode.values()) {
+            try (SpillScene scene = new SpillScene(temp, 1 << 20, SortSettings.from(Configuration.empty()), mode)) {
+                Sorter sorter = new Sorter(scene.context(), SortOrder.natural(RowType.LONG, false), INTS);
+                add(sorter, RowType.LONG, keys, 1000, () -> {});
+                assertThat(TestBatches.drain(sorter.sortedValues())).isEqualTo(expected(keys, Long::compare));
+                assertThat(scene.counters().snapshot(0).spills()).isEqualTo(mode == MemoryMode.OFF_HEAP ? 0 : 2);
+                scene.assertNothingLeft();
+            }
+        }
     }
 
     @Test

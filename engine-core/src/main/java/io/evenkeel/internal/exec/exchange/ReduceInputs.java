@@ -2,7 +2,6 @@ package io.evenkeel.internal.exec.exchange;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.ShuffleId;
-import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.codec.RowType;
@@ -17,7 +16,6 @@ import io.evenkeel.operator.TaskContext;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -142,11 +140,6 @@ public final class ReduceInputs {
         return Math.min(operatorBytes, MAX_HELD_BYTES);
     }
 
-    /** Returns how much memory the separately stored values of hot keys may take. */
-    public long joinBytes() {
-        return operatorBytes / 2;
-    }
-
     public TaskContext context() {
         return context;
     }
@@ -157,37 +150,5 @@ public final class ReduceInputs {
 
     public SpillContext spills() {
         return spills;
-    }
-
-    // The methods below serve operators that still read encoded rows.
-
-    public ShuffleCursor open(int input) {
-        return new ShuffleCursor(
-                batches(input), keyCodec().orElseThrow(), valueCodec(input).orElseThrow());
-    }
-
-    public BatchSource openFlat(int input, RowType pairs) {
-        return batches(input, pairs);
-    }
-
-    public RowType flatPairs(RowType keys, int input) {
-        return RowType.pair(keys, pairType(input).parts().get(1));
-    }
-
-    public Optional<RowType> flatKeys() {
-        return Optional.of(keyType()).filter(keys -> keys.ownCodec().canonical());
-    }
-
-    public boolean hasBlocks(int input) {
-        return !inputs.get(input).layouts().isEmpty();
-    }
-
-    public Optional<Codec<Object>> keyCodec() {
-        return Optional.of(codecs().fromDescriptor(keyType().ownCodec().descriptor()));
-    }
-
-    public Optional<Codec<Object>> valueCodec(int input) {
-        return Optional.of(codecs().fromDescriptor(
-                        pairType(input).parts().get(1).ownCodec().descriptor()));
     }
 }

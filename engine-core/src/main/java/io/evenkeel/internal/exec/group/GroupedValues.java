@@ -1,8 +1,8 @@
 package io.evenkeel.internal.exec.group;
 
-import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.exec.project.RowDecoder;
 import io.evenkeel.internal.hash.GroupByHash;
+import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.internal.vector.RowContainer;

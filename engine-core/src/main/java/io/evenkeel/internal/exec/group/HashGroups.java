@@ -1,8 +1,8 @@
 package io.evenkeel.internal.exec.group;
 
-import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.sort.PointerSort;
+import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
 import java.util.function.IntFunction;
@@ -40,7 +40,9 @@ final class HashGroups implements GroupCursor {
         this.schema = schema;
         this.table = new GroupByHash(schema.keyType());
         this.keys = new Batch(schema.keyType());
-        this.sides = schema.values().stream().map(decoder -> new GroupedValues(context, decoder)).toArray(GroupedValues[]::new);
+        this.sides = schema.values().stream()
+                .map(decoder -> new GroupedValues(context, decoder))
+                .toArray(GroupedValues[]::new);
     }
 
     /** Returns the memory needed to hold and order the groups after adding these pairs. */

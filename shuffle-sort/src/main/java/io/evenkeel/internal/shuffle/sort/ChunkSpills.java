@@ -20,7 +20,7 @@ import java.util.List;
  * The spills of one attempt, oldest first. When there get many, neighbours are merged, so that neither open files nor
  * memory grow with the data.
  *
- * <p>Unlike the runs of {@link io.evenkeel.internal.sort.SpillRuns} they hold chunks as a data file does, ordered by reducer only:
+ * <p>Unlike the runs of a {@link io.evenkeel.internal.sort.Sorter} they hold chunks as a data file does, ordered by reducer only:
  * merging copies chunks and takes no record apart.
  *
  * <p>Confined to the task's thread. The files belong to the attempt's {@link AttemptFiles}.

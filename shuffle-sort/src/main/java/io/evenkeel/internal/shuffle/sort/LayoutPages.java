@@ -10,8 +10,7 @@ import java.util.Arrays;
  * filled. A record that is larger than a page gets one of its own. Pages are on the heap or outside it, as {@link Pages}
  * says; the first may be its owner's.
  *
- * <p>Unlike {@link io.evenkeel.internal.sort.RecordPages} it keeps apart what may not share a chunk, and the offsets
- * in its pages fit into 27 bits.
+ * <p>The offsets in its pages fit into 27 bits.
  *
  * <pre>
  * page of many:  int length, int rows, bytes, int length, int rows, bytes, ...

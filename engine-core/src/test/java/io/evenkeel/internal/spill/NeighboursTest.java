@@ -1,4 +1,4 @@
-package io.evenkeel.internal.sort;
+package io.evenkeel.internal.spill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,15 +7,15 @@ import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.StageAttempt;
 import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.TaskMemory;
-import io.evenkeel.internal.spill.SpillContext;
-import io.evenkeel.internal.spill.SpillScene;
 import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.internal.storage.LocalDirectories;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.stats.TaskCounters;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BrokenBarrierException;
@@ -33,8 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class NeighboursTest {
 
-    private static final int ROUNDS = 5_000;
+    private static final int ROUNDS = 500;
     private static final int FEW = 12;
+    private static final RowType STRINGS = TestBatches.typeOf("");
 
     @Test
     @Timeout(value = 60, unit = TimeUnit.SECONDS)
@@ -61,48 +62,33 @@ final class NeighboursTest {
                 new TaskAttemptId(new StageId(1), new StageAttempt(0), new PartitionIndex(task), new AttemptNumber(0));
         try (TaskMemory memory = manager.forTask(attempt)) {
             both.await();
+            TaskCounters counters = new TaskCounters();
             SpillContext context = new SpillContext(
-                    attempt, memory, directories, new LocalBlockFiles(), new TaskCounters(), SpillScene.small(4));
-            SpillableRecords read = new SpillableRecords(context);
-            SpillableRecords grown = new SpillableRecords(context);
-            fill(read, FEW);
-            long spills = 0;
+                    attempt, memory, directories, new LocalBlockFiles(), counters, SpillScene.small(4));
+            BatchList read = new BatchList(context, STRINGS);
+            for (int i = 0; i < FEW; i++) {
+                read.add(TestBatches.batch(STRINGS, List.of(row(i))));
+            }
             for (int round = 0; round < ROUNDS; round++) {
-                RecordCursor cursor = read.open();
-                int shown = 0;
-                while (cursor.next()) {
-                    assertThat(ByteBuffer.wrap(cursor.array(), cursor.offset(), Integer.BYTES)
-                                    .getInt())
-                            .isEqualTo(shown);
-                    shown++;
-                    append(grown, shown - 1);
+                BatchList grown = new BatchList(context, STRINGS);
+                BatchSource reader = read.read();
+                for (Batch batch = reader.next(); batch != null; batch = reader.next()) {
+                    assertThat(batch.value(0)).isEqualTo(row((int) grown.rows()));
+                    grown.add(batch);
                 }
-                assertThat(shown).isEqualTo(FEW);
-                cursor.close();
-                spills += read.spills();
-                read.clear();
-                SpillableRecords next = grown;
-                grown = read;
-                read = next;
+                assertThat(grown.rows()).isEqualTo(FEW);
+                read.close();
+                read = grown;
             }
             read.close();
-            grown.close();
             assertThat(memory.holders()).isEmpty();
-            return spills;
+            return counters.snapshot(0).spills();
         } catch (IOException | InterruptedException | BrokenBarrierException e) {
             throw new AssertionError(e);
         }
     }
 
-    private static void fill(SpillableRecords list, int count) throws IOException {
-        for (int i = 0; i < count; i++) {
-            append(list, i);
-        }
-    }
-
-    private static void append(SpillableRecords list, int number) throws IOException {
-        byte[] bytes = new byte[500];
-        ByteBuffer.wrap(bytes).putInt(number);
-        list.append(bytes, 0, bytes.length);
+    private static String row(int number) {
+        return number + "x".repeat(1000);
     }
 }

@@ -1,4 +1,0 @@
-@NullMarked
-package io.evenkeel.internal.combine;
-
-import org.jspecify.annotations.NullMarked;

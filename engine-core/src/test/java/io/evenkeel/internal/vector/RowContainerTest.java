@@ -1,0 +1,74 @@
+package io.evenkeel.internal.vector;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.spill.TestBatches;
+import io.evenkeel.testing.Seeds;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+final class RowContainerTest {
+
+    record Row(
+            int number,
+            String repeated,
+            long wide,
+            @Nullable String text) {}
+
+    @Test
+    void returnsTheRowsAtAnyPositions() {
+        Seeds.each("RowContainerTest", 8, seed -> {
+            Random random = new Random(seed);
+            RowType type = TestBatches.typeOf(new Row(0, "", 0, ""));
+            long[] allocated = {0};
+            IntFunction<byte[]> allocator = length -> {
+                allocated[0] += length;
+                byte[] page = new byte[length];
+                Arrays.fill(page, (byte) 0xA5);
+                return page;
+            };
+            RowContainer container = new RowContainer(type, allocator, 64 << random.nextInt(16));
+            List<Row> rows = new ArrayList<>();
+            while (rows.size() < 6000) {
+                int from = rows.size();
+                for (String text : TestBatches.strings(random, 1 + random.nextInt(1500), 20_000)) {
+                    String repeated = "r" + random.nextInt(9);
+                    rows.add(new Row(
+                            random.nextInt(), repeated, random.nextLong(), random.nextInt(9) == 0 ? null : text));
+                }
+                Batch batch = TestBatches.batch(type, rows.subList(from, rows.size()));
+                batch = random.nextBoolean() ? batch : withDictionaries(batch);
+                long estimate = container.bytes(batch);
+                container.add(batch);
+                assertThat(allocated[0]).isLessThan(estimate + estimate / 2);
+            }
+            Batch taken = new Batch(type);
+            for (int count : new int[] {1, 3, 2000}) {
+                int[] positions = random.ints(count, 0, rows.size()).toArray();
+                container.take(positions, count, taken);
+                assertThat(TestBatches.rows(taken))
+                        .isEqualTo(Arrays.stream(positions).mapToObj(rows::get).toList());
+            }
+        });
+    }
+
+    /** Returns the rows with dictionaries that are not flat. */
+    private static Batch withDictionaries(Batch flat) {
+        for (int column = 0; column < flat.columns(); column++) {
+            if (flat.isEncoded(column)) {
+                DistinctValues distinct = new DistinctValues(flat.codecOf(column));
+                long[] ids =
+                        distinct.ids(flat.column(column), flat.size(), true).words(flat.size());
+                System.arraycopy(ids, 0, flat.column(column).open(flat.size()), 0, flat.size());
+                flat.column(column).use(distinct.dictionary());
+            }
+        }
+        return flat;
+    }
+}
