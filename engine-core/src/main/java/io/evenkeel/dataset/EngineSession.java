@@ -66,6 +66,8 @@ import org.jspecify.annotations.Nullable;
  * The entry point of the engine. A session creates datasets and runs their jobs until it is closed.
  *
  * <p>Thread-safe: several threads may run jobs concurrently.
+ *
+ * <p>This file is long because it declares every source, accumulator and broadcast.
  */
 public final class EngineSession implements AutoCloseable {
 

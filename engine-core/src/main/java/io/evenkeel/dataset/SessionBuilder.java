@@ -20,6 +20,7 @@ import io.evenkeel.internal.event.EventBus;
 import io.evenkeel.internal.event.PlainLogging;
 import io.evenkeel.internal.event.log.EventLog;
 import io.evenkeel.internal.event.log.ShownLog;
+import io.evenkeel.internal.lambda.AsmPreloader;
 import io.evenkeel.internal.plan.PlanRunner;
 import io.evenkeel.internal.plan.PlanRunnerFactory;
 import java.util.ArrayList;
@@ -109,8 +110,16 @@ public final class SessionBuilder {
      */
     public EngineSession build() {
         PlainLogging.useIfNothingIsChosen();
-        MergedServices.requireAll(EngineSession.class.getClassLoader());
-        ClassLoader loader = ApplicationLoader.of(CALLERS.getCallerClass());
+        AsmPreloader preloader = AsmPreloader.start();
+        try {
+            MergedServices.requireAll(EngineSession.class.getClassLoader());
+            return open(ApplicationLoader.of(CALLERS.getCallerClass()));
+        } finally {
+            preloader.await();
+        }
+    }
+
+    private EngineSession open(ClassLoader loader) {
         SettingCatalog catalog =
                 SettingCatalog.of(ServiceLoader.load(SettingGroup.class, EngineSession.class.getClassLoader()));
         ResolvedConfiguration resolved = new ConfigurationResolver(catalog)

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param mode one amount for storage and execution, or fixed shares
  * @param fraction unified: share of the heap, less the reserve, that storage and execution have together
- * @param storageFraction unified: share of that amount that execution can't take from storage
+ * @param storageFraction unified: share of that amount that execution takes from storage only as a last resort
  * @param storageMemoryFraction static: share of the heap for storage
  * @param shuffleMemoryFraction static: share of the heap for shuffles and aggregation
  * @param offHeap how much memory outside the heap there is
@@ -44,8 +44,8 @@ public record MemorySettings(
                     0.5,
                     0,
                     1,
-                    "Fraction of the storage and execution memory in which cached blocks are safe from"
-                            + " eviction by tasks.")
+                    "Fraction of the storage and execution memory in which a task evicts cached blocks only"
+                            + " if it would fail otherwise.")
             .withAliases("spark.memory.storageFraction");
 
     public static final Setting<Boolean> USE_LEGACY_MODE = Setting.flag(
