@@ -11,6 +11,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.temporal.TemporalAccessor;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
@@ -29,7 +30,7 @@ public final class ValueOrder {
      */
     public static Object comparable(Object value, Class<?> type, String column) {
         Object given = value instanceof Enum<?> constant ? constant.name() : value;
-        if (type == Void.class || type.isInstance(given)) {
+        if (type == Void.class || type.isInstance(given) || (isInstant(type) && isInstant(given.getClass()))) {
             return given;
         }
         if (Number.class.isAssignableFrom(type)) {
@@ -48,6 +49,11 @@ public final class ValueOrder {
             return day.atStartOfDay();
         }
         return parsed(given, type, type, column);
+    }
+
+    /** Whether the values of a class are points in time, which compare equal whatever their offsets or zones. */
+    private static boolean isInstant(Class<?> type) {
+        return type == Instant.class || type == OffsetDateTime.class || type == ZonedDateTime.class;
     }
 
     /** Whether the values of a class are compared by their names, which are what files store. */
@@ -125,6 +131,7 @@ public final class ValueOrder {
         Class<?> type = other instanceof Number number && !isFloating(number) ? BigDecimal.class : other.getClass();
         return reading.read(type, text)
                 .or(() -> other instanceof Number ? reading.read(Double.class, text) : Optional.empty())
+                .or(() -> isInstant(type) ? reading.read(ZonedDateTime.class, text) : Optional.empty())
                 .orElseThrow(() -> new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
                         "'" + text + "' in the column '" + column + "' can't be compared with " + other + " ("
@@ -161,6 +168,9 @@ public final class ValueOrder {
             return high != 0
                     ? high
                     : Long.compareUnsigned(one.getLeastSignificantBits(), another.getLeastSignificantBits());
+        }
+        if (isInstant(value.getClass()) && isInstant(other.getClass())) {
+            return Instant.from((TemporalAccessor) value).compareTo(Instant.from((TemporalAccessor) other));
         }
         return ((Comparable<Object>) value).compareTo(other);
     }
