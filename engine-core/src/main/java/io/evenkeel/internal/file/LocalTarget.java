@@ -1,6 +1,5 @@
 package io.evenkeel.internal.file;
 
-import io.evenkeel.internal.store.FilePath;
 import io.evenkeel.internal.store.LocalPath;
 import io.evenkeel.internal.store.PendingFile;
 import io.evenkeel.operator.TaskContext;
@@ -37,7 +36,7 @@ public record LocalTarget(URI directory, OutputFiles files) implements OutputTar
 
         @Override
         public OutputStream create(String name) throws IOException {
-            Path file = own.resolve(name);
+            Path file = path(name).path();
             if (!Files.exists(own)) {
                 Files.createDirectory(own);
             }
@@ -48,8 +47,8 @@ public record LocalTarget(URI directory, OutputFiles files) implements OutputTar
         }
 
         @Override
-        public FilePath path(String name) {
-            return new LocalPath(own.resolve(name));
+        public LocalPath path(String name) {
+            return new LocalPath(own).resolve(name);
         }
 
         /** What an attempt has published that nobody heard of gives way. */

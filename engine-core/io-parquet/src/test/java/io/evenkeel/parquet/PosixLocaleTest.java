@@ -1,0 +1,67 @@
+package io.evenkeel.parquet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.file.SaveMode;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Partition values survive in a JVM whose file names are ASCII, as under cron. */
+class PosixLocaleTest {
+
+    record Row(long id, String city) {}
+
+    /** Replaces one of two partitions whose names differ only outside ASCII, and fails unless it reads them back. */
+    static final class Job {
+
+        private Job() {}
+
+        public static void main(String[] arguments) {
+            Row kept = new Row(1, "Zärich +1");
+            Row replacement = new Row(3, "Zürich +1");
+            try (EngineSession session =
+                    EngineSession.builder().master("local[1]").build()) {
+                for (List<Row> rows : List.of(List.of(kept, new Row(2, replacement.city())), List.of(replacement))) {
+                    session.of(rows)
+                            .writeCsv(arguments[0])
+                            .partitionBy("city")
+                            .mode(SaveMode.OVERWRITE_PARTITIONS)
+                            .saveRecords(Row.class);
+                }
+                assertThat(session.csv(arguments[0]).records(Row.class).collect())
+                        .containsExactlyInAnyOrder(kept, replacement);
+            }
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void partitionDirectoriesAreInUtf8(@TempDir Path directory) throws Exception {
+        Path table = directory.resolve("table");
+        ProcessBuilder builder = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Job.class.getName(),
+                        table.toString())
+                .redirectErrorStream(true);
+        builder.environment().put("LC_ALL", "C");
+        Process job = builder.start();
+        String output = new String(job.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(job.waitFor()).as(output).isZero();
+        try (Stream<Path> entries = Files.list(table)) {
+            assertThat(entries.map(entry -> entry.toUri().getPath()))
+                    .anyMatch(path -> path.endsWith("/city=Zürich +1/"));
+        }
+    }
+}
