@@ -93,6 +93,8 @@ record FileSave<T>(
             SparkResultSettings.check(rows.session.configuration(), Use.WRITE_CSV);
         } else if (format.suffix().endsWith(".parquet")) {
             SparkResultSettings.check(rows.session.configuration(), Use.WRITE_PARQUET);
+            SparkResultSettings.check(
+                    rows.session.configuration(), Use.WRITE_PARQUET_INSTANTS, format::hasInstantColumns);
         }
     }
 

@@ -6,6 +6,7 @@ import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.internal.config.SparkResultSettings.Use;
 import io.evenkeel.internal.event.LeftOutRows;
 import io.evenkeel.internal.file.BadRows;
+import io.evenkeel.internal.json.FieldCase;
 import io.evenkeel.internal.json.JsonFileSource;
 import io.evenkeel.internal.text.TextOptions;
 import io.evenkeel.internal.text.TextSettings;
@@ -182,10 +183,10 @@ public final class JsonReader {
      *     type
      */
     public <R> Dataset<R> records(Class<R> type) {
-        SparkResultSettings.check(session.configuration(), Use.READ_RECORDS);
-        return session.source(
-                JsonFileSource.ofRecords(path, options, times, type, where, badRows, checksNesting),
-                CallSites.of("records"));
+        JsonFileSource<R> source = JsonFileSource.ofRecords(path, options, times, type, where, badRows, checksNesting);
+        SparkResultSettings.check(
+                session.configuration(), Use.READ_OTHER_CASE, () -> FieldCase.differs(path, options, type));
+        return session.source(source, CallSites.of("records"));
     }
 
     /**

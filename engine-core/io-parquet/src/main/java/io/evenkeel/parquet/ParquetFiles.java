@@ -23,7 +23,7 @@ public final class ParquetFiles {
      * Returns a reader for Parquet files. The path is a file, a directory, a glob, or a comma-separated list of these.
      */
     public static ParquetInput read(EngineSession session, String path) {
-        SparkResultSettings.check(session.configuration(), Use.READ_FILES, Use.READ_PARQUET);
+        SparkResultSettings.check(session.configuration(), Use.READ_FILES);
         return new ParquetInput(session, path);
     }
 

@@ -6,10 +6,12 @@ import io.evenkeel.internal.file.RowFormat;
 import io.evenkeel.internal.file.RowWriter;
 import io.evenkeel.internal.record.DataFormat;
 import io.evenkeel.internal.record.DecimalTypes;
+import io.evenkeel.internal.record.NestedProperties;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -56,6 +58,11 @@ record ParquetFormat<R>(
         return columns.hasUndeclaredDecimals()
                 ? new ParquetFormat<>(type, compression, rowGroupBytes, leftOut, sparkCompatible, types.get())
                 : this;
+    }
+
+    @Override
+    public boolean hasInstantColumns() {
+        return new NestedProperties(type).has(Instant.class);
     }
 
     @Override

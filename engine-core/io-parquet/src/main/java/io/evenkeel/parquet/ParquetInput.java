@@ -5,7 +5,6 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.config.SparkResultSettings;
-import io.evenkeel.internal.config.SparkResultSettings.Use;
 import io.evenkeel.internal.file.InputListing;
 import io.evenkeel.internal.text.ConditionRewrites;
 import io.evenkeel.internal.text.TextSettings;
@@ -62,10 +61,12 @@ public final class ParquetInput {
      *     or one of an incompatible type; the message names the file, column and type
      */
     public <R> Dataset<R> records(Class<R> type) {
-        SparkResultSettings.check(session.configuration(), Use.READ_RECORDS);
         RowShape.OfRecords<R> shape = new RowShape.OfRecords<>(type);
         return read(
-                files -> SchemaChecks.checked(shape, files),
+                files -> {
+                    new SparkSettingChecks(session.configuration(), files).checkNames(type);
+                    return SchemaChecks.checked(shape, files);
+                },
                 where.map(condition -> ConditionRewrites.forRecords(condition, type)));
     }
 
@@ -105,7 +106,10 @@ public final class ParquetInput {
         try {
             return session.read(ParquetSource.of(
                     path,
-                    shape,
+                    files -> {
+                        new SparkSettingChecks(session.configuration(), files).checkTypes();
+                        return shape.apply(files);
+                    },
                     selection,
                     minPartitions,
                     settings.minSplitSize().bytes(),

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.internal.config.ConfigurationLayer;
+import io.evenkeel.record.ColumnName;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -24,6 +26,12 @@ class SparkResultSettingsTest {
 
     record Row(long id) {}
 
+    record Rich(long id, List<Instant> times, Row inner) {}
+
+    record Upper(@ColumnName("ID") long id) {}
+
+    record NestedUpper(Upper inner) {}
+
     private static EngineSession session(String name, String value) {
         return EngineSession.builder().master("local[1]").config(name, value).build();
     }
@@ -31,20 +39,36 @@ class SparkResultSettingsTest {
     @ParameterizedTest
     @CsvSource({
         "spark.hadoop.textinputformat.record.delimiter, ;, read text",
-        "spark.sql.caseSensitive, true, read records",
-        "spark.sql.parquet.datetimeRebaseModeInRead, LEGACY, read parquet",
+        "spark.sql.caseSensitive, true, other case",
+        "spark.sql.parquet.binaryAsString, true, nothing",
+        "spark.sql.parquet.int96TimestampConversion, true, nothing",
+        "spark.sql.parquet.datetimeRebaseModeInRead, LEGACY, read instants",
         "spark.sql.parquet.datetimeRebaseModeInRead, corrected, nothing",
         "spark.sql.legacy.nullValueWrittenAsQuotedEmptyStringCsv, true, write csv",
-        "spark.sql.parquet.outputTimestampType, TIMESTAMP_MILLIS, write parquet",
+        "spark.sql.parquet.outputTimestampType, TIMESTAMP_MILLIS, write instants",
         "spark.sql.files.ignoreCorruptFiles, true, nothing"
     })
     void onlyTheAffectedOperationFails(String name, String value, String rejected) throws Exception {
-        String json =
-                Files.writeString(directory.resolve("a.json"), "{\"id\":1}\n").toString();
+        String json = Files.writeString(directory.resolve("a.json"), "{\"id\":1,\"Id\":2,\"inner\":{\"id\":3}}\n")
+                .toString();
+        String plain = directory + "/plain";
+        String rich = directory + "/rich";
+        List<Rich> richRows = List.of(new Rich(1, List.of(Instant.EPOCH), new Row(2)));
+        try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
+            ParquetFiles.write(session.of(List.of(new Row(1))), plain).saveRecords(Row.class);
+            ParquetFiles.write(session.of(richRows), rich).saveRecords(Rich.class);
+        }
         Map<String, Consumer<EngineSession>> operations = Map.of(
                 "read text", session -> session.textFile(json),
                 "read records", session -> session.json(json).records(Row.class),
-                "read parquet", session -> ParquetFiles.read(session, json),
+                "other case in JSON", session -> session.json(json).records(NestedUpper.class),
+                "other case in Parquet",
+                        session -> ParquetFiles.read(session, plain).records(Upper.class),
+                "read parquet", session -> ParquetFiles.read(session, plain).records(Row.class),
+                "read instants", session -> ParquetFiles.read(session, rich).records(Rich.class),
+                "write instants",
+                        session -> ParquetFiles.write(session.of(richRows), directory + "/instants")
+                                .saveRecords(Rich.class),
                 "write csv",
                         session -> session.of(List.of(new Row(1)))
                                 .writeCsv(directory + "/csv")
@@ -54,7 +78,7 @@ class SparkResultSettingsTest {
                                 .saveRecords(Row.class));
         try (EngineSession session = session(name, value)) {
             operations.forEach((operation, run) -> {
-                if (operation.equals(rejected)) {
+                if (operation.startsWith(rejected)) {
                     assertThatThrownBy(() -> run.accept(session))
                             .hasMessageContaining(name + "=" + value + " is not supported: ");
                 } else {

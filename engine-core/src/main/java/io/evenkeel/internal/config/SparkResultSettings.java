@@ -6,6 +6,7 @@ import io.evenkeel.error.ErrorCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,10 +23,15 @@ public final class SparkResultSettings {
         START("when the session starts"),
         READ_FILES("when files are read"),
         READ_TEXT("when text is read"),
-        READ_RECORDS("when JSON or Parquet is read as records"),
-        READ_PARQUET("when Parquet is read"),
+        READ_OTHER_CASE("when JSON or Parquet is read from a column in another case"),
+        READ_PARQUET_TIMES("when Parquet with dates or timestamps is read"),
+        READ_PARQUET_INT96("when Parquet with INT96 is read"),
+        READ_PARQUET_BINARY("when Parquet with binary columns is read"),
+        READ_PARQUET_NANOS("when Parquet with nanoseconds is read"),
+        READ_PARQUET_IDS("when Parquet with field ids is read"),
         WRITE_CSV("when CSV is written"),
         WRITE_PARQUET("when Parquet is written"),
+        WRITE_PARQUET_INSTANTS("when instants are written to Parquet"),
         BAD_INPUT("when the input has what Spark would tolerate");
 
         private final String when;
@@ -95,39 +101,39 @@ public final class SparkResultSettings {
             rule(
                     "sql.caseSensitive",
                     "false",
-                    Use.READ_RECORDS,
+                    Use.READ_OTHER_CASE,
                     "a column is also found if its case differs from the component's; maps() keeps exact names"),
             rule(
                     "sql.parquet.datetimeRebaseModeInRead sql.parquet.int96RebaseModeInRead"
                             + " sql.legacy.parquet.datetimeRebaseModeInRead sql.legacy.parquet.int96RebaseModeInRead",
                     "CORRECTED|EXCEPTION",
-                    Use.READ_PARQUET,
+                    Use.READ_PARQUET_TIMES,
                     "values before 1900 are rebased only if the footer shows Spark's legacy calendar; rewrite other"
                             + " legacy files that have such values with Spark"),
             rule(
                     "sql.parquet.int96TimestampConversion",
                     "false",
-                    Use.READ_PARQUET,
+                    Use.READ_PARQUET_INT96,
                     "INT96 timestamps are read as UTC; shift those that Impala wrote in the program"),
             rule(
                     "sql.parquet.int96AsTimestamp",
                     "true",
-                    Use.READ_PARQUET,
+                    Use.READ_PARQUET_INT96,
                     "INT96 columns are always read as timestamps"),
             rule(
                     "sql.parquet.binaryAsString",
                     "false",
-                    Use.READ_PARQUET,
+                    Use.READ_PARQUET_BINARY,
                     "binary columns are byte[] in rows and maps; read them into String components"),
             rule(
                     "sql.legacy.parquet.nanosAsLong",
                     "false",
-                    Use.READ_PARQUET,
+                    Use.READ_PARQUET_NANOS,
                     "timestamps in nanoseconds are read as Instant or LocalDateTime; convert them in the program"),
             rule(
                     "sql.parquet.fieldId.read.enabled",
                     "false",
-                    Use.READ_PARQUET,
+                    Use.READ_PARQUET_IDS,
                     "columns are found by name, not by field id; use @ColumnName for renamed ones"),
             rule(
                     "sql.legacy.nullValueWrittenAsQuotedEmptyStringCsv",
@@ -137,7 +143,7 @@ public final class SparkResultSettings {
             rule(
                     "sql.parquet.outputTimestampType",
                     "TIMESTAMP_MICROS|INT96",
-                    Use.WRITE_PARQUET,
+                    Use.WRITE_PARQUET_INSTANTS,
                     "timestamps are written as INT64 microseconds; truncate them with truncatedTo(ChronoUnit.MILLIS)"),
             rule(
                     "hadoop.parquet.crypto.factory.class",
@@ -210,6 +216,13 @@ public final class SparkResultSettings {
         String violations = violations(configuration, List.of(uses));
         if (!violations.isEmpty()) {
             throw new EngineException(ErrorCode.INVALID_CONFIGURATION, violations + ". Remove the setting to continue");
+        }
+    }
+
+    /** Checks a use that depends on the data. {@code applies} is called only if a setting would be rejected. */
+    public static void check(Configuration configuration, Use use, BooleanSupplier applies) {
+        if (!violations(configuration, List.of(use)).isEmpty() && applies.getAsBoolean()) {
+            check(configuration, use);
         }
     }
 

@@ -20,4 +20,9 @@ public interface RowFormat<T> extends Serializable {
     default RowFormat<T> withDecimalTypes(Supplier<DecimalTypes> types) {
         return this;
     }
+
+    /** Returns whether it writes instants to timestamp columns. */
+    default boolean hasInstantColumns() {
+        return false;
+    }
 }
