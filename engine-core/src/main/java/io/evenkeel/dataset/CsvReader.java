@@ -14,6 +14,7 @@ import io.evenkeel.internal.csv.RowMaker;
 import io.evenkeel.internal.event.LeftOutRows;
 import io.evenkeel.internal.file.BadRows;
 import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.text.TextOptions;
 import io.evenkeel.internal.text.TextSettings;
 import io.evenkeel.internal.text.TimeFormats;
@@ -291,7 +292,8 @@ public final class CsvReader {
         CallSite site = CallSites.of("records");
         RecordMaker<R> maker = new RecordMaker<>(type, options.hasHeader());
         Optional<Condition> typed = where.map(maker::typed);
-        return rows(maker, CsvInput.of(path, options, typed), typed, site);
+        CsvOptions named = options.withWantedColumns(RecordColumns.of(type).names());
+        return rows(maker, CsvInput.of(path, named, typed), typed, site);
     }
 
     /**
@@ -319,7 +321,7 @@ public final class CsvReader {
 
     /** Returns the input, with the columns of all files if none are named. */
     private CsvInput input(String... columns) {
-        CsvInput input = CsvInput.of(path, options, where);
+        CsvInput input = CsvInput.of(path, options.withWantedColumns(List.of(columns)), where);
         return columns.length == 0 ? input.withAllColumns() : input;
     }
 

@@ -14,7 +14,7 @@ public record BadRow(String file, String place, String column, String value, Str
     /** Returns all components as a single message. */
     @Override
     public String toString() {
-        return file + ": " + place + (column.isEmpty() ? "" : ", column '" + column + "'") + ": " + reason + ": '"
-                + value + "'";
+        return file + ": " + place + (column.isEmpty() ? "" : ", column '" + column + "'") + ": " + reason
+                + (column.isEmpty() && value.isEmpty() ? "" : ": '" + value + "'");
     }
 }

@@ -270,6 +270,9 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
     }
 
     private Optional<Object> spelled(int component, String text, CsvParser parser) {
+        if (ValueSpelling.isNumber(classes[component])) {
+            parser.checkDecimalMark(places[component], componentSpellings[component], text);
+        }
         try {
             return componentSpellings[component].parse(classes[component], types[component], text);
         } catch (UnclearValueException e) {

@@ -47,10 +47,14 @@ abstract class BoundStrings<R> extends RowMaker.Bound<R> {
     final @Nullable String value(CsvParser parser, int index) throws BadFieldException {
         String text = Columns.text(parser, places[index], wanted.get(index));
         ValueSpelling spelling = numbers[index];
+        if (text == null || spelling == null) {
+            return text;
+        }
+        parser.checkDecimalMark(places[index], spelling, text);
         try {
-            return text == null || spelling == null ? text : spelling.plainNumber(text);
+            return spelling.plainNumber(text);
         } catch (UnclearValueException e) {
-            throw parser.unclear(wanted.get(index), String.valueOf(text), e);
+            throw parser.unclear(wanted.get(index), text, e);
         }
     }
 }

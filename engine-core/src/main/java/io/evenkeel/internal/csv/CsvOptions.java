@@ -8,6 +8,7 @@ import io.evenkeel.internal.text.TextOptions;
 import io.evenkeel.internal.text.TextSettings;
 import io.evenkeel.internal.text.TimeFormats;
 import java.io.Serializable;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -39,6 +40,7 @@ public final class CsvOptions implements Serializable {
         private @Nullable Integer linesAbove;
         private @Nullable Integer linesBelow;
         private boolean hasHeader = true;
+        private List<String> wantedColumns = List.of();
         private boolean hasSameColumns;
         private boolean fillsShortRows;
         private Set<String> nullWords = Set.of();
@@ -61,6 +63,7 @@ public final class CsvOptions implements Serializable {
             this.linesAbove = other.linesAbove;
             this.linesBelow = other.linesBelow;
             this.hasHeader = other.hasHeader;
+            this.wantedColumns = other.wantedColumns;
             this.hasSameColumns = other.hasSameColumns;
             this.fillsShortRows = other.fillsShortRows;
             this.nullWords = other.nullWords;
@@ -158,6 +161,11 @@ public final class CsvOptions implements Serializable {
         return with(options -> options.hasHeader = changed);
     }
 
+    /** Sets the columns that the program asks for by name. A first row that has them is a header. */
+    public CsvOptions withWantedColumns(List<String> changed) {
+        return with(options -> options.wantedColumns = List.copyOf(changed));
+    }
+
     /** Whether files whose columns are not those of the first one are refused. */
     public CsvOptions withSameColumns(boolean changed) {
         return with(options -> options.hasSameColumns = changed);
@@ -240,6 +248,10 @@ public final class CsvOptions implements Serializable {
 
     public boolean hasHeader() {
         return said.hasHeader;
+    }
+
+    List<String> wantedColumns() {
+        return said.wantedColumns;
     }
 
     boolean hasSameColumns() {

@@ -11,6 +11,7 @@ import io.evenkeel.internal.text.LineDecoder;
 import io.evenkeel.internal.text.MalformedLineException;
 import io.evenkeel.internal.text.TextCharsets;
 import io.evenkeel.internal.text.UnclearValueException;
+import io.evenkeel.internal.text.ValueSpelling;
 import io.evenkeel.text.LineEnding;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -54,6 +55,7 @@ final class CsvParser implements AutoCloseable {
 
     private final CsvFields fields;
     private final CsvFieldScanner scanner;
+    private @Nullable LateDecimalCommas decimalCommas;
     private int rowLength;
 
     /** On which line the row at hand starts, and the one behind it. */
@@ -390,6 +392,18 @@ final class CsvParser implements AutoCloseable {
     @Nullable
     Object seen(int field, ValueCache cache) {
         return fields.seen(field, input.bytes(), input.start(), cache);
+    }
+
+    /** Turns {@link #checkDecimalMark} on. */
+    void checkDecimalMarksOf(CsvFile whole) {
+        decimalCommas = new LateDecimalCommas(whole, options);
+    }
+
+    /** Rejects a number whose decimal mark contradicts other values of its column. */
+    void checkDecimalMark(int field, ValueSpelling spelling, String text) {
+        if (decimalCommas != null && !isFixed(field)) {
+            decimalCommas.check(field, spelling, text, line);
+        }
     }
 
     /** What to throw where a field can be read in two ways. */

@@ -220,6 +220,7 @@ final class CsvRecords<R> implements Records<R> {
                     options,
                     bufferBytes);
             parser.fix(file.fixed());
+            parser.checkDecimalMarksOf(file);
             if (isPlaced) {
                 parser.skipToRow(opened.before());
             } else {

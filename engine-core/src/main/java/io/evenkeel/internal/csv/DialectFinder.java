@@ -81,7 +81,7 @@ final class DialectFinder {
         }
         titles = Math.max(titles, comments);
         if (said.hasHeader() && said.linesAbove().isEmpty()) {
-            MissingHeader.refuse(rows, text.name());
+            MissingHeader.refuse(rows, said.wantedColumns(), file.file().columns(), text.name());
         }
         ValueEvidence values = ValueEvidence.of(
                 rows.stream().skip(dialect.hasHeader() ? 1 : 0).toList(),

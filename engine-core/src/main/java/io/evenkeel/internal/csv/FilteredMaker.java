@@ -75,10 +75,9 @@ public record FilteredMaker<R>(RowMaker<R> maker, Condition where) implements Ro
             Map<String, Values> row = new HashMap<>(path);
             for (int i = 0; i < places.length; i++) {
                 String column = fields.get(i);
-                ValueSpelling spelling = spellings[i];
+                int index = i;
                 String field = Columns.text(parser, places[i], column);
-                Values.Stored value =
-                        new Values.Stored(column, field, (type, text) -> read(parser, spelling, column, type, text));
+                Values.Stored value = new Values.Stored(column, field, (type, text) -> read(parser, index, type, text));
                 if (field != null && parser.isPaddedNullWord(places[i], field)) {
                     value.markPaddedNullWord();
                 }
@@ -98,12 +97,14 @@ public record FilteredMaker<R>(RowMaker<R> maker, Condition where) implements Ro
             }
         }
 
-        private static Optional<Object> read(
-                CsvParser parser, ValueSpelling spelling, String column, Class<?> type, String text) {
+        private Optional<Object> read(CsvParser parser, int index, Class<?> type, String text) {
+            if (ValueSpelling.isNumber(type)) {
+                parser.checkDecimalMark(places[index], spellings[index], text);
+            }
             try {
-                return spelling.read(type, text);
+                return spellings[index].read(type, text);
             } catch (UnclearValueException e) {
-                throw parser.unclear(column, text, e);
+                throw parser.unclear(fields.get(index), text, e);
             }
         }
     }

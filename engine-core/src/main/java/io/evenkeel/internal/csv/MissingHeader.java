@@ -2,10 +2,15 @@ package io.evenkeel.internal.csv;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.file.PathColumn;
+import io.evenkeel.internal.record.RecordColumns;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -39,6 +44,9 @@ final class MissingHeader {
             .map(Pattern::compile)
             .toList();
 
+    private static final Pattern ROUND_AMOUNT = Pattern.compile("\\p{Sc} ?\\d+|\\d+\\h?\\p{Sc}");
+    private static final Pattern CENTS = Pattern.compile("[.,]\\d{2}\\b");
+
     private static final Pattern WHOLE_MINUTE = Pattern.compile("\\d{2}:\\d{2}:00");
 
     /** Starts with a letter, and is no usual word for a missing or special number. */
@@ -49,10 +57,12 @@ final class MissingHeader {
     /**
      * Looks at the first rows.
      *
+     * @param wanted the columns that the program asks for by name
+     * @param path the partition columns of the file
      * @throws EngineException if the very first one names no columns
      */
-    static void refuse(List<CsvHead.Row> rows, String file) {
-        if (rows.size() > 1 && isRow(rows)) {
+    static void refuse(List<CsvHead.Row> rows, List<String> wanted, List<PathColumn> path, String file) {
+        if (rows.size() > 1 && isRow(rows) && !hasNames(rows.get(0), wanted, path)) {
             CsvHead.Row first = rows.get(0);
             String text = String.join(" ", first.fields());
             throw new EngineException(
@@ -60,8 +70,20 @@ final class MissingHeader {
                     file + ": line " + first.line() + " looks like a row, not like the names of columns: '"
                             + text.substring(0, Math.min(SHOWN, text.length()))
                             + "'. If it is one, say withoutHeader(), or on the command line --header no; if it names"
-                            + " the columns, say that 0 lines are to be skipped");
+                            + " the columns, use skipLines(0), or --skip-lines 0");
         }
+    }
+
+    /** Whether a row has all the wanted names that are not partition columns, and there are some. */
+    private static boolean hasNames(CsvHead.Row row, List<String> wanted, List<PathColumn> path) {
+        Set<String> names = wanted.stream().map(RecordColumns::key).collect(Collectors.toCollection(HashSet::new));
+        path.forEach(column -> names.remove(RecordColumns.key(column.name())));
+        names.remove("");
+        return !names.isEmpty()
+                && row.fields().stream()
+                        .map(RecordColumns::key)
+                        .collect(Collectors.toSet())
+                        .containsAll(names);
     }
 
     /** Whether a column name could be taken for a value, unless it is quoted. */
@@ -86,6 +108,9 @@ final class MissingHeader {
         List<String> names = rows.get(0).fields();
         if (IntStream.range(0, names.size())
                 .anyMatch(i -> differsInKind(names.get(i), below(rows, i)) || isQuotedName(rows, i))) {
+            return false;
+        }
+        if (hasPriceTiers(rows)) {
             return false;
         }
         boolean hasTimeSlots = hasTimeSlots(names);
@@ -115,6 +140,17 @@ final class MissingHeader {
                 && WORD.matcher(name.strip()).matches()
                 && Stream.concat(VALUES.stream(), Stream.of(NUMBER))
                         .anyMatch(kind -> !kind.matcher(name.strip()).matches() && areAll(kind, below.get(0), below));
+    }
+
+    /** Whether all cells after the first are round amounts such as $10, while all amounts below them have cents. */
+    private static boolean hasPriceTiers(List<CsvHead.Row> rows) {
+        List<String> names = rows.get(0).fields();
+        return names.size() > 2
+                && IntStream.range(1, names.size())
+                        .allMatch(
+                                i -> ROUND_AMOUNT.matcher(names.get(i).strip()).matches()
+                                        && below(rows, i).size() >= ROWS - 1
+                                        && below(rows, i).stream().allMatch(CENTS.asPredicate()));
     }
 
     /** Whether all cells after the first are ascending times in whole minutes, as in the header of a timetable. */

@@ -175,7 +175,7 @@ final class TableEnd {
                             + String.join(" ", rows.get(last).fields()).strip() + "'. If it is one, say skipLastLines("
                             + count
                             + "), or on the command line --skip-last " + count
-                            + "; if not, say that 0 lines are to be skipped");
+                            + "; if not, use skipLastLines(0), or --skip-last 0");
         }
         boolean hasOneColumn = rows.stream().allMatch(row -> row.count() == 1);
         long empty = hasOneColumn

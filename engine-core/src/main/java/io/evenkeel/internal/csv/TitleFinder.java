@@ -72,7 +72,7 @@ final class TitleFinder {
         return new EngineException(
                 ErrorCode.MALFORMED_INPUT,
                 problem + "say skipLines(" + skipped + "), or on the command line --skip-lines " + skipped
-                        + "; if not, say that 0 lines are to be skipped");
+                        + "; if not, use skipLines(0), or --skip-lines 0");
     }
 
     /** Where the rows begin that have as many fields as most, more than the first one has; 0 if there are none such. */

@@ -89,7 +89,7 @@ public final class InputListing {
             }
             stores.prefetch(matches);
             for (FileStatus match : matches) {
-                if (!isBeingCopied(match)) {
+                if (!isToolFile(match)) {
                     addMatch(match);
                 }
             }
@@ -209,7 +209,7 @@ public final class InputListing {
     /** Whether an entry of a directory is part of an input, unlike markers, checksums and unfinished copies. */
     static boolean isData(FileStatus entry) {
         String name = entry.path().name();
-        return (!PathPattern.isHidden(name) || (isHiddenColumn(name) && entry.isDirectory())) && !isBeingCopied(entry);
+        return (!PathPattern.isHidden(name) || (isHiddenColumn(name) && entry.isDirectory())) && !isToolFile(entry);
     }
 
     /** Whether a name is that of a log that lists the valid files of its table. */
@@ -217,10 +217,13 @@ public final class InputListing {
         return LOG_NAMES.contains(name);
     }
 
-    /** Hadoop's shell gives a file this suffix until it is copied completely. In a partition directory it is part of the value. */
-    private static boolean isBeingCopied(FileStatus entry) {
+    /**
+     * Whether an entry is a file that Hadoop's shell is still copying, or the marker that Amazon EMR puts next to each
+     * directory. In a partition directory such a suffix is part of the value.
+     */
+    private static boolean isToolFile(FileStatus entry) {
         String name = entry.path().name();
-        return name.endsWith("._COPYING_")
+        return (name.endsWith("._COPYING_") || name.endsWith("_$folder$"))
                 && !(entry.isDirectory() && PathColumn.of(name).isPresent());
     }
 

@@ -147,7 +147,10 @@ interface ValueReader {
             try {
                 return how.parse(plain, type, text);
             } catch (UnclearValueException e) {
-                throw new BadValueException(field, text, e.readings() + "; read it as a text, and decide");
+                String advice = TemporalAccessor.class.isAssignableFrom(plain)
+                        ? "set its pattern with dateFormat(…) or timestampFormat(…)"
+                        : "read it as a string and parse it in the program";
+                throw new BadValueException(field, text, e.readings() + "; " + advice);
             }
         }
 

@@ -72,6 +72,11 @@ public record ColumnEvidence(
                 isUniform);
     }
 
+    /** Returns whether a string is a number such as {@code 1.250}, whose point may group digits. */
+    public static boolean isAmbiguousPoint(String value) {
+        return value.indexOf('.') >= 0 && AMBIGUOUS_POINT.matcher(value).matches();
+    }
+
     private static boolean isDate(String value, @Nullable Boolean dayFirst) {
         DateOrder order = DateOrder.of(dayFirst);
         try {

@@ -111,6 +111,13 @@ public record ValueSpelling(DecimalMark decimalMark, DateOrder order, String cur
         }
     }
 
+    /** Returns whether a string is a number with a decimal comma, in a column for which no mark was detected. */
+    public boolean isUndetectedComma(String text) {
+        return decimalMark == DecimalMark.USUAL
+                && (text.indexOf(',') >= 0 || text.indexOf('.') != text.lastIndexOf('.'))
+                && NumberText.shown(CurrencySign.remove(text, currency)).equals(Optional.of(DecimalMark.COMMA));
+    }
+
     /** Whether a class is one of numbers. */
     public static boolean isNumber(Class<?> type) {
         return Number.class.isAssignableFrom(type)
