@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * client: proof
  * </pre>
  *
- * Confined to the connection's event loop.
+ * Both proofs cover both names and nonces, and a client proves nothing to another server than the one that it expects. So
+ * whoever takes the port of a dead process cannot relay a handshake to a live one. Confined to the connection's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // what fails ends the channel, and is told there
 final class Handshake extends ByteToMessageDecoder {
@@ -38,19 +39,26 @@ final class Handshake extends ByteToMessageDecoder {
     private final Peer self;
     private final Secret secret;
     private final int version;
-    private final boolean isClient;
+    /** The server that a client wants; null in a server. */
+    private final @Nullable Peer expected;
+
     private final BiConsumer<ChannelHandlerContext, Peer> success;
     private final byte[] ownNonce = Secret.nonce();
     private @Nullable Peer other;
+    private byte[] otherNonce = {};
     private boolean isRefused;
 
     /** @param success takes the connection over: handlers that it adds get the bytes behind the handshake */
     Handshake(
-            Peer self, Secret secret, int version, boolean isClient, BiConsumer<ChannelHandlerContext, Peer> success) {
+            Peer self,
+            Secret secret,
+            int version,
+            @Nullable Peer expected,
+            BiConsumer<ChannelHandlerContext, Peer> success) {
         this.self = self;
         this.secret = secret;
         this.version = version;
-        this.isClient = isClient;
+        this.expected = expected;
         this.success = success;
     }
 
@@ -65,7 +73,7 @@ final class Handshake extends ByteToMessageDecoder {
                         },
                         SECONDS,
                         TimeUnit.SECONDS);
-        if (isClient) {
+        if (expected != null) {
             ByteBuf hello =
                     Unpooled.buffer().writeBytes(MAGIC).writeInt(version).writeBytes(ownNonce);
             context.writeAndFlush(writeName(hello));
@@ -81,13 +89,13 @@ final class Handshake extends ByteToMessageDecoder {
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws IOException {
         if (isRefused) {
             in.skipBytes(in.readableBytes());
-        } else if (isClient) {
+        } else if (expected != null) {
             greeted(context, in);
         } else if (other == null) {
             hello(context, in);
         } else if (in.readableBytes() >= Secret.BYTES) {
             byte[] proof = bytes(in, Secret.BYTES);
-            if (!secret.proves(proof, CLIENT, ownNonce, other())) {
+            if (!secret.proves(proof, CLIENT, ownNonce, otherNonce, other(), name(self))) {
                 throw new IOException("it does not know the application's secret");
             }
             success.accept(context, other);
@@ -112,10 +120,10 @@ final class Handshake extends ByteToMessageDecoder {
         if (otherVersion != version) {
             throw new IOException("it speaks version " + otherVersion + " of the protocol, and not " + version);
         }
-        byte[] nonce = bytes(in, Secret.BYTES);
+        otherNonce = bytes(in, Secret.BYTES);
         other = readName(in);
         ByteBuf answer = writeName(Unpooled.buffer().writeBytes(ownNonce))
-                .writeBytes(secret.proof(SERVER, nonce, ownNonce, name(self), other()));
+                .writeBytes(secret.proof(SERVER, otherNonce, ownNonce, name(self), other()));
         context.writeAndFlush(answer);
     }
 
@@ -130,7 +138,10 @@ final class Handshake extends ByteToMessageDecoder {
         if (!secret.proves(bytes(in, Secret.BYTES), SERVER, ownNonce, nonce, name(server), name(self))) {
             throw new IOException("it does not know the application's secret");
         }
-        context.writeAndFlush(Unpooled.wrappedBuffer(secret.proof(CLIENT, nonce, name(self))));
+        if (!server.equals(expected)) {
+            throw new IOException("it is " + server + ", and not " + expected);
+        }
+        context.writeAndFlush(Unpooled.wrappedBuffer(secret.proof(CLIENT, nonce, ownNonce, name(self), name(server))));
         success.accept(context, server);
         context.pipeline().remove(this);
     }

@@ -49,8 +49,11 @@ public final class RpcEnvironment implements AutoCloseable {
     private final Executor answers;
     private final Map<String, Inbox> inboxes = new ConcurrentHashMap<>();
     private final Map<Peer, Connection> connections = new ConcurrentHashMap<>();
-    private final Map<Integer, CompletableFuture<Connection>> byPort = new ConcurrentHashMap<>();
+    private final Map<Address, CompletableFuture<Connection>> opened = new ConcurrentHashMap<>();
     private @Nullable Channel server;
+
+    /** A port alone does not identify a process: another one may take it over. */
+    private record Address(Peer peer, int port) {}
 
     /**
      * Makes one that has no endpoints.
@@ -87,7 +90,7 @@ public final class RpcEnvironment implements AutoCloseable {
                     @Override
                     protected void initChannel(Channel channel) {
                         channel.pipeline()
-                                .addLast(new Handshake(self, secret, protocol.version(), false, (context, peer) -> {
+                                .addLast(new Handshake(self, secret, protocol.version(), null, (context, peer) -> {
                                     Connection unused = takeOver(context, peer);
                                 }));
                     }
@@ -132,23 +135,28 @@ public final class RpcEnvironment implements AutoCloseable {
         }
     }
 
-    /** An endpoint of the process that listens on a port of this machine; connects to it if this one is not yet. */
-    public EndpointRef connect(int port, String endpoint) throws IOException {
+    /**
+     * Returns an endpoint of a process on this machine, and connects to the process if necessary.
+     *
+     * @throws IOException if that process does not answer at the port
+     */
+    public EndpointRef connect(Peer peer, int port, String endpoint) throws IOException {
+        Address address = new Address(peer, port);
         CompletableFuture<Connection> mine = new CompletableFuture<>();
-        CompletableFuture<Connection> ended = byPort.get(port);
+        CompletableFuture<Connection> ended = opened.get(address);
         if (ended != null && ended.isDone() && !isOpen(ended)) {
-            byPort.remove(port, ended);
+            opened.remove(address, ended);
         }
-        CompletableFuture<Connection> known = byPort.putIfAbsent(port, mine);
+        CompletableFuture<Connection> known = opened.putIfAbsent(address, mine);
         if (known == null) {
-            open(port, mine);
+            open(address, mine);
             known = mine;
         }
         try {
             return new RemoteRef(known.get(CONNECT_SECONDS, TimeUnit.SECONDS), endpoint);
         } catch (ExecutionException | TimeoutException e) {
-            byPort.remove(port, known);
-            throw new IOException("nobody of this application answers at port " + port, e);
+            opened.remove(address, known);
+            throw new IOException(peer + " does not answer at port " + port, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while it connected to port " + port, e);
@@ -159,7 +167,8 @@ public final class RpcEnvironment implements AutoCloseable {
         return !made.isCompletedExceptionally() && made.join().isOpen();
     }
 
-    private void open(int port, CompletableFuture<Connection> result) {
+    private void open(Address address, CompletableFuture<Connection> result) {
+        int port = address.port();
         new Bootstrap()
                 .group(network)
                 .channel(NioSocketChannel.class)
@@ -172,7 +181,7 @@ public final class RpcEnvironment implements AutoCloseable {
                                         self,
                                         secret,
                                         protocol.version(),
-                                        true,
+                                        address.peer(),
                                         (context, peer) -> result.complete(takeOver(context, peer))));
                         channel.closeFuture()
                                 .addListener(closed -> result.completeExceptionally(

@@ -44,9 +44,11 @@ class RpcEnvironmentTest {
     private static final Protocol PROTOCOL =
             new Protocol(1, Map.of(Say.class, Set.of("client"), Order.class, Set.of("server")), List.of());
 
+    private static final Peer SERVER = new Peer("server", "0");
+
     private final Secret secret = Secret.random();
     private final Recorder recorder = new Recorder();
-    private final RpcEnvironment server = new RpcEnvironment(new Peer("server", "0"), secret, PROTOCOL, 2);
+    private final RpcEnvironment server = new RpcEnvironment(SERVER, secret, PROTOCOL, 2);
     private int port;
 
     /** Keeps what happens, and answers with the number that it got. */
@@ -110,7 +112,7 @@ class RpcEnvironmentTest {
     @Test
     void messagesComeInOrderAndQuestionsAreAnswered() throws Exception {
         try (RpcEnvironment client = client(secret)) {
-            EndpointRef ear = client.connect(port, "ear");
+            EndpointRef ear = client.connect(SERVER, port, "ear");
             IntStream.range(0, 1000).forEach(i -> ear.send(say(i)));
             assertThat(ear.ask(say(1000)).get()).isEqualTo(1000);
             assertThat(recorder.numbers)
@@ -123,7 +125,7 @@ class RpcEnvironmentTest {
     @Test
     void largeMessagesDoNotMix() throws Exception {
         try (RpcEnvironment client = client(secret)) {
-            EndpointRef ear = client.connect(port, "ear");
+            EndpointRef ear = client.connect(SERVER, port, "ear");
             List<CompletableFuture<?>> answers = IntStream.range(0, 20)
                     .parallel()
                     .<CompletableFuture<?>>mapToObj(i -> ear.ask(new Say(i, new byte[i * 300_000])))
@@ -138,7 +140,7 @@ class RpcEnvironmentTest {
     void whoSendsFasterThanIsReadHoldsOn() throws Exception {
         recorder.holds = new CountDownLatch(1);
         try (RpcEnvironment client = client(secret)) {
-            EndpointRef ear = client.connect(port, "ear");
+            EndpointRef ear = client.connect(SERVER, port, "ear");
             CompletableFuture<Void> sender = CompletableFuture.runAsync(() -> {
                 for (int i = 0; i < 60; i++) {
                     try {
@@ -161,8 +163,8 @@ class RpcEnvironmentTest {
         recorder.holds = new CountDownLatch(1);
         CompletableFuture<?> answer;
         try (RpcEnvironment client = client(secret)) {
-            answer = client.connect(port, "ear").ask(say(1));
-            assertThatThrownBy(() -> client.connect(port, "ear")
+            answer = client.connect(SERVER, port, "ear").ask(say(1));
+            assertThatThrownBy(() -> client.connect(SERVER, port, "ear")
                             .ask(say(2), Duration.ofMillis(50))
                             .get())
                     .hasCauseInstanceOf(TimeoutException.class);
@@ -183,23 +185,24 @@ class RpcEnvironmentTest {
         try (Proxies proxies = new Proxies();
                 RpcEnvironment client = client(secret)) {
             int way = proxies.inFrontOf(port);
-            EndpointRef cut = client.connect(way, "ear");
+            EndpointRef cut = client.connect(SERVER, way, "ear");
             assertThat(cut.ask(say(1)).get()).isEqualTo(1);
             assertThat(proxies.cut(0)).isTrue();
             Awaitility.await()
                     .untilAsserted(() ->
                             assertThatThrownBy(() -> cut.ask(say(2)).get()).hasMessageContaining("has ended"));
-            assertThat(client.connect(way, "ear").ask(say(3)).get()).isEqualTo(3);
+            assertThat(client.connect(SERVER, way, "ear").ask(say(3)).get()).isEqualTo(3);
         }
     }
 
     @Test
     void nobodyMaySayWhatIsAnothersToSay() throws Exception {
         try (RpcEnvironment client = client(secret)) {
-            EndpointRef ear = client.connect(port, "ear");
+            EndpointRef ear = client.connect(SERVER, port, "ear");
             assertThatThrownBy(() -> ear.ask(new Order()).get()).hasMessageContaining("client/1 may not say Order");
             assertThatThrownBy(() -> ear.ask("text").get()).hasMessageContaining("may not say String");
-            assertThatThrownBy(() -> client.connect(port, "nose").ask(say(1)).get())
+            assertThatThrownBy(() ->
+                            client.connect(SERVER, port, "nose").ask(say(1)).get())
                     .hasMessageContaining("there is no nose here");
         }
     }
@@ -207,9 +210,26 @@ class RpcEnvironmentTest {
     @Test
     void whoDoesNotKnowTheSecretSaysNothing() {
         try (RpcEnvironment stranger = client(Secret.random())) {
-            assertThatThrownBy(() -> stranger.connect(port, "ear")).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> stranger.connect(SERVER, port, "ear")).isInstanceOf(IOException.class);
         }
         assertThat(recorder.events).noneMatch(event -> event.startsWith("connected"));
+    }
+
+    @Test
+    void aPortThatLeadsToAnotherProcessIsRejected() throws Exception {
+        try (Proxies proxies = new Proxies();
+                RpcEnvironment client = client(secret)) {
+            int relay = proxies.inFrontOf(port);
+            Peer dead = new Peer("server", "1");
+            assertThatThrownBy(() -> client.connect(dead, relay, "ear"))
+                    .hasMessageContaining("server/1 does not answer");
+            assertThat(recorder.events).noneMatch(event -> event.startsWith("connected"));
+
+            assertThat(client.connect(SERVER, relay, "ear").ask(say(1)).get()).isEqualTo(1);
+            assertThatThrownBy(() -> client.connect(dead, relay, "ear"))
+                    .as("an open connection to the same port")
+                    .isInstanceOf(IOException.class);
+        }
     }
 
     /** Whatever a stranger sends, the connection ends, and nothing of it reaches an endpoint. */

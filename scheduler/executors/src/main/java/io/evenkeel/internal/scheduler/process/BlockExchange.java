@@ -107,7 +107,8 @@ final class BlockExchange implements BlockTransfer, Endpoint {
         if (place == null) {
             throw new IOException("nobody has said where " + executor + " is");
         }
-        return environment.connect(place.port(), ExecutorProtocol.BLOCKS);
+        return environment.connect(
+                new Peer(ExecutorProtocol.EXECUTOR, executor.value()), place.port(), ExecutorProtocol.BLOCKS);
     }
 
     @Override
@@ -156,7 +157,7 @@ final class BlockExchange implements BlockTransfer, Endpoint {
         } else if (message instanceof BetweenExecutors.CloseStream close) {
             end(close.stream());
         } else if (message instanceof BetweenExecutors.TakeCopy take) {
-            copies.execute(() -> copy(take, answer));
+            copies.execute(() -> copy(take, sender, answer));
         }
     }
 
@@ -196,9 +197,9 @@ final class BlockExchange implements BlockTransfer, Endpoint {
     }
 
     /** The driver knows of the copy before its maker goes on, and so before the maker's end. */
-    private void copy(BetweenExecutors.TakeCopy take, Answer answer) {
+    private void copy(BetweenExecutors.TakeCopy take, Peer sender, Answer answer) {
         try (RowChunks chunks =
-                new FetchedChunks(environment.connect(take.port(), ExecutorProtocol.BLOCKS), take.stream())) {
+                new FetchedChunks(environment.connect(sender, take.port(), ExecutorProtocol.BLOCKS), take.stream())) {
             boolean isTaken = store().receive(take.block(), take.level(), take.maker(), chunks);
             if (isTaken) {
                 ExecutorProtocol.await(driver.ask(new ToDriver.TookCopy(take.block(), take.maker())), Boolean.class);

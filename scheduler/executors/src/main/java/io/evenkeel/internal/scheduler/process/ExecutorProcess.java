@@ -82,7 +82,7 @@ public final class ExecutorProcess {
                 ExecutorProtocol.protocol(),
                 2);
         int port = environment.listen();
-        EndpointRef driver = environment.connect(start.driverPort(), start.endpoint());
+        EndpointRef driver = environment.connect(ExecutorProtocol.THE_DRIVER, start.driverPort(), start.endpoint());
         end.tellOfOthers(driver);
         InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
         ExecutorId id = new ExecutorId(start.executor());

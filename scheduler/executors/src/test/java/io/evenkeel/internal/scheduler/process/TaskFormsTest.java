@@ -46,7 +46,7 @@ class TaskFormsTest {
         try (RpcEnvironment there = new RpcEnvironment(receiver, secret, ExecutorProtocol.protocol(), 1);
                 RpcEnvironment here = new RpcEnvironment(sender, secret, ExecutorProtocol.protocol(), 1)) {
             there.register("ear", ear);
-            here.connect(there.listen(), "ear").send(message);
+            here.connect(receiver, there.listen(), "ear").send(message);
             return came.get();
         }
     }
