@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Removes what ended jobs have left in an output of a remote store: {@code _temporary} and incomplete uploads. A job registers
  * before it writes anything, so whatever was listed before a listing without jobs is garbage, however late it is removed. If a
- * job is registered, the cleanup is left to it. Stateless.
+ * job is registered, the cleanup is left to it. Other programs do not register, so their files and uploads are left alone.
+ * Stateless.
  */
 final class StoreCleanup {
 
@@ -30,7 +31,8 @@ final class StoreCleanup {
             if (!CommitState.of(entries).isIdle()) {
                 return;
             }
-            List<FilePath> files = new ArrayList<>(StoreTrees.files(entries));
+            List<FilePath> files = new ArrayList<>(StoreTrees.files(
+                    entries.stream().filter(StoreCleanup::isOwn).toList()));
             abortUploads(output);
             if (CommitState.readTwice(output).isIdle()) {
                 files.add(StoreTrees.placeholder(output.resolve(OutputDirectory.ATTEMPTS)));
@@ -42,6 +44,19 @@ final class StoreCleanup {
         }
     }
 
+    /** Hadoop's committers, which Spark uses, stage a job's files in a directory that is named by a number. */
+    private static boolean isOwn(FileStatus temporary) {
+        return !(temporary.isDirectory() && temporary.path().name().matches("\\d+"));
+    }
+
+    private static boolean isOwn(FilePath upload) {
+        return PartNames.isOwn(upload.name())
+                || upload.name().startsWith(JobOutput.markOf(""))
+                || upload.parent()
+                        .filter(parent -> parent.name().equals(OutputDirectory.ATTEMPTS))
+                        .isPresent();
+    }
+
     /** Stores list uploads one page at a time. */
     private static void abortUploads(StorePath output) throws IOException {
         Set<PendingFile> aborted = new HashSet<>();
@@ -49,7 +64,8 @@ final class StoreCleanup {
             Map<FilePath, Boolean> idle = new HashMap<>();
             List<PendingFile> orphans = new ArrayList<>();
             for (PendingFile upload : output.store().listUploads(output)) {
-                if (isOrphan(FilePath.of(upload.place()), output, idle) && aborted.add(upload)) {
+                FilePath place = FilePath.of(upload.place());
+                if (isOwn(place) && isOrphan(place, output, idle) && aborted.add(upload)) {
                     orphans.add(upload);
                 }
             }

@@ -7,6 +7,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.file.SaveMode;
 import io.evenkeel.internal.store.FilePath;
 import io.evenkeel.internal.store.MemoryStore;
+import io.evenkeel.internal.store.NewFile;
 import io.evenkeel.internal.store.StorePath;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -216,6 +217,25 @@ class CommitProtocolTest {
         written.commit();
         assertThat(TableJob.read(TABLE)).isEqualTo(healthy.applyTo(OLD.rows()));
         assertThat(store.unpublished()).isZero();
+    }
+
+    @Test
+    void theCleanupSparesWhatAnotherProgramIsWriting() throws Exception {
+        FilePath table = FilePath.of(TABLE);
+        FilePath staged = table.resolve("_temporary/0/task_1/dt=9/part-00000");
+        store.touch(staged);
+        NewFile upload = store.create(table, "dt=9/part-00000-1f2e3d4c-aaaa-bbbb-cccc-1f2e3d4c5b6a-c000.txt");
+        upload.close();
+        store.create(table, "dt=9/part-00000-1f2e3d4c.txt").close(); // of a killed job
+
+        TableJob job = new TableJob("new", SaveMode.APPEND, List.of(5));
+        job.write(TABLE).commit();
+
+        assertThat(store.paths())
+                .filteredOn(path -> path.contains("_temporary"))
+                .containsExactly(staged.toString());
+        assertThat(store.listUploads(table)).containsExactly(upload.pending());
+        assertThat(TableJob.read(TABLE)).isEqualTo(job.applyTo(OLD.rows()));
     }
 
     @Test
