@@ -5,9 +5,11 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.id.JobId;
 import io.evenkeel.id.ShuffleId;
+import io.evenkeel.id.StageId;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.event.EventBus;
 import io.evenkeel.internal.id.AccumulatorId;
+import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.adapt.AdaptiveRules;
 import io.evenkeel.internal.plan.adapt.ShuffleVolume;
 import io.evenkeel.internal.scheduler.dag.ShuffleMapStage;
@@ -70,6 +72,8 @@ final class ReportedTasks implements AutoCloseable {
     private final Map<JobId, RunningJob> jobs = new HashMap<>();
     private final Map<ShuffleId, WrittenShuffle> shuffles = new HashMap<>();
 
+    private final ShuffleVersions versions = new ShuffleVersions();
+
     /** @param slots says how many tasks run at a time */
     ReportedTasks(
             EventBus events,
@@ -112,7 +116,10 @@ final class ReportedTasks implements AutoCloseable {
     }
 
     void end(RunningJob job) {
-        ask(() -> jobs.remove(job.id()));
+        ask(() -> {
+            versions.forget(job.resultStage());
+            return jobs.remove(job.id());
+        });
     }
 
     /** Queues a report. Blocks Spark's scheduler while too many are waiting, which bounds their memory. */
@@ -151,10 +158,14 @@ final class ReportedTasks implements AutoCloseable {
             job.tell(new RunningJob.Counted(unsettled));
         }
         accumulations.forget(report.attempt());
+        versions.read(report.attempt(), report.inputVersion());
         MapStatus status = report.status();
         MapStatistics statistics = report.statistics();
         WrittenShuffle shuffle = status == null ? null : shuffles.get(status.shuffle());
         if (status != null && statistics != null && shuffle != null) {
+            if (shuffle.writer().determinism() == Determinism.INDETERMINATE) {
+                versions.changed(status.shuffle());
+            }
             shuffle.layouts().addAll(status.layouts());
             counts.ended(report.attempt(), statistics);
             counts.accepted(status);
@@ -224,6 +235,34 @@ final class ReportedTasks implements AutoCloseable {
         return ask(() -> shuffles.containsKey(id) && shuffle(id).isComplete());
     }
 
+    /** Returns the current {@link ShuffleVersions version} of shuffles. */
+    long version(List<ShuffleId> inputs) {
+        return ask(() -> versions.current(inputs));
+    }
+
+    /** Returns whether a shuffle was computed from rows that have been replaced since. The caller must then discard it. */
+    boolean takeIfStale(ShuffleId id) {
+        return ask(() -> {
+            WrittenShuffle shuffle = shuffles.get(id);
+            if (shuffle == null
+                    || !versions.isStale(shuffle.writer().id(), shuffle.writer().inputs())) {
+                return false;
+            }
+            versions.forget(shuffle.writer().id());
+            return true;
+        });
+    }
+
+    /** Returns whether the tasks of a stage have read different versions of an indeterminate shuffle. */
+    boolean isMixed(StageId stage) {
+        return ask(() -> versions.isMixed(stage));
+    }
+
+    /** Forgets the stage of a dataset that is no longer cached. */
+    void forget(StageId stage) {
+        post(() -> versions.forget(stage));
+    }
+
     /** Returns when everything that has come is counted. */
     void await() {
         ask(() -> null);
@@ -237,7 +276,9 @@ final class ReportedTasks implements AutoCloseable {
             WrittenShuffle released = shuffles.remove(shuffle);
             if (released != null) {
                 accumulations.stageEnded(released.writer().id());
+                versions.forget(released.writer().id());
             }
+            versions.forget(shuffle);
             readings.forget(shuffle);
         });
     }

@@ -46,6 +46,9 @@ final class SparkJob implements Runnable {
     private final EventBus events;
     private final RunningJob job;
     private final List<Kept> kept;
+    /** The stages that compute the cached datasets of the plan. */
+    private final List<StageId> cachedStages;
+
     private final PlannedJob planned;
     private final String group;
     private volatile @Nullable String cancelReason;
@@ -53,11 +56,18 @@ final class SparkJob implements Runnable {
     /** The job's thread while it may be interrupted; guarded by this object's lock. */
     private @Nullable Thread interruptible;
 
-    SparkJob(SparkSide spark, EventBus events, RunningJob job, List<Kept> kept, PlannedJob planned) {
+    SparkJob(
+            SparkSide spark,
+            EventBus events,
+            RunningJob job,
+            List<Kept> kept,
+            List<StageId> cachedStages,
+            PlannedJob planned) {
         this.spark = spark;
         this.events = events;
         this.job = job;
         this.kept = kept;
+        this.cachedStages = cachedStages;
         this.planned = planned;
         this.group = "evenkeel-" + spark.session() + "-" + job.id().value();
     }
@@ -101,6 +111,7 @@ final class SparkJob implements Runnable {
             }
             write(planned);
             answer();
+            requireOneVersion();
         } catch (Throwable e) { // an Error too: somebody waits for the end
             EngineException failure = failure(e);
             error = Optional.of(failure.code());
@@ -264,9 +275,35 @@ final class SparkJob implements Runnable {
         ended(stage);
     }
 
+    private void requireOneVersion() {
+        if (spark.reported().isMixed(job.resultStage())) {
+            throw lostIndeterminateRows(null);
+        }
+        if (cachedStages.stream().anyMatch(spark.reported()::isMixed)) {
+            throw new EngineException(
+                    ErrorCode.JOB_FAILED,
+                    name() + " failed: a cached dataset lost partitions, and the recomputed ones do not match the"
+                            + " others because its input is indeterminate, as the rows of a query are. Call unpersist() before"
+                            + " you use it again, and checkpoint() instead of cache().");
+        }
+    }
+
+    private EngineException lostIndeterminateRows(@Nullable Throwable cause) {
+        return new EngineException(
+                ErrorCode.JOB_FAILED,
+                name() + " failed: shuffle output was lost after some results were complete, and it cannot be"
+                        + " recomputed consistently because its input is indeterminate, as the rows of a query are."
+                        + " Run the job again, or call checkpoint() on that input.",
+                cause);
+    }
+
+    private String name() {
+        return job.id() + " (" + job.description() + ")";
+    }
+
     private EngineException failure(Throwable thrown) {
         String reason = cancelReason;
-        String name = job.id() + " (" + job.description() + ")";
+        String name = name();
         if (reason != null) {
             return new EngineException(ErrorCode.JOB_CANCELLED, name + " was cancelled: " + reason, thrown);
         }
@@ -278,13 +315,9 @@ final class SparkJob implements Runnable {
                 return known;
             }
         }
-        if (String.valueOf(thrown.getMessage()).contains("indeterminate")) { // Spark has no error class for this
-            return new EngineException(
-                    ErrorCode.JOB_FAILED,
-                    name + " failed: shuffle output was lost after some results were complete, and it cannot be"
-                            + " recomputed consistently because its input is indeterminate, as the rows of a query are."
-                            + " Run the job again, or call checkpoint() on that input.",
-                    thrown);
+        String message = String.valueOf(thrown.getMessage()); // Spark has no error class for this
+        if (message.contains("indeterminate") || message.contains("cannot rollback a running result stage")) {
+            return lostIndeterminateRows(thrown);
         }
         return new EngineException(ErrorCode.JOB_FAILED, name + " failed on Spark: " + Thrown.textOf(thrown), thrown);
     }

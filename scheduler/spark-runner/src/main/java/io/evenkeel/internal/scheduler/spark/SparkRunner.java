@@ -59,6 +59,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.spark.ShuffleDependency;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkContext;
@@ -194,7 +195,7 @@ public final class SparkRunner implements PlanRunner {
             PlannedJob planned = planner.plan(id, plan, untyped, partitions, callSite);
             planned.stages().forEach(stages::add);
             job = RunningJob.of(planned, callSite, configuration);
-            onSpark = new SparkJob(spark, events, job, kept, planned);
+            onSpark = new SparkJob(spark, events, job, kept, cachedStages(plan), planned);
             running.put(id, onSpark);
         }
         Thread thread = new Thread(onSpark, "evenkeel-" + id.toString().replace(' ', '-'));
@@ -231,6 +232,13 @@ public final class SparkRunner implements PlanRunner {
                 kept.add(new SparkJob.Kept(cache, rows));
             }
         }
+    }
+
+    private List<StageId> cachedStages(PlanNode plan) {
+        return PlanOrder.of(plan).stream()
+                .filter(node -> isKept(node.id()))
+                .flatMap(node -> Stream.ofNullable(keptBy.get(node.id())))
+                .toList();
     }
 
     /** Whether a stage was planned to read a dataset that has been unpersisted since, and never wrote its shuffle. */
@@ -308,6 +316,7 @@ public final class SparkRunner implements PlanRunner {
                     StageId stage = keptBy.remove(cached);
                     if (stage != null) {
                         stages.remove(stage);
+                        spark.reported().forget(stage);
                     }
                 }
             }

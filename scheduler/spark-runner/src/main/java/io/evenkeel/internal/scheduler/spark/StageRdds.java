@@ -25,9 +25,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.apache.spark.MapOutputTrackerMaster;
 import org.apache.spark.ShuffleDependency;
+import org.apache.spark.SparkEnv;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.rdd.RDD;
 import org.apache.spark.shuffle.ShuffleWriteProcessor;
@@ -102,6 +105,24 @@ record StageRdds(
     /** Returns the tasks of a stage in their own order. */
     static List<PartitionIndex> all(int tasks) {
         return IntStream.range(0, tasks).mapToObj(PartitionIndex::new).toList();
+    }
+
+    /**
+     * Returns what takes the version of a stage's inputs. It discards stale ones first: the tasks then fail to fetch them, and
+     * Spark recomputes them completely.
+     */
+    private static LongSupplier inputVersion(
+            ReportedTasks reported, List<ShuffleId> inputs, Map<ShuffleId, ShuffleInput> fetched) {
+        return () -> {
+            MapOutputTrackerMaster tracker =
+                    (MapOutputTrackerMaster) SparkEnv.get().mapOutputTracker();
+            fetched.forEach((shuffle, input) -> {
+                if (reported.takeIfStale(shuffle)) {
+                    tracker.unregisterAllMapAndMergeOutput(input.handle().shuffleId());
+                }
+            });
+            return reported.version(inputs);
+        };
     }
 
     /** Collects the partitions of one RDD and everything that they read. */
@@ -187,6 +208,7 @@ record StageRdds(
                     id,
                     programs.toArray(byte[][]::new),
                     inputs,
+                    new InputVersion(inputVersion(reported, stage.spec().inputs(), inputs)),
                     stage.program().steps().stream().noneMatch(step -> step instanceof Step.MergeStep),
                     stages.stackBytes(id),
                     reports);

@@ -21,6 +21,7 @@ import scala.Tuple2;
  *
  * @param programs the serialised programs; several if the stage is so large a union that each task gets only its part
  * @param shuffles the shuffles that tasks read
+ * @param inputVersion the version of these shuffles
  * @param readsCachedOnce whether a task reads each cached partition at most once
  * @param stackBytes the stack size that tasks need; 0 for the default
  */
@@ -31,6 +32,7 @@ record StageTask(
         StageId stage,
         byte[][] programs,
         HashMap<ShuffleId, ShuffleInput> shuffles,
+        InputVersion inputVersion,
         boolean readsCachedOnce,
         long stackBytes,
         TaskReports reports)

@@ -139,7 +139,8 @@ final class TaskAttempt {
             throw failure(failed);
         }
         stage.reports()
-                .add(TaskReport.of(stage.job(), id, outcome, side.services()).toBytes());
+                .add(TaskReport.of(stage.job(), id, stage.inputVersion().value(), outcome, side.services())
+                        .toBytes());
         return outcome;
     }
 

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a task that succeeded has to tell the driver, beside what it made. Immutable by convention.
  *
+ * @param inputVersion the {@link InputVersion} that it has read
  * @param status of what it wrote for a shuffle; null if it answered
  * @param statistics what it counted of that; null if it answered
  * @param added what it added to accumulators
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 record TaskReport(
         JobId job,
         TaskAttemptId attempt,
+        long inputVersion,
         ExecutorId executor,
         @Nullable MapStatus status,
         @Nullable MapStatistics statistics,
@@ -44,11 +46,13 @@ record TaskReport(
         implements Serializable {
 
     /** Describes a task that has succeeded. */
-    static TaskReport of(JobId job, TaskAttemptId attempt, TaskOutcome outcome, ExecutorServices services) {
+    static TaskReport of(
+            JobId job, TaskAttemptId attempt, long inputVersion, TaskOutcome outcome, ExecutorServices services) {
         if (outcome instanceof TaskOutcome.Mapped mapped) {
             return new TaskReport(
                     job,
                     attempt,
+                    inputVersion,
                     services.executor(),
                     mapped.status(),
                     mapped.statistics(),
@@ -60,6 +64,7 @@ record TaskReport(
         return new TaskReport(
                 job,
                 attempt,
+                inputVersion,
                 services.executor(),
                 null,
                 null,

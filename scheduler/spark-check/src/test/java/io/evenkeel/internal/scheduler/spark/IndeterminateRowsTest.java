@@ -1,0 +1,115 @@
+package io.evenkeel.internal.scheduler.spark;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.id.AttemptNumber;
+import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.id.StageAttempt;
+import io.evenkeel.id.StageId;
+import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.record.Pair;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+import org.apache.spark.MapOutputTrackerMaster;
+import org.apache.spark.SparkConf;
+import org.apache.spark.SparkEnv;
+import org.apache.spark.api.java.JavaSparkContext;
+import org.apache.spark.storage.RDDBlockId;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Loses output between two jobs, as the loss of an executor does, of rows that move to other partitions when recomputed. */
+class IndeterminateRowsTest {
+
+    private static final List<Long> ROWS = LongStream.range(0, 300).boxed().toList();
+    private static final AtomicLong SHIFT = new AtomicLong();
+
+    private static JavaSparkContext context;
+    private static EngineSession session;
+
+    @BeforeAll
+    static void start() {
+        context = TestSpark.context(new SparkConf(false).setMaster("local[2]"));
+        session = TestSpark.sessionOn(context).build();
+    }
+
+    @AfterAll
+    static void stop() {
+        session.close();
+        context.close();
+    }
+
+    private static Dataset<Long> shuffled() {
+        return session.range(0, ROWS.size())
+                .map(row -> new Pair<>(row + SHIFT.get(), row))
+                .indeterminate()
+                .keyBy(Pair::key)
+                .partitionByHash()
+                .values()
+                .map(Pair::value);
+    }
+
+    /** Loses the first map of each shuffle after the one with this id. */
+    private static void loseMapsAfter(int shuffle) {
+        SHIFT.incrementAndGet();
+        MapOutputTrackerMaster tracker = (MapOutputTrackerMaster) SparkEnv.get().mapOutputTracker();
+        for (int id = context.sc().newShuffleId(); id > shuffle; id--) {
+            if (tracker.containsShuffle(id)) {
+                tracker.unregisterMapOutput(id, 0, SparkEnv.get().blockManager().shuffleServerId());
+            }
+        }
+    }
+
+    @Test
+    void shufflesThatLoseMapsBetweenJobsAreRecomputedFromOneVersion() {
+        int before = context.sc().newShuffleId();
+        Dataset<Long> rows = shuffled().repartition(3).map(row -> row).repartition(2);
+        assertThat(rows.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
+
+        for (int loss = 0; loss < 2; loss++) {
+            loseMapsAfter(before);
+            assertThat(rows.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
+        }
+    }
+
+    @Test
+    void aCachedDatasetOfTwoVersionsIsRejected() {
+        int before = context.sc().newShuffleId();
+        Dataset<Long> rows = shuffled().cache();
+        assertThat(rows.count()).isEqualTo(ROWS.size());
+        RDDBlockId block =
+                new RDDBlockId(context.getPersistentRDDs().keySet().iterator().next(), 0);
+
+        SparkEnv.get().blockManager().removeBlock(block, true);
+        assertThat(rows.collect()).as("from the same shuffle").containsExactlyInAnyOrderElementsOf(ROWS);
+
+        SparkEnv.get().blockManager().removeBlock(block, true);
+        loseMapsAfter(before);
+        assertThatThrownBy(rows::collect).hasMessageContaining("a cached dataset lost partitions");
+        assertThatThrownBy(rows::count).hasMessageContaining("unpersist()");
+
+        rows.unpersist();
+        assertThat(rows.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
+    }
+
+    @Test
+    void aLateResultOfAnEarlierAttemptMixesVersions() {
+        ShuffleVersions versions = new ShuffleVersions();
+        StageId stage = new StageId(1);
+        versions.read(task(stage, 1), 6);
+        versions.read(task(stage, 2), 6);
+        assertThat(versions.isMixed(stage)).isFalse();
+
+        versions.read(task(stage, 0), 3);
+        assertThat(versions.isMixed(stage)).isTrue();
+    }
+
+    private static TaskAttemptId task(StageId stage, int partition) {
+        return new TaskAttemptId(stage, new StageAttempt(0), new PartitionIndex(partition), new AttemptNumber(0));
+    }
+}

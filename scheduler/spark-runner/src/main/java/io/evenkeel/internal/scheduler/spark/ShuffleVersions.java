@@ -1,0 +1,60 @@
+package io.evenkeel.internal.scheduler.spark;
+
+import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.id.ShuffleId;
+import io.evenkeel.id.StageId;
+import io.evenkeel.id.TaskAttemptId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Tracks which version of indeterminate shuffles each task has read. A recomputed map may send its rows to other reducers, so
+ * tasks that have read different versions lose some rows and duplicate others.
+ *
+ * <p>Spark's own rollback misses such cases: 4.2 recomputes only the lost maps if they were lost before its job began, and 3.4
+ * accepts tasks of a stage attempt that it has rolled back. Confined to the thread of {@link ReportedTasks}.
+ */
+final class ShuffleVersions {
+
+    /** The number of map outputs that each indeterminate shuffle has received, including replaced ones. */
+    private final Map<ShuffleId, Long> outputs = new HashMap<>();
+
+    private final Map<StageId, Map<PartitionIndex, Long>> read = new HashMap<>();
+
+    /** Returns a number that grows whenever one of the shuffles changes; 0 if all are determinate. */
+    long current(List<ShuffleId> shuffles) {
+        return shuffles.stream().mapToLong(id -> outputs.getOrDefault(id, 0L)).sum();
+    }
+
+    /** Records a new map output of an indeterminate shuffle. */
+    void changed(ShuffleId shuffle) {
+        outputs.merge(shuffle, 1L, Long::sum);
+    }
+
+    /** Records the version that a successful task has read. */
+    void read(TaskAttemptId task, long version) {
+        if (version > 0) {
+            read.computeIfAbsent(task.stage(), stage -> new HashMap<>()).put(task.partition(), version);
+        }
+    }
+
+    /** Returns whether a task of a stage has read another version of its inputs than the current one. */
+    boolean isStale(StageId stage, List<ShuffleId> inputs) {
+        long current = current(inputs);
+        return read.getOrDefault(stage, Map.of()).values().stream().anyMatch(version -> version != current);
+    }
+
+    /** Returns whether the tasks of a stage have read different versions. */
+    boolean isMixed(StageId stage) {
+        return read.getOrDefault(stage, Map.of()).values().stream().distinct().count() > 1;
+    }
+
+    void forget(StageId stage) {
+        read.remove(stage);
+    }
+
+    void forget(ShuffleId shuffle) {
+        outputs.remove(shuffle);
+    }
+}
