@@ -159,6 +159,7 @@ final class DecisionCarrier {
     /** Nobody reads a shuffle any more. */
     void released(ShuffleId shuffle) {
         counts.released(shuffle);
+        blocks.released(shuffle);
     }
 
     void forget(TaskAttemptId attempt) {
@@ -187,6 +188,7 @@ final class DecisionCarrier {
             accept(accepted);
         } else if (decision instanceof Decision.AcceptMapOutput accepted) {
             count(accepted.output().attempt());
+            blocks.written(accepted.output().shuffle());
             blocks.accepted(accepted.output().attempt());
             counts.accepted(accepted.output());
         } else if (decision instanceof Decision.DropMapOutput drop) {

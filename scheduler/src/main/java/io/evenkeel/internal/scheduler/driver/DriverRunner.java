@@ -21,8 +21,12 @@ import io.evenkeel.internal.event.ThreadDump;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.memory.MemorySettings;
 import io.evenkeel.internal.operator.PartitionAction;
+import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.plan.Determinism;
+import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.PlanRunner;
 import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
 import io.evenkeel.internal.plan.adapt.AdaptiveRules;
@@ -195,6 +199,7 @@ public abstract class DriverRunner implements PlanRunner {
         planned.stages().forEach(stages::add);
         RunningJob job = RunningJob.of(planned, callSite, configuration);
         announceWriters(planned);
+        trackIndeterminateCaches(plan);
         loop.tell(new DriverMessage.Submit(job, planned, pool.get()));
         try {
             new JobWait<>(
@@ -249,6 +254,21 @@ public abstract class DriverRunner implements PlanRunner {
         announced.remove(shuffle);
         readings.forget(shuffle);
         loop.tell(new DriverMessage.Event(new SchedulerEvent.ShuffleReleased(shuffle)));
+    }
+
+    private void trackIndeterminateCaches(PlanNode plan) {
+        if (plan.determinism() != Determinism.INDETERMINATE) {
+            return;
+        }
+        for (PlanNode node : PlanOrder.of(plan)) {
+            if (node instanceof CacheNode && node.determinism() == Determinism.INDETERMINATE && isKept(node.id())) {
+                for (PlanNode input : PlanOrder.of(node)) {
+                    if (input instanceof ExchangeNode exchange && exchange.determinism() == Determinism.INDETERMINATE) {
+                        blocks.dependsOn(node.id(), exchange.shuffle());
+                    }
+                }
+            }
+        }
     }
 
     private void announceWriters(PlannedJob planned) {

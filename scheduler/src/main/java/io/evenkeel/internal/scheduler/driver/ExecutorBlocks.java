@@ -4,11 +4,14 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.id.ShuffleId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.storage.block.BlockId;
 import io.evenkeel.internal.storage.block.KeptBlocks;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,6 +42,14 @@ public final class ExecutorBlocks {
     /** Datasets of which nothing else is left than the blocks. */
     @GuardedBy("this")
     private final RoaringBitmap unrepeatable = new RoaringBitmap();
+
+    /** For each indeterminate shuffle, the cached datasets that are computed from it. */
+    @GuardedBy("this")
+    private final Map<ShuffleId, Set<NodeId>> dependents = new HashMap<>();
+
+    /** The datasets of which a block was published since they were last dropped. */
+    @GuardedBy("this")
+    private final RoaringBitmap filled = new RoaringBitmap();
 
     void added(ExecutorId executor, KeptBlocks store) {
         stores.put(executor, store);
@@ -77,7 +88,28 @@ public final class ExecutorBlocks {
                 && !(id instanceof BlockId.DatasetBlock part
                         && unpersisted.contains(part.dataset().value()))) {
             stores.values().forEach(store -> store.publish(id, attempt));
+            if (id instanceof BlockId.DatasetBlock part) {
+                filled.add(part.dataset().value());
+            }
         }
+    }
+
+    /** Records that the rows of a dataset may move to other partitions when a shuffle is recomputed. */
+    synchronized void dependsOn(NodeId dataset, ShuffleId shuffle) {
+        dependents.computeIfAbsent(shuffle, id -> new HashSet<>()).add(dataset);
+    }
+
+    /** Drops the blocks that were computed from an earlier version of a shuffle: they would not fit recomputed ones. */
+    synchronized void written(ShuffleId shuffle) {
+        for (NodeId dataset : dependents.getOrDefault(shuffle, Set.of())) {
+            if (isRepeatable(dataset) && filled.checkedRemove(dataset.value())) {
+                stores.values().forEach(store -> store.remove(dataset));
+            }
+        }
+    }
+
+    synchronized void released(ShuffleId shuffle) {
+        dependents.remove(shuffle);
     }
 
     /** The attempt is over: what it made and was not published goes. */

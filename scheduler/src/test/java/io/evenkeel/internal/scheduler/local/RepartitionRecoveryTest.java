@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.id.ExecutorId;
+import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.BitSet;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,5 +82,29 @@ class RepartitionRecoveryTest {
             }
             return row;
         });
+    }
+
+    @Test
+    void aCacheOfIndeterminateRowsIsNotCompletedFromARecomputedShuffle() {
+        List<Long> expected = LongStream.range(0, 1000).boxed().toList();
+        try (TestCluster cluster = TestCluster.of(2, 1, directory)) {
+            Dataset<Long> rows = cluster.session()
+                    .range(0, expected.size())
+                    .map(row -> new Pair<>(ThreadLocalRandom.current().nextLong(), row))
+                    .indeterminate()
+                    .keyBy(Pair::key)
+                    .partitionByHash()
+                    .values()
+                    .map(Pair::value)
+                    .cache();
+            List<Long> first = rows.collect();
+            assertThat(rows.collect()).isEqualTo(first);
+
+            cluster.kill(cluster.executors().get(0));
+
+            List<Long> recomputed = rows.collect();
+            assertThat(recomputed).isNotEqualTo(first).containsExactlyInAnyOrderElementsOf(expected);
+            assertThat(rows.collect()).isEqualTo(recomputed);
+        }
     }
 }
