@@ -7,7 +7,10 @@ import io.evenkeel.internal.jdbc.JdbcWrite;
 import io.evenkeel.internal.jdbc.RowStatement;
 import io.evenkeel.internal.jdbc.Zones;
 import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.plan.Determinism;
+import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.jdbc.ConnectionFactory;
 import io.evenkeel.jdbc.SqlBinder;
 import java.time.ZoneId;
@@ -143,7 +146,11 @@ public final class JdbcWriter<T> {
         AtomicLong written = new AtomicLong();
         try {
             rows.session.run(
-                    rows.node, write.action(each), missing, site, (partition, count) -> written.addAndGet(count));
+                    rows.node,
+                    write.action(each, rowsMayMove()),
+                    missing,
+                    site,
+                    (partition, count) -> written.addAndGet(count));
         } catch (RuntimeException | Error e) {
             write.fail(e);
             throw e;
@@ -180,13 +187,20 @@ public final class JdbcWriter<T> {
             write.claim();
             positions.commitWith(Optional.empty());
             PlanNode together = rows.node.partitions() == 1 ? rows.node : rows.dealtOut(site, 1);
-            rows.session.run(together, write.action(each), site, (partition, count) -> written.addAndGet(count));
+            rows.session.run(together, write.action(each, false), site, (partition, count) -> written.addAndGet(count));
         } catch (RuntimeException | Error e) {
             write.fail(e);
             throw e;
         }
         write.forget(positions.moveOn());
         return written.get();
+    }
+
+    private boolean rowsMayMove() {
+        return rows.node.partitions() > 1
+                && PlanOrder.of(rows.node).stream()
+                        .anyMatch(node ->
+                                node instanceof ExchangeNode && node.determinism() == Determinism.INDETERMINATE);
     }
 
     private JdbcWrite write(String target, String sql) {
@@ -210,7 +224,7 @@ public final class JdbcWriter<T> {
             return IntStream.range(0, partitions).mapToObj(PartitionIndex::new).toList();
         }
         RepeatedPlan plan = RepeatedPlan.of(rows);
-        return write.begin(partitions, plan.hash(), plan.changing()).stream()
+        return write.begin(partitions, plan.hash(), plan.splits(), plan.changing()).stream()
                 .map(PartitionIndex::new)
                 .toList();
     }

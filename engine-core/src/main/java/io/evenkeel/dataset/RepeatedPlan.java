@@ -9,6 +9,7 @@ import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.SourceNode;
 import java.io.Serializable;
 import java.util.Arrays;
@@ -23,14 +24,26 @@ import java.util.Set;
  * cover the behavior of user functions. Immutable.
  *
  * @param hash a hash of the operators, their partitioning and the input, which is the same in every JVM
+ * @param splits a hash of where the partitions of the sources begin and end
  * @param changing the call site of the nondeterministic operator, if there is one
  */
-record RepeatedPlan(int hash, Optional<String> changing) {
+record RepeatedPlan(int hash, int splits, Optional<String> changing) {
 
     /** Returns the fingerprint of a dataset. May run jobs to choose the range bounds of sorts. */
     static RepeatedPlan of(Dataset<?> dataset) {
         RangeBounds.settle(dataset.session, dataset.node);
-        return new RepeatedPlan(hash(dataset.session, dataset.node, new HashSet<>()), changing(dataset.node));
+        return new RepeatedPlan(
+                hash(dataset.session, dataset.node, new HashSet<>()), splits(dataset.node), changing(dataset.node));
+    }
+
+    private static int splits(PlanNode plan) {
+        int hash = 0;
+        for (PlanNode node : PlanOrder.of(plan)) {
+            if (node instanceof SourceNode source) {
+                hash = 31 * hash + Arrays.hashCode(source.source().boundaries());
+            }
+        }
+        return hash;
     }
 
     private static Optional<String> changing(PlanNode node) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
@@ -105,6 +106,17 @@ final class KafkaSource<R> implements RowSource<R> {
     @Override
     public Optional<SourcePosition> position() {
         return Optional.ofNullable(position);
+    }
+
+    @Override
+    public long[] boundaries() {
+        return IntStream.range(0, partitions)
+                .mapToLong(partition -> ((Split) split(partition))
+                        .ranges().stream()
+                                .map(range -> range.part() + " " + range.start() + " " + range.end())
+                                .toList()
+                                .hashCode())
+                .toArray();
     }
 
     @Override

@@ -166,6 +166,39 @@ class KafkaRunsTest {
         }
     }
 
+    @Test
+    void aDatabaseRunIsNotResumedWithOtherOffsets() throws Exception {
+        String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+        ConnectionFactory connections = () -> DriverManager.getConnection(url);
+        try (Connection connection = connections.open();
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE numbers (n BIGINT)");
+            String from = topic(1);
+            write(from, 0, 40_000);
+            KafkaReader reader = Kafka.topic(from).bootstrap(broker.address()).minPartitions(2);
+            assertThat(insertAsRun(reader, connections)).isEqualTo(40);
+            // As if the program had died before its second partition.
+            statement.execute("DELETE FROM evenkeel_commits WHERE part = 1");
+            statement.execute("DELETE FROM numbers WHERE n >= 20000");
+            write(from, 40_000, 40_010);
+
+            assertThatThrownBy(() -> insertAsRun(reader, connections)).hasMessageContaining("split differently");
+            insertAsRun(reader.to(KafkaOffsets.of(Map.of(0, 40_000L))), connections);
+            assertThat(numbersIn(statement))
+                    .isEqualTo(
+                            range(0, 40_000).stream().filter(n -> n % 1000 == 0).toList());
+        }
+    }
+
+    private long insertAsRun(KafkaReader reader, ConnectionFactory connections) {
+        return reader.values(session, KafkaFormat.text())
+                .map(text -> new Row(Long.parseLong(text)))
+                .filter(row -> row.n() % 1000 == 0)
+                .writeJdbc(connections)
+                .runId("run")
+                .insert("numbers", Row.class);
+    }
+
     private static List<Long> numbersIn(Statement statement) throws SQLException {
         List<Long> numbers = new ArrayList<>();
         try (ResultSet result = statement.executeQuery("SELECT n FROM numbers ORDER BY n")) {

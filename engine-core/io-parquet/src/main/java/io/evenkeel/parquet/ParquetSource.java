@@ -152,6 +152,11 @@ final class ParquetSource<R> implements FileSource<R> {
     }
 
     @Override
+    public long[] boundaries() {
+        return places().orElseThrow();
+    }
+
+    @Override
     public Serializable split(int partition) {
         return splits().get(partition);
     }

@@ -151,6 +151,11 @@ public final class CsvFileSource<R> implements FileSource<R> {
     }
 
     @Override
+    public long[] boundaries() {
+        return driverFiles().places();
+    }
+
+    @Override
     public Serializable split(int partition) {
         List<CsvSplit> known = settled.get();
         if (known == null) {

@@ -21,4 +21,8 @@ public interface FileSource<T> extends RowSource<T> {
     default Optional<long[]> places() {
         return Optional.empty();
     }
+
+    /** Files are packed into partitions in order, so the sizes of the partitions determine their boundaries. */
+    @Override
+    long[] boundaries();
 }

@@ -10,4 +10,9 @@ public record FileSplit(List<FilePiece> pieces) implements Serializable {
     public FileSplit {
         pieces = List.copyOf(pieces);
     }
+
+    /** Returns its bytes plus one for each piece, so that empty files count too. */
+    long weight() {
+        return pieces.stream().mapToLong(piece -> piece.length() + 1).sum();
+    }
 }

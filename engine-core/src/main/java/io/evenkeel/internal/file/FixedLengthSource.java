@@ -112,6 +112,11 @@ public final class FixedLengthSource implements FileSource<byte[]> {
     }
 
     @Override
+    public long[] boundaries() {
+        return splits.sums(FileSplit::weight);
+    }
+
+    @Override
     public Serializable split(int partition) {
         return splits.get(partition);
     }

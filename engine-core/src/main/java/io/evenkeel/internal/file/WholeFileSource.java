@@ -81,6 +81,11 @@ public final class WholeFileSource implements FileSource<Pair<String, byte[]>> {
     }
 
     @Override
+    public long[] boundaries() {
+        return splits.sums(FileSplit::weight);
+    }
+
+    @Override
     public Serializable split(int partition) {
         return splits.get(partition);
     }

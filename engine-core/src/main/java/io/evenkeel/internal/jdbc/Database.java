@@ -5,6 +5,7 @@ import static io.evenkeel.internal.jdbc.Database.Trait.BATCHES_CHANGE_TIMES;
 import static io.evenkeel.internal.jdbc.Database.Trait.BOOLEAN_IS_INTEGER;
 import static io.evenkeel.internal.jdbc.Database.Trait.DIGITS_IN_PRECISION;
 import static io.evenkeel.internal.jdbc.Database.Trait.DIGITS_IN_SCALE;
+import static io.evenkeel.internal.jdbc.Database.Trait.DROPS_SLOW_READERS;
 import static io.evenkeel.internal.jdbc.Database.Trait.EMPTY_TEXT_IS_NULL;
 import static io.evenkeel.internal.jdbc.Database.Trait.EXACT_RESULT_TYPES;
 import static io.evenkeel.internal.jdbc.Database.Trait.KEEPS_SENDING;
@@ -47,7 +48,8 @@ enum Database {
             TABLE_NAMES_ARE_FILES,
             TIME_IS_DURATION,
             BOOLEAN_IS_INTEGER,
-            SHIFTS_SKIPPED_TIMES),
+            SHIFTS_SKIPPED_TIMES,
+            DROPS_SLOW_READERS),
     /** Its driver takes any other fetch size for none, unless the URL says {@code useCursorFetch}. */
     MYSQL(
             "MySQL",
@@ -94,6 +96,8 @@ enum Database {
         BOOLEAN_IS_INTEGER,
         /** The driver shifts a {@code DATETIME} that daylight saving time skips in the JVM's zone, unless it is given a calendar. */
         SHIFTS_SKIPPED_TIMES,
+        /** The server closes a connection whose reader pauses for {@code net_write_timeout}, which the driver leaves at a minute. */
+        DROPS_SLOW_READERS,
         /** Some operators contain a question mark, which a prepared statement would take for a parameter. */
         QUESTION_MARK_OPERATORS,
         /** Each fetch is a round trip, and its size can be changed while the result is read. */

@@ -23,9 +23,15 @@ import java.util.List;
  * @param ledgers say which partitions are written, each for a run of its own, and all the same; without one, a commit whose end
  *     was not heard of is done again
  * @param batchRows how many rows are sent at a time
+ * @param rowsMayMove whether a row may be in another partition when lost shuffle output is recomputed
  */
 record JdbcOutput<T>(
-        ConnectionFactory connections, String sql, SqlBinder<T> binder, List<CommitLedger> ledgers, int batchRows)
+        ConnectionFactory connections,
+        String sql,
+        SqlBinder<T> binder,
+        List<CommitLedger> ledgers,
+        int batchRows,
+        boolean rowsMayMove)
         implements PartitionAction<T, Long> {
 
     @Override
@@ -34,6 +40,7 @@ record JdbcOutput<T>(
         try (Connection connection = connections.open()) {
             connection.setAutoCommit(false);
             if (isWritten(partition, connection)) {
+                requireSameRows(context);
                 return count(rows);
             }
             try {
@@ -67,6 +74,18 @@ record JdbcOutput<T>(
         boolean isWritten = ledgers.get(0).holds(connection, partition);
         connection.rollback(); // Nothing is locked while the rows are computed.
         return isWritten;
+    }
+
+    /** A scheduler that never heard of a commit recomputes indeterminate input freely, and starts a new attempt of the stage. */
+    private void requireSameRows(TaskContext context) {
+        if (rowsMayMove && context.attempt().stageAttempt().value() > 0) {
+            throw new EngineException(
+                    ErrorCode.OUTPUT_NOT_WRITABLE,
+                    "partition " + context.partition().value()
+                            + " was committed before shuffle output was lost, which cannot be"
+                            + " recomputed consistently because its input is indeterminate, as the rows of a query are."
+                            + " Delete what the job has written and run it again, or call checkpoint() on that input.");
+        }
     }
 
     /** What an attempt has written that was not heard of again. */

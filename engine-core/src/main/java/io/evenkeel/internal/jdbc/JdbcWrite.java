@@ -94,12 +94,13 @@ public final class JdbcWrite {
      * The partitions of a run that has a name that are still to be written.
      *
      * @param plan a hash of how the rows are computed, and from what
+     * @param splits a hash of where the partitions of the sources begin and end
      * @param changing what gives other rows when it is computed again, if anything does
      * @throws io.evenkeel.error.EngineException if an earlier start has written some that these don't go with
      */
-    public List<Integer> begin(int partitions, int plan, Optional<String> changing) {
+    public List<Integer> begin(int partitions, int plan, int splits, Optional<String> changing) {
         try {
-            return Objects.requireNonNull(named).begin(partitions, plan, changing);
+            return Objects.requireNonNull(named).begin(partitions, plan, splits, changing);
         } catch (SQLException e) {
             throw failed(e);
         }
@@ -144,9 +145,13 @@ public final class JdbcWrite {
         }
     }
 
-    /** What each task does with its rows. */
-    public <T> PartitionAction<T, Long> action(RowStatement<T> statement) {
-        return new JdbcOutput<>(connections, statement.sql(), statement.binder(), ledgers, BATCH_ROWS);
+    /**
+     * Returns what each task does with its rows.
+     *
+     * @param rowsMayMove whether a row may be in another partition when lost shuffle output is recomputed
+     */
+    public <T> PartitionAction<T, Long> action(RowStatement<T> statement, boolean rowsMayMove) {
+        return new JdbcOutput<>(connections, statement.sql(), statement.binder(), ledgers, BATCH_ROWS, rowsMayMove);
     }
 
     /** Called when the job has succeeded, so that no attempt of it comes any more. */

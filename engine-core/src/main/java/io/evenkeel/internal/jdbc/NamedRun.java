@@ -105,13 +105,14 @@ final class NamedRun {
      * The partitions that are not written yet.
      *
      * @param plan a hash of how the rows are computed, and from what
+     * @param splits a hash of where the partitions of the sources begin and end
      * @param changing what gives other rows when it is computed again, if anything does
      * @throws EngineException if an earlier start has written others than these would go with
      */
-    List<Integer> begin(int partitions, int plan, Optional<String> changing) throws SQLException {
+    List<Integer> begin(int partitions, int plan, int splits, Optional<String> changing) throws SQLException {
         List<Integer> parts = parts();
         if (RunNote.BEGUN.find(parts).isEmpty()) {
-            if (note(partitions, plan)) {
+            if (note(partitions, plan, splits)) {
                 isOurs = true;
                 return IntStream.range(0, partitions).boxed().toList();
             }
@@ -129,6 +130,13 @@ final class NamedRun {
         }
         if (!RunNote.PLAN.find(parts).equals(Optional.of(RunNote.kept(plan)))) {
             throw refused(state + "and its rows are computed in another way now, or from other input");
+        }
+        if (RunNote.SPLITS
+                .find(parts)
+                .filter(noted -> noted != RunNote.kept(splits))
+                .isPresent()) {
+            throw refused(state + "and its input is split differently now. To resume it, restore the number of cores"
+                    + " or partitions and, for Kafka, the offsets");
         }
         return IntStream.range(0, partitions)
                 .filter(part -> !written.contains(part))
@@ -161,13 +169,14 @@ final class NamedRun {
     }
 
     /** Whether the notes could be written, which only one program can. */
-    private boolean note(int partitions, int plan) throws SQLException {
+    private boolean note(int partitions, int plan, int splits) throws SQLException {
         try (Connection connection = connections.open()) {
             connection.setAutoCommit(false);
             try {
                 ledger.add(connection, RunNote.BEGUN.with(0));
                 ledger.add(connection, RunNote.PARTITIONS.with(partitions));
                 ledger.add(connection, RunNote.PLAN.with(plan));
+                ledger.add(connection, RunNote.SPLITS.with(splits));
                 ledger.add(connection, RunNote.STATEMENT.with(statement));
                 ledger.add(connection, RunNote.TABLE.with(table));
                 connection.commit();

@@ -23,7 +23,9 @@ enum RunNote {
     /** A hash of the table's exact name, which the run's key has in lower case. Missing in ledgers of earlier releases. */
     TABLE(4),
     /** A random number for each program that may write the run; see {@link CommitLedger#claim}. */
-    CLAIM(5);
+    CLAIM(5),
+    /** A hash of where the partitions of its sources begin and end. Missing in ledgers of earlier releases. */
+    SPLITS(6);
 
     private static final int VALUE_BITS = 28;
     private static final int MOST = (1 << VALUE_BITS) - 1;

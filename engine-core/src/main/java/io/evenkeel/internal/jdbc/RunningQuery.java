@@ -12,6 +12,7 @@ import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /**
  * A query that has been started for one partition, with its open result. Owns the connection once it has started. Confined to the
@@ -35,6 +36,9 @@ record RunningQuery(
             TaskContext context)
             throws SQLException {
         connection.setAutoCommit(false); // Without a transaction some drivers fetch all rows at once.
+        if (database.has(Trait.DROPS_SLOW_READERS)) {
+            allowPauses(connection);
+        }
         try {
             return execute(connection, database, query, range, times, context);
         } catch (SQLException e) {
@@ -46,6 +50,17 @@ record RunningQuery(
                 throw e;
             }
             return execute(connection, database, query, quoted.get(), times, context);
+        }
+    }
+
+    /** Rows are fetched no faster than the program's functions take them. */
+    private static void allowPauses(Connection connection) {
+        try (Statement statement = connection.createStatement()) {
+            statement.executeUpdate(
+                    "SET SESSION net_write_timeout = CAST(GREATEST(@@net_write_timeout, 3600) AS UNSIGNED)");
+        } catch (SQLException e) {
+            // Other servers speak the protocol, and may lack the variable.
+            LoggerFactory.getLogger(RunningQuery.class).debug("net_write_timeout cannot be raised", e);
         }
     }
 

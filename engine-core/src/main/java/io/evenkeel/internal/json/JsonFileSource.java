@@ -156,6 +156,11 @@ public final class JsonFileSource<R> implements FileSource<R> {
     }
 
     @Override
+    public long[] boundaries() {
+        return TextInput.boundaries(splits);
+    }
+
+    @Override
     public Serializable split(int partition) {
         return splits.get(partition);
     }

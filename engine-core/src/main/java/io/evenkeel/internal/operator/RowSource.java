@@ -55,6 +55,14 @@ public interface RowSource<T> extends Serializable {
         return Optional.of(apart);
     }
 
+    /**
+     * Returns numbers that change if the same input is split into as many partitions in another way. They are the same in every
+     * JVM, and JDBC ledgers store their hash. Called at the driver.
+     */
+    default long[] boundaries() {
+        return new long[0];
+    }
+
     /** From where it is read the next time, where it remembers that. Called at the driver. */
     default Optional<SourcePosition> position() {
         return Optional.empty();

@@ -69,6 +69,11 @@ public final class TextFileSource implements FileSource<String> {
     }
 
     @Override
+    public long[] boundaries() {
+        return TextInput.boundaries(splits);
+    }
+
+    @Override
     public Serializable split(int partition) {
         return splits.get(partition);
     }

@@ -102,4 +102,11 @@ public final class TextInput {
                 : Optional.of(splits.sums(split ->
                         split.pieces().stream().mapToLong(TextPiece::places).sum()));
     }
+
+    /** Returns the stored bytes of each split. */
+    public static long[] boundaries(DriverSplits<TextSplit> splits) {
+        return splits.sums(split -> split.pieces().stream()
+                .mapToLong(piece -> piece.piece().length())
+                .sum());
+    }
 }

@@ -59,6 +59,11 @@ public final class WholeTextSource implements FileSource<Pair<String, String>> {
     }
 
     @Override
+    public long[] boundaries() {
+        return bytes.boundaries();
+    }
+
+    @Override
     public Serializable split(int partition) {
         return bytes.split(partition);
     }

@@ -16,10 +16,13 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -236,6 +239,29 @@ class JdbcJobsTest {
         }
         assertThat(commits.count()).isGreaterThan(2);
         assertThat(query("SELECT count(*), count(DISTINCT n) FROM numbers")).containsExactly(List.of(800, 800));
+    }
+
+    @Test
+    void aCommittedPartitionIsNotCompletedFromRecomputedRows() throws Exception {
+        Switch commits = new Switch("commits" + UUID.randomUUID());
+        Switch lost = new Switch("lost" + UUID.randomUUID());
+        String target = url;
+        ConnectionFactory hanging = () -> LosingConnection.wrap(DriverManager.getConnection(target), commits, lost);
+        try (TestCluster cluster = TestCluster.of(2, 1, scratch)) {
+            cluster.kill(cluster.executors().get(0));
+            CompletableFuture<Long> job = CompletableFuture.supplyAsync(() -> cluster.session()
+                    .range(0, 800)
+                    .indeterminate()
+                    .repartition(3)
+                    .writeJdbc(hanging)
+                    .execute("INSERT INTO numbers VALUES (?)", (row, statement) -> statement.setLong(1, row)));
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> commits.count() > 0);
+            cluster.executors().forEach(cluster::kill);
+            cluster.addExecutor();
+            lost.open();
+
+            assertThatThrownBy(job::get).hasMessageContaining("was committed before shuffle output was lost");
+        }
     }
 
     @Test

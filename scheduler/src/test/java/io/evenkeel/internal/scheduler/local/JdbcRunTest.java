@@ -25,6 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs that are started again with the run id of a run that was finished, failed or killed. */
 @Timeout(300)
@@ -156,6 +158,53 @@ class JdbcRunTest {
                     .hasMessageContaining("from other input")
                     .hasMessageContaining("DELETE FROM evenkeel_commits WHERE run = 'half-");
             assertThat(database.number("SELECT count(*) FROM numbers")).isEqualTo(ROWS - ROWS / PARTITIONS);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"text", "csv", "json"})
+    void filesThatAreSplitDifferentlyAreRefused(String format) throws Exception {
+        TestDatabase database = databases.get(0);
+        Path input = Files.createDirectory(directory.resolve("input"));
+        for (int n = 0; n < 8; n++) {
+            Files.writeString(
+                    input.resolve("f" + n),
+                    switch (format) {
+                        case "csv" -> "n\n" + n + "\n";
+                        case "json" -> "{\"n\":" + n + "}\n";
+                        default -> n + "\n";
+                    });
+        }
+        // Each file counts 64 KB, so the partitions have 5 and 3 files, or 4 and 4.
+        assertThatThrownBy(() -> writeFiles(input, format, "330k", 7, database)).hasMessageContaining("the test's");
+        assertThat(database.number("SELECT count(*) FROM numbers")).isEqualTo(5);
+
+        assertThatThrownBy(() -> writeFiles(input, format, "270k", -1, database))
+                .hasMessageContaining("its input is split differently now");
+        assertThat(writeFiles(input, format, "340k", -1, database)).isEqualTo(3);
+        assertThat(database.number("SELECT count(DISTINCT n) FROM numbers")).isEqualTo(8);
+    }
+
+    private long writeFiles(Path input, String format, String splitSize, long failing, TestDatabase database) {
+        try (EngineSession session = EngineSession.builder()
+                .master("local[1]")
+                .config("evenkeel.default.parallelism", "1")
+                .config("evenkeel.text.maxSplitSize", splitSize)
+                .build()) {
+            Dataset<Row> rows = switch (format) {
+                case "csv" -> session.csv(input.toString()).records(Row.class);
+                case "json" -> session.json(input.toString()).records(Row.class);
+                default -> session.textFile(input.toString()).map(line -> new Row(Long.parseLong(line)));
+            };
+            return rows.map(row -> {
+                        if (row.n() == failing) {
+                            throw new EngineException(ErrorCode.MALFORMED_INPUT, "the test's");
+                        }
+                        return row;
+                    })
+                    .writeJdbc(database.connections())
+                    .runId("files")
+                    .insert("numbers", Row.class);
         }
     }
 

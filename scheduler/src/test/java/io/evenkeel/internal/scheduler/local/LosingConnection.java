@@ -14,16 +14,24 @@ final class LosingConnection implements InvocationHandler {
     private final Connection connection;
     private final Switch commits;
 
-    private LosingConnection(Connection connection, Switch commits) {
+    private final @Nullable Switch reported;
+
+    private LosingConnection(Connection connection, Switch commits, @Nullable Switch reported) {
+        this.reported = reported;
         this.connection = connection;
         this.commits = commits;
     }
 
     static Connection wrap(Connection connection, Switch commits) {
+        return wrap(connection, commits, null);
+    }
+
+    /** Such a commit is reported only when {@code reported} opens. */
+    static Connection wrap(Connection connection, Switch commits, @Nullable Switch reported) {
         return (Connection) Proxy.newProxyInstance(
                 LosingConnection.class.getClassLoader(),
                 new Class<?>[] {Connection.class},
-                new LosingConnection(connection, commits));
+                new LosingConnection(connection, commits, reported));
     }
 
     @Override
@@ -31,6 +39,9 @@ final class LosingConnection implements InvocationHandler {
         try {
             Object result = method.invoke(connection, arguments);
             if (method.getName().equals("commit") && commits.next() < 2) {
+                if (reported != null) {
+                    reported.await();
+                }
                 throw new SQLException("the connection was lost behind the commit");
             }
             return result;

@@ -227,4 +227,16 @@ class MariaDbTest {
         assertThatThrownBy(count::get).hasMessageContaining("cancelled");
         Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> database.number(running) == 0);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mariadb", "mysql"})
+    void theServerWaitsForASlowReader(String driver) throws SQLException {
+        TestDatabase database = database(driver, "&sessionVariables=net_write_timeout=1");
+
+        assertThat(query(database, "select cast(@@net_write_timeout as signed) v")
+                        .records(Int.class)
+                        .first()
+                        .v())
+                .isGreaterThanOrEqualTo(600);
+    }
 }

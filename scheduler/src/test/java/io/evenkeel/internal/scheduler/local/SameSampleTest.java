@@ -261,6 +261,11 @@ class SameSampleTest {
     /** A format that says nothing of how many rows its partitions have. */
     private record Numbers(int partitions) implements FileSource<Long> {
 
+        @Override
+        public long[] boundaries() {
+            return new long[] {partitions};
+        }
+
         private RangeSource rows() {
             return new RangeSource(0, ROWS, partitions);
         }
