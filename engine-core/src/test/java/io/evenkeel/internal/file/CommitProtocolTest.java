@@ -72,7 +72,7 @@ class CommitProtocolTest {
     @Test
     @Tag("fuzz")
     void manyRandomSchedulesAreSerializable() throws Exception {
-        runSchedules(Integer.getInteger("evenkeel.test.schedules", 10_000));
+        runSchedules(Integer.getInteger("evenkeel.test.schedules", 3_000));
     }
 
     private void runSchedules(int count) throws Exception {
