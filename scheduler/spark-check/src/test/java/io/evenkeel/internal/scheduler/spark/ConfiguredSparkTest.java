@@ -1,6 +1,7 @@
 package io.evenkeel.internal.scheduler.spark;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.dataset.Dataset;
@@ -15,8 +16,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -65,6 +68,27 @@ class ConfiguredSparkTest {
     @Tag("slow")
     void manySkewedPlans() {
         runPlans("manySkewedPlans", 300);
+    }
+
+    @Test
+    @Tag("slow")
+    void skewedPlansLoseMapOutputs() {
+        AtomicInteger losses = new AtomicInteger();
+        try (EngineSession spark = TestSpark.withEagerSkewRules(TestSpark.sessionOn(context))
+                        .build();
+                EngineSession naive = TestSpark.naive()) {
+            Seeds.each("ConfiguredSparkTest#skewedPlansLoseMapOutputs", 60, seed -> {
+                try (LostMaps lost = new LostMaps(context, seed, () -> {})) {
+                    KeyedDataset<Object, Long> actual = RandomPlan.of(spark, seed);
+                    assertThat(RandomPlan.counted(actual.collect()))
+                            .as(actual::explain)
+                            .isEqualTo(RandomPlan.counted(
+                                    RandomPlan.of(naive, seed).collect()));
+                    losses.addAndGet(lost.count());
+                }
+            });
+        }
+        assertThat(losses).hasPositiveValue();
     }
 
     private static void runPlans(String test, int plans) {
@@ -253,5 +277,21 @@ class ConfiguredSparkTest {
             assertThat(joined.collect()).hasSize(1_001).contains(new Pair<>(0L, even));
             assertThat(joined.explain()).contains("two-stage: ");
         }
+    }
+
+    @Test
+    void anExecutorDiscardsASessionWhenATaskReportsItClosed() {
+        ExecutorSide first = ExecutorSide.open(side(1, List.of()));
+        assertThat(ExecutorSide.of(1)).isSameAs(first);
+
+        ExecutorSide.open(side(2, List.of(1L)));
+        ExecutorSide.close(2);
+
+        assertThatThrownBy(() -> ExecutorSide.of(1)).hasMessageContaining("no task of this session");
+        assertThat(ExecutorSide.closedSessions()).contains(2L);
+    }
+
+    private static SessionSide side(long session, List<Long> closed) {
+        return new SessionSide(session, 0, new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>(), closed);
     }
 }

@@ -5,22 +5,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.error.EngineException;
 import io.evenkeel.id.AttemptNumber;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.StageAttempt;
 import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.Seeds;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
-import org.apache.spark.MapOutputTrackerMaster;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkEnv;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.storage.RDDBlockId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Loses output between two jobs, as the loss of an executor does, of rows that move to other partitions when recomputed. */
@@ -57,12 +60,7 @@ class IndeterminateRowsTest {
     /** Loses the first map of each shuffle after the one with this id. */
     private static void loseMapsAfter(int shuffle) {
         SHIFT.incrementAndGet();
-        MapOutputTrackerMaster tracker = (MapOutputTrackerMaster) SparkEnv.get().mapOutputTracker();
-        for (int id = context.sc().newShuffleId(); id > shuffle; id--) {
-            if (tracker.containsShuffle(id)) {
-                tracker.unregisterMapOutput(id, 0, SparkEnv.get().blockManager().shuffleServerId());
-            }
-        }
+        LostMaps.after(context, shuffle, 0);
     }
 
     @Test
@@ -95,6 +93,31 @@ class IndeterminateRowsTest {
 
         rows.unpersist();
         assertThat(rows.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
+    }
+
+    /** A job fails or is right, whenever its map outputs are lost. */
+    @Test
+    @Tag("slow")
+    void lossesDuringJobsNeverChangeRows() {
+        AtomicInteger succeeded = new AtomicInteger();
+        Seeds.each("IndeterminateRowsTest#lossesDuringJobsNeverChangeRows", 30, seed -> {
+            try (LostMaps lost = new LostMaps(context, seed, SHIFT::incrementAndGet)) {
+                Dataset<Long> rows = shuffled()
+                        .repartition(3)
+                        .keyBy(row -> row % 7)
+                        .groupByKey()
+                        .values()
+                        .flatMap(group -> group)
+                        .repartition(2);
+                for (int action = 0; action < 2; action++) {
+                    assertThat(rows.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
+                }
+                succeeded.addAndGet(lost.count());
+            } catch (EngineException e) {
+                assertThat(e).hasMessageContaining("its input is indeterminate");
+            }
+        });
+        assertThat(succeeded).as("losses that jobs recovered from").hasPositiveValue();
     }
 
     @Test
