@@ -1,5 +1,6 @@
 package io.evenkeel.internal.csv;
 
+import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.BadRows;
 import io.evenkeel.internal.file.FilePiece;
 import io.evenkeel.internal.file.FileSource;
@@ -8,6 +9,7 @@ import io.evenkeel.internal.operator.RowSource;
 import io.evenkeel.internal.packing.StoredFile;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.internal.text.WantedFiles;
 import io.evenkeel.operator.TaskContext;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -167,6 +169,10 @@ public final class CsvFileSource<R> implements FileSource<R> {
 
     @Override
     public Records<R> open(Serializable split, TaskContext context) {
-        return new CsvRecords<>((CsvSplit) split, options, maker, badRows, bufferBytes, context);
+        Optional<Condition> where =
+                maker instanceof FilteredMaker<R> filtered ? Optional.of(filtered.where()) : Optional.empty();
+        LateDecimalCommas commas = new LateDecimalCommas(
+                options, () -> WantedFiles.of(input, where).read());
+        return new CsvRecords<>((CsvSplit) split, options, maker, badRows, commas, bufferBytes, context);
     }
 }

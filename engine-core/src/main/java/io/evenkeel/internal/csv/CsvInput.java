@@ -93,7 +93,7 @@ public final class CsvInput {
         return new CsvInput(input, wanted, options, files, columns, findings.line() + wanted.findings(""), splits);
     }
 
-    private static List<CsvFile.Found> look(List<FilePiece> files, CsvOptions options) {
+    static List<CsvFile.Found> look(List<FilePiece> files, CsvOptions options) {
         return TextFinder.look(files, options.text(), (file, head) -> CsvFile.find(file, head, options));
     }
 

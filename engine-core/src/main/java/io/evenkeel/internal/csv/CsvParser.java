@@ -395,8 +395,8 @@ final class CsvParser implements AutoCloseable {
     }
 
     /** Turns {@link #checkDecimalMark} on. */
-    void checkDecimalMarksOf(CsvFile whole) {
-        decimalCommas = new LateDecimalCommas(whole, options);
+    void checkDecimalMarksWith(LateDecimalCommas check) {
+        decimalCommas = check;
     }
 
     /** Rejects a number whose decimal mark contradicts other values of its column. */

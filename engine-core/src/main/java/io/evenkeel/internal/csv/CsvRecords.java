@@ -30,6 +30,7 @@ final class CsvRecords<R> implements Records<R> {
     private final CsvOptions options;
     private final RowMaker<R> maker;
     private final BadRows badRows;
+    private final LateDecimalCommas decimalCommas;
     private final int bufferBytes;
     private final TaskContext context;
     private Iterator<CsvPiece> pieces;
@@ -50,11 +51,13 @@ final class CsvRecords<R> implements Records<R> {
             CsvOptions options,
             RowMaker<R> maker,
             BadRows badRows,
+            LateDecimalCommas decimalCommas,
             int bufferBytes,
             TaskContext context) {
         this.options = options;
         this.maker = maker;
         this.badRows = badRows;
+        this.decimalCommas = decimalCommas;
         this.bufferBytes = bufferBytes;
         this.context = context;
         this.pieces = split.pieces().iterator();
@@ -220,7 +223,8 @@ final class CsvRecords<R> implements Records<R> {
                     options,
                     bufferBytes);
             parser.fix(file.fixed());
-            parser.checkDecimalMarksOf(file);
+            decimalCommas.startFile(file);
+            parser.checkDecimalMarksWith(decimalCommas);
             if (isPlaced) {
                 parser.skipToRow(opened.before());
             } else {

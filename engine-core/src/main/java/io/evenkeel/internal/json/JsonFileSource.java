@@ -9,6 +9,7 @@ import io.evenkeel.internal.packing.StoredFile;
 import io.evenkeel.internal.record.DataFormat;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.text.ConditionRewrites;
+import io.evenkeel.internal.text.LinesOfSplit;
 import io.evenkeel.internal.text.TextInput;
 import io.evenkeel.internal.text.TextOptions;
 import io.evenkeel.internal.text.TextSplit;
@@ -125,7 +126,9 @@ public final class JsonFileSource<R> implements FileSource<R> {
 
     @Override
     public Optional<Class<?>> recordClass() {
-        return where == null && type.isRecord() && RecordReader.of(type, times).isFlat()
+        return where == null
+                        && type.isRecord()
+                        && RecordReader.of(type, times, NumberStrings.UNCHECKED).isFlat()
                 ? Optional.of(type)
                 : Optional.empty();
     }
@@ -167,14 +170,18 @@ public final class JsonFileSource<R> implements FileSource<R> {
 
     @Override
     public Records<R> open(Serializable split, TaskContext context) {
-        return new JsonRecords<>(
-                (TextSplit) split,
+        LinesOfSplit lines = LinesOfSplit.ofJson((TextSplit) split, options, bufferBytes, context);
+        NumberStrings numbers = new DecimalMarks(
                 options,
+                lines::piece,
+                () -> WantedFiles.of(input, Optional.ofNullable(where)).read());
+        return new JsonRecords<>(
+                lines,
                 type,
                 new JsonObjects<>(
-                        RowReader.of(type, times), where == null ? null : new WantedLines(where, type, times)),
+                        RowReader.of(type, times, numbers),
+                        where == null ? null : new WantedLines(where, type, times, numbers)),
                 badRows,
-                bufferBytes,
                 context);
     }
 }

@@ -57,7 +57,7 @@ public final class JsonObjects<R> {
      * @throws io.evenkeel.error.EngineException if it has a component that can't be read
      */
     public static <R> JsonObjects<R> of(Class<?> type) {
-        return new JsonObjects<>(RowReader.of(type, TimeFormats.NONE), null);
+        return new JsonObjects<>(RowReader.of(type, TimeFormats.NONE, NumberStrings.UNCHECKED), null);
     }
 
     /** What reads the rows, if all are wanted and they are records of single values. */

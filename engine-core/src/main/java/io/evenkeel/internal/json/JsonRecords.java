@@ -8,8 +8,6 @@ import io.evenkeel.internal.file.PathColumn;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.text.LinesOfSplit;
-import io.evenkeel.internal.text.TextOptions;
-import io.evenkeel.internal.text.TextSplit;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;
 import java.util.List;
@@ -32,15 +30,8 @@ final class JsonRecords<R> implements Records<R> {
 
     private String file = "";
 
-    JsonRecords(
-            TextSplit split,
-            TextOptions options,
-            Class<?> type,
-            JsonObjects<R> objects,
-            BadRows badRows,
-            int bufferBytes,
-            TaskContext context) {
-        this.lines = LinesOfSplit.ofJson(split, options, bufferBytes, context);
+    JsonRecords(LinesOfSplit lines, Class<?> type, JsonObjects<R> objects, BadRows badRows, TaskContext context) {
+        this.lines = lines;
         this.objects = objects;
         this.badRows = badRows;
         this.context = context;

@@ -101,9 +101,14 @@ final class LineColumns {
             if (length == Slices.ABSENT || bytes[start] == 'n') {
                 return record.value(component, null);
             }
-            return quote == 0 && record.type(component) == String.class
-                    ? ValueMaker.REFUSED
-                    : record.value(component, PlainValues.text(bytes, start + quote, length - 2 * quote));
+            if (quote == 0 && record.type(component) == String.class) {
+                return ValueMaker.REFUSED;
+            }
+            String text = PlainValues.text(bytes, start + quote, length - 2 * quote);
+            if (quote == 1) {
+                record.checkString(component, text);
+            }
+            return record.value(component, text);
         } catch (BadValueException e) {
             return ValueMaker.REFUSED; // the line is read again, and that says why
         }

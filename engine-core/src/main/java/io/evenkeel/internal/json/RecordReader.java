@@ -35,12 +35,12 @@ final class RecordReader implements ValueReader, RowReader {
     /** What all rows of the file have, at the places of components; null for those that are read from fields. */
     private final @Nullable PathColumn[] path;
 
-    RecordReader(RowClass rowClass, ValueSpelling spelling) {
+    RecordReader(RowClass rowClass, ValueSpelling spelling, NumberStrings numbers) {
         this.rowClass = rowClass;
         this.columns = RecordColumns.of(rowClass);
         this.names = columns.names().toArray(String[]::new);
         this.readers = rowClass.properties().stream()
-                .map(property -> ValueReader.of(property.type(), spelling))
+                .map(property -> ValueReader.of(property.type(), spelling, numbers))
                 .toArray(ValueReader[]::new);
         this.path = new PathColumn[names.length];
     }
@@ -50,8 +50,8 @@ final class RecordReader implements ValueReader, RowReader {
      *
      * @throws io.evenkeel.error.EngineException if it has a property that can't be read
      */
-    static RecordReader of(Class<?> type, TimeFormats times) {
-        return new RecordReader(DataFormat.JSON.requireReadable(type), ValueSpelling.USUAL.withTimes(times));
+    static RecordReader of(Class<?> type, TimeFormats times, NumberStrings numbers) {
+        return new RecordReader(DataFormat.JSON.requireReadable(type), ValueSpelling.USUAL.withTimes(times), numbers);
     }
 
     @Override
@@ -137,6 +137,11 @@ final class RecordReader implements ValueReader, RowReader {
         return column == null
                 ? readers[component].ofText(text, names[component])
                 : readers[component].ofPath(column.value(), names[component]);
+    }
+
+    /** Checks the value of a component that is in quotes. */
+    void checkString(int component, String text) {
+        ((OfScalar) readers[component]).checkString(text, names[component]);
     }
 
     private int loosely(String name) {

@@ -14,8 +14,8 @@ import tools.jackson.core.JsonToken;
 interface RowReader {
 
     /** The reader of rows of a class: a row class, or {@code Map}. */
-    static RowReader of(Class<?> type, TimeFormats times) {
-        return type == Map.class ? new OfMaps() : RecordReader.of(type, times);
+    static RowReader of(Class<?> type, TimeFormats times, NumberStrings numbers) {
+        return type == Map.class ? new OfMaps() : RecordReader.of(type, times, numbers);
     }
 
     /** Called before the first row of each file. The values of its path count more than those of its fields. */

@@ -50,19 +50,19 @@ interface ValueReader {
     }
 
     /** The reader of a type that JSON {@linkplain DataFormat#holds holds}. */
-    static ValueReader of(ValueType type, ValueSpelling spelling) {
+    static ValueReader of(ValueType type, ValueSpelling spelling, NumberStrings numbers) {
         if (type instanceof ValueType.Scalar scalar) {
             OfScalar reader = new OfScalar(
-                    scalar.javaClass(), FieldType.of(scalar.javaClass()).orElseThrow(), spelling);
+                    scalar.javaClass(), FieldType.of(scalar.javaClass()).orElseThrow(), spelling, numbers);
             return scalar.kind() == ScalarType.BYTES
-                    ? new OfBytes(reader, of(TypeMapping.of(byte.class).stored(), spelling))
+                    ? new OfBytes(reader, of(TypeMapping.of(byte.class).stored(), spelling, numbers))
                     : reader;
         } else if (type instanceof ValueType.ListOf list) {
-            return new OfList(of(list.element(), spelling));
+            return new OfList(of(list.element(), spelling, numbers));
         } else if (type instanceof ValueType.MapOf map) {
-            return new OfMap(of(map.key(), spelling), of(map.value(), spelling));
+            return new OfMap(of(map.key(), spelling, numbers), of(map.value(), spelling, numbers));
         }
-        return type instanceof ValueType.Row row ? new OfRow(row, spelling) : AnyValue.READER;
+        return type instanceof ValueType.Row row ? new OfRow(row, spelling, numbers) : AnyValue.READER;
     }
 
     /** Nested rows. Their reader is created for the first one, because a class may contain itself. Confined to one thread. */
@@ -70,17 +70,19 @@ interface ValueReader {
 
         private final ValueType.Row type;
         private final ValueSpelling spelling;
+        private final NumberStrings numbers;
         private @Nullable RecordReader reader;
 
-        OfRow(ValueType.Row type, ValueSpelling spelling) {
+        OfRow(ValueType.Row type, ValueSpelling spelling, NumberStrings numbers) {
             this.type = type;
             this.spelling = spelling;
+            this.numbers = numbers;
         }
 
         @Override
         public @Nullable Object read(JsonParser json, JsonToken token, String field) throws BadValueException {
             if (reader == null) {
-                reader = new RecordReader(type.rowClass(), spelling);
+                reader = new RecordReader(type.rowClass(), spelling, numbers);
             }
             return reader.read(json, token, field);
         }
@@ -104,7 +106,8 @@ interface ValueReader {
     }
 
     /** Texts, numbers, booleans, enums, dates: from strings, and all but texts also from what has no quotes. */
-    record OfScalar(Class<?> plain, FieldType type, ValueSpelling spelling) implements ValueReader {
+    record OfScalar(Class<?> plain, FieldType type, ValueSpelling spelling, NumberStrings numbers)
+            implements ValueReader {
 
         @Override
         public @Nullable Object read(JsonParser json, JsonToken token, String field) throws BadValueException {
@@ -114,7 +117,18 @@ interface ValueReader {
             if (!token.isScalarValue() || (plain == String.class && token != JsonToken.VALUE_STRING)) {
                 throw new BadValueException(field, AnyValue.shown(json, token), "it is no " + type.title());
             }
-            return ofText(json.getString(), field);
+            String text = json.getString();
+            if (token == JsonToken.VALUE_STRING) {
+                checkString(text, field);
+            }
+            return ofText(text, field);
+        }
+
+        /** Checks a value that is in quotes. */
+        void checkString(String text, String field) {
+            if (plain != String.class && ValueSpelling.isNumber(plain)) {
+                numbers.check(field, text);
+            }
         }
 
         @Override

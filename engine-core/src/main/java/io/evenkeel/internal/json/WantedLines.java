@@ -31,6 +31,7 @@ final class WantedLines {
 
     private final Condition condition;
     private final ValueOrder.TextReading reading;
+    private final NumberStrings numbers;
     private final Set<String> named;
 
     /** How fields map to record components; null for maps. */
@@ -45,7 +46,8 @@ final class WantedLines {
     private final Map<String, Values> path = new HashMap<>();
     private boolean isDecidedByPath;
 
-    WantedLines(Condition condition, Class<?> rowType, TimeFormats times) {
+    WantedLines(Condition condition, Class<?> rowType, TimeFormats times, NumberStrings numbers) {
+        this.numbers = numbers;
         this.reading = ValueOrder.TextReading.of(ValueSpelling.USUAL.withTimes(times));
         this.condition = condition;
         this.named = Outcomes.columns(condition);
@@ -111,7 +113,10 @@ final class WantedLines {
                 json.skipChildren();
                 continue;
             }
-            Values value = new Values.Stored(name, value(json, next, name, component), reading);
+            Values value = new Values.Stored(
+                    name,
+                    value(json, next, name, component),
+                    next == JsonToken.VALUE_STRING ? stringReading(name) : reading);
             byName.put(name, value);
             if (component != NONE && (!byComponent.containsKey(component) || isComponentName(name))) {
                 byComponent.put(component, value);
@@ -128,6 +133,15 @@ final class WantedLines {
             }
             throw new BadValueException("", "", String.valueOf(e.getMessage()));
         }
+    }
+
+    private ValueOrder.TextReading stringReading(String field) {
+        return (type, text) -> {
+            if (ValueSpelling.isNumber(type)) {
+                numbers.check(field, text);
+            }
+            return reading.read(type, text);
+        };
     }
 
     private boolean isComponentName(String field) {

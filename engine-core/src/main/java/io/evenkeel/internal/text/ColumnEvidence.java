@@ -34,7 +34,9 @@ public record ColumnEvidence(
     /** Of a column that shows nothing. */
     public static final ColumnEvidence NONE = new ColumnEvidence(null, false, false, null, Set.of(), false);
 
-    private static final Pattern AMBIGUOUS_POINT = Pattern.compile("\\s*[-+]?[1-9]\\d{0,2}\\.\\d{3}\\s*");
+    /** With any sign, accounting parentheses or currency around it. */
+    private static final Pattern AMBIGUOUS_POINT =
+            Pattern.compile("[-+\u2212(\\s\\h\\p{Sc}]*[1-9]\\d{0,2}\\.\\d{3}[-\u2212)\\s\\h\\p{Sc}]*");
 
     private static final Pattern AMBIGUOUS_COMMA = Pattern.compile("\\s*[-+]?[1-9]\\d{0,2},\\d{3}\\s*");
 

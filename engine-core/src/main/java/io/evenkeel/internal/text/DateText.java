@@ -172,11 +172,20 @@ final class DateText {
         if (!parts.matches()) {
             return Optional.empty();
         }
-        String offset = parts.group(2);
-        String iso = Character.isLetter(offset.charAt(0))
+        String offset = isoOffset(parts.group(2));
+        return dateAndTime(parts.group(1), order).map(local -> OffsetDateTime.parse(local + offset));
+    }
+
+    /** A time of day and an offset, such as PostgreSQL's {@code 10:00:00+01}. */
+    static Optional<String> timeWithOffset(String text) {
+        Matcher parts = WITH_OFFSET.matcher(text);
+        return parts.matches() ? time(parts.group(1)).map(time -> time + isoOffset(parts.group(2))) : Optional.empty();
+    }
+
+    private static String isoOffset(String offset) {
+        return Character.isLetter(offset.charAt(0))
                 ? "Z"
                 : offset.substring(0, 3) + ":" + (offset.length() > 3 ? offset.substring(offset.length() - 2) : "00");
-        return dateAndTime(parts.group(1), order).map(local -> OffsetDateTime.parse(local + iso));
     }
 
     /** Returns whether a text is a date or timestamp such as 1/2/2026 or 1-2-2026. */

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.text;
 
+import io.evenkeel.internal.file.FilePiece;
 import io.evenkeel.internal.file.PathColumn;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.text.Malformed;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,7 @@ public final class LinesOfSplit implements Closeable {
     private Iterator<TextPiece> pieces;
     private final boolean readsJson;
     private @Nullable LineReader current;
+    private @Nullable FilePiece currentPiece;
 
     /** Regroups the lines of the current piece; null unless JSON is read. */
     private @Nullable JsonTexts objects;
@@ -125,6 +128,11 @@ public final class LinesOfSplit implements Closeable {
         return current().file();
     }
 
+    /** The piece in which the line is. */
+    public FilePiece piece() {
+        return Objects.requireNonNull(currentPiece, "there is no line");
+    }
+
     /** The columns that the path of the file has in which the line is; the same list for all of its lines. */
     public List<PathColumn> columns() {
         return columns;
@@ -156,6 +164,7 @@ public final class LinesOfSplit implements Closeable {
             TextPiece piece = pieces.next();
             context.checkCancelled();
             current = LineReader.open(piece, options, bufferBytes);
+            currentPiece = piece.piece();
             columns = piece.piece().file().columns();
             decoder = TextCharsets.decoder(piece.dialect(), options.malformed());
             reportedRepairs = 0;

@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.time.ZonedDateTime;
 import java.util.Locale;
 import java.util.Optional;
@@ -134,6 +135,9 @@ public record ValueSpelling(DecimalMark decimalMark, DateOrder order, String cur
         }
         if (type == LocalTime.class) {
             return DateText.time(text).map(LocalTime::toString);
+        }
+        if (type == OffsetTime.class) {
+            return DateText.timeWithOffset(text);
         }
         if (type == LocalDateTime.class) {
             return DateText.dateAndTime(text, order);

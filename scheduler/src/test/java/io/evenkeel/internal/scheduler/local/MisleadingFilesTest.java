@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.OffsetTime;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +38,8 @@ class MisleadingFilesTest {
     }
 
     private String file(String text) throws IOException {
-        return Files.writeString(directory.resolve("input"), text).toString();
+        return Files.writeString(Files.createTempFile(directory, "input", ""), text)
+                .toString();
     }
 
     @ParameterizedTest
@@ -92,6 +94,75 @@ class MisleadingFilesTest {
         assertThat(reader.rows("Tier").collect()).containsExactly(List.of("a"), List.of("b"));
         assertThatThrownBy(reader::maps).hasMessageContaining("skipLines(0)");
         assertThat(reader.skipLines(0).maps().collect()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.250-", "(1.250)", "\u22121.250", "1.250 €"})
+    void signsAndCurrenciesDoNotHideAnAmbiguousPoint(String point) throws IOException {
+        String rows = "id\tkg\n" + "1\t0 €\n".repeat(150) + "2\t" + point + "\n3\t3,75\n";
+        assertThatThrownBy(session.csv(file(rows)).records(Amount.class)::collect)
+                .hasMessageContainingAll(point, "decimalMark");
+    }
+
+    @Test
+    void aLateDecimalCommaContradictsAnAmbiguousPointInAnotherFile() throws IOException {
+        String filler = "1\t0\n".repeat(150);
+        String comma = file("id\tkg\n" + filler + "2\t3,75\n");
+        for (String point : List.of(file("id\tKG\n3\t1.250\n"), file("id\tkg\n" + filler + "3\t1.250\n"))) {
+            assertThatThrownBy(session.csv(comma + "," + point).records(Amount.class)::collect)
+                    .hasMessageContainingAll("'3,75'", "'1.250'", point);
+        }
+        String clear = file("id\tkg\n3\t1.250\n4\t0,5\n");
+        assertThat(session.csv(comma + "," + clear).records(Amount.class).collect())
+                .contains(new Amount(2, 3.75), new Amount(3, 1250));
+    }
+
+    record Opening(OffsetTime at) {}
+
+    @Test
+    void readsTheTimesWithOffsetsOfPostgres() throws IOException {
+        assertThat(session.csv(file("at\n10:00:00+01\n10:00:00.5-0330\n"))
+                        .records(Opening.class)
+                        .collect())
+                .containsExactly(
+                        new Opening(OffsetTime.parse("10:00+01:00")),
+                        new Opening(OffsetTime.parse("10:00:00.5-03:30")));
+    }
+
+    record Line(double netKg) {}
+
+    record Order(List<Line> lines) {}
+
+    private static String amount(int id, String kg) {
+        return "{\"id\":" + id + ",\"kg\":" + kg + "}\n";
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3,75", "1.250,50", "1.250.000"})
+    void aDecimalCommaInAJsonStringContradictsAnAmbiguousPoint(String text) throws IOException {
+        String comma = amount(2, '"' + text + '"');
+        String point = amount(3, "\"1.250\"");
+        String filler = amount(1, "0").repeat(150);
+        String late = file(filler + comma + filler + point);
+        String nested = file("{\"lines\":[{\"net_kg\":\"1.250\"},{\"net_kg\":\"" + text + "\"}]}");
+        for (Dataset<?> rows : List.of(
+                session.json(late).skipBadRows().records(Amount.class),
+                session.json(late).where(column("id").equalTo(2)).records(Amount.class),
+                session.json(late).where(column("kg").atLeast(2)).maps(),
+                session.json(file(point + comma)).where(column("id").equalTo(3)).records(Amount.class),
+                session.json(file(filler + point + filler + comma)).records(Amount.class),
+                session.json(file(comma) + "," + file(filler + point))
+                        .where(column("id").equalTo(2))
+                        .records(Amount.class),
+                session.json(nested).records(Order.class))) {
+            assertThatThrownBy(rows::collect).hasMessageContainingAll("'" + text + "' has a decimal comma", "'1.250'");
+        }
+
+        double value = Double.parseDouble(text.replace(".", "").replace(',', '.'));
+        String unrelated = file(comma + amount(3, "1.250") + "{\"id\":4,\"kg\":0,\"version\":\"1.250\"}");
+        assertThat(session.json(unrelated).records(Amount.class).collect())
+                .containsExactly(new Amount(2, value), new Amount(3, 1.25), new Amount(4, 0));
+        assertThat(session.json(file(point)).records(Amount.class).collect()).containsExactly(new Amount(3, 1.25));
     }
 
     @Test
