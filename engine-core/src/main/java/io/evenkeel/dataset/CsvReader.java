@@ -291,7 +291,7 @@ public final class CsvReader {
     public <R> Dataset<R> records(Class<R> type) {
         CallSite site = CallSites.of("records");
         RecordMaker<R> maker = new RecordMaker<>(type, options.hasHeader());
-        Optional<Condition> typed = where.map(maker::typed);
+        Optional<Condition> typed = where.map(condition -> maker.typed(condition, options.times()));
         CsvOptions named = options.withWantedColumns(RecordColumns.of(type).names());
         return rows(maker, CsvInput.of(path, named, typed), typed, site);
     }

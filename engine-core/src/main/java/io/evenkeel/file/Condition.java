@@ -17,8 +17,9 @@ import java.util.List;
  * column is compared in the type that it has in the rows, which is the type of its record component if there is one.
  * Numbers are compared as by Java's operators: a number compared with a {@code double} or {@code float} is converted to
  * that type, and NaN is neither equal to, less than nor greater than anything. Enum components are ordered by
- * declaration. A string that is compared with a date, time, number or UUID is parsed as that type. Strings are
- * ordered by code point, UUIDs by their unsigned bytes, and timestamps with an offset or zone by their instants.
+ * declaration. A string that is compared with a date, time, number or UUID is parsed as that type; a timestamp without
+ * an offset is in the reader's time zone, else in UTC. Strings are ordered by code point, UUIDs by their unsigned
+ * bytes, and timestamps with an offset or zone by their instants.
  *
  * <p>Applications must not implement this interface.
  */

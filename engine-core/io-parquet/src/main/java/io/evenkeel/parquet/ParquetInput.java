@@ -8,6 +8,7 @@ import io.evenkeel.internal.config.SparkResultSettings;
 import io.evenkeel.internal.file.InputListing;
 import io.evenkeel.internal.text.ConditionRewrites;
 import io.evenkeel.internal.text.TextSettings;
+import io.evenkeel.internal.text.TimeFormats;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +68,8 @@ public final class ParquetInput {
                     new SparkSettingChecks(session.configuration(), files).checkNames(type);
                     return SchemaChecks.checked(shape, files);
                 },
-                where.map(condition -> ConditionRewrites.forRecords(condition, type)));
+                where.map(condition ->
+                        ConditionRewrites.forRecords(condition, type, TimeFormats.from(session.configuration()))));
     }
 
     /**

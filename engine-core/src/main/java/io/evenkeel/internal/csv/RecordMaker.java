@@ -8,6 +8,7 @@ import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.text.ConditionRewrites;
+import io.evenkeel.internal.text.TimeFormats;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -51,12 +52,13 @@ public record RecordMaker<R>(Class<R> type, boolean byName) implements RowMaker<
     }
 
     /** A condition that compares columns as the types of their components. */
-    public Condition typed(Condition condition) {
+    public Condition typed(Condition condition, TimeFormats times) {
         return byName
-                ? ConditionRewrites.forRecords(condition, type)
+                ? ConditionRewrites.forRecords(condition, type, times)
                 : ConditionRewrites.forRecords(
                         condition,
                         type,
+                        times,
                         column -> IntStream.range(
                                         0, RowClass.of(type).properties().size())
                                 .filter(i -> column.equals("column" + (i + 1)))

@@ -95,7 +95,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
                 options,
                 times,
                 type,
-                where.map(condition -> ConditionRewrites.forRecords(condition, type)),
+                where.map(condition -> ConditionRewrites.forRecords(condition, type, times)),
                 badRows,
                 checksNesting,
                 BUFFER_BYTES);

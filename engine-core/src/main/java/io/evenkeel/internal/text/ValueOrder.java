@@ -37,7 +37,7 @@ public final class ValueOrder {
             if (given instanceof Number) {
                 return given;
             }
-            return parsed(given, BigDecimal.class, type, column);
+            return parsed(given, type, column);
         }
         if (type == String.class && (given instanceof Character || given instanceof UUID)) {
             return given.toString();
@@ -48,7 +48,7 @@ public final class ValueOrder {
         if (type == LocalDateTime.class && given instanceof LocalDate day) {
             return day.atStartOfDay();
         }
-        return parsed(given, type, type, column);
+        return parsed(given, type, column);
     }
 
     /** Whether the values of a class are points in time, which compare equal whatever their offsets or zones. */
@@ -84,14 +84,19 @@ public final class ValueOrder {
         return value;
     }
 
-    private static Object parsed(Object given, Class<?> as, Class<?> type, String column) {
-        Optional<FieldType> known = given instanceof String ? FieldType.of(as) : Optional.empty();
-        return known.flatMap(field -> field.parse(String.valueOf(given)))
-                .orElseThrow(() -> new EngineException(
-                        ErrorCode.INVALID_ARGUMENT,
-                        "column '" + column + "' has values of the type " + type.getSimpleName()
-                                + ", which can't be compared with " + given + " ("
-                                + given.getClass().getSimpleName() + ")"));
+    private static Object parsed(Object given, Class<?> type, String column) {
+        Optional<Object> value =
+                given instanceof String text ? StringConstants.parse(text, type, TimeFormats.NONE) : Optional.empty();
+        return value.orElseThrow(() -> incomparable(given, type, column));
+    }
+
+    static EngineException incomparable(Object constant, Class<?> type, String column) {
+        return new EngineException(
+                ErrorCode.INVALID_ARGUMENT,
+                "column '" + column + "' has values of the type " + type.getSimpleName()
+                        + ", which can't be compared with " + constant + " ("
+                        + constant.getClass().getSimpleName() + ")"
+                        + (constant instanceof String ? "; use a constant of the column's type" : ""));
     }
 
     /** Reads a text as a value of a class; empty if it is none. */
