@@ -221,7 +221,7 @@ record ScalaAdvice(
                                 "sortByKey",
                                 Map.of(),
                                 "$\n.count()")
-                        .with(Map.of("spark.memory.fraction", "0.02")),
+                        .with(Map.of("spark.memory.fraction", "0.02", "spark.master", "local[4]")),
                 new ScalaAdvice(
                         "a sort in small executors",
                         RemedyKind.FIT_INTO_MEMORY,

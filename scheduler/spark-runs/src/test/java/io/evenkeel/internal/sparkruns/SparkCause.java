@@ -199,6 +199,12 @@ enum SparkCause {
         Map<String, String> settings() {
             return Map.of("spark.memory.fraction", "0.02");
         }
+
+        /** With idle cores the stage would also have too few tasks. */
+        @Override
+        int slots() {
+            return 5;
+        }
     },
     FEW_TASKS("too-few-tasks") {
         @Override

@@ -231,6 +231,23 @@ class StageClassesTest {
     }
 
     @Test
+    void tooFewTasksDoNotHideTheirSpill() {
+        LogBuilder log = log(16);
+        for (int i = 0; i < 4; i++) {
+            log.task(0, i)
+                    .at(0)
+                    .took(20_000)
+                    .read(1_000_000, 64 << 20)
+                    .spilled(20 << 20)
+                    .add();
+        }
+        StageVerdict stage = Verdicts.stage(log.stage(0, "sortByKey", 4, 20_000).end(21_000));
+
+        assertThat(stage.stageClass()).isEqualTo(StageClass.TOO_FEW_TASKS);
+        assertThat(stage.explanation()).contains("12 cores stayed idle", "4 of 4 tasks spilled");
+    }
+
+    @Test
     void fewTasksOnManyCoresLeaveCoresIdle() {
         LogBuilder log = log(32);
         for (int i = 0; i < 8; i++) {

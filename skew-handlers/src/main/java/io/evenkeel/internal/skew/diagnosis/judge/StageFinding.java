@@ -37,6 +37,11 @@ record StageFinding(
         return new StageFinding(stageClass, explanation, before, after, skew, Optional.of(found));
     }
 
+    /** Returns this finding with the explanation of a second one appended. */
+    StageFinding also(StageFinding second) {
+        return new StageFinding(stageClass, explanation + "; " + second.explanation, before, after, skew, cause);
+    }
+
     /** Returns how much shorter the stage alone would be. */
     long recoverableMillis() {
         return Math.max(0, before.millisAlone() - after.millisAlone());

@@ -59,7 +59,8 @@ final class StageJudge {
         Optional<StageFinding> few = partitions.tooFew();
         Optional<StageFinding> spill = spill();
         if (spill.isPresent()) {
-            return few.orElse(spill.get());
+            // More partitions help against both, and only idle cores have a measurable cost.
+            return few.map(found -> found.also(spill.get())).orElse(spill.get());
         }
         if (straggler.isPresent()) {
             StragglerCause cause = straggler.get().cause();
