@@ -34,7 +34,9 @@ public record ColumnEvidence(
     /** Of a column that shows nothing. */
     public static final ColumnEvidence NONE = new ColumnEvidence(null, false, false, null, Set.of(), false);
 
-    private static final Pattern AMBIGUOUS_POINT = Pattern.compile("\\s*[-+]?[1-9]\\d{0,2}\\.\\d{3}\\s*");
+    /** With any sign, accounting parentheses or currency around it. */
+    private static final Pattern AMBIGUOUS_POINT =
+            Pattern.compile("[-+\u2212(\\s\\h\\p{Sc}]*[1-9]\\d{0,2}\\.\\d{3}[-\u2212)\\s\\h\\p{Sc}]*");
 
     private static final Pattern AMBIGUOUS_COMMA = Pattern.compile("\\s*[-+]?[1-9]\\d{0,2},\\d{3}\\s*");
 
@@ -70,6 +72,11 @@ public record ColumnEvidence(
                 evidence.dayFirst,
                 evidence.currencies,
                 isUniform);
+    }
+
+    /** Returns whether a string is a number such as {@code 1.250}, whose point may group digits. */
+    public static boolean isAmbiguousPoint(String value) {
+        return value.indexOf('.') >= 0 && AMBIGUOUS_POINT.matcher(value).matches();
     }
 
     private static boolean isDate(String value, @Nullable Boolean dayFirst) {

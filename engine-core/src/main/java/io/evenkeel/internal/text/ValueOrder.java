@@ -11,6 +11,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.temporal.TemporalAccessor;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
@@ -29,14 +30,14 @@ public final class ValueOrder {
      */
     public static Object comparable(Object value, Class<?> type, String column) {
         Object given = value instanceof Enum<?> constant ? constant.name() : value;
-        if (type == Void.class || type.isInstance(given)) {
+        if (type == Void.class || type.isInstance(given) || (isInstant(type) && isInstant(given.getClass()))) {
             return given;
         }
         if (Number.class.isAssignableFrom(type)) {
             if (given instanceof Number) {
                 return given;
             }
-            return parsed(given, BigDecimal.class, type, column);
+            return parsed(given, type, column);
         }
         if (type == String.class && (given instanceof Character || given instanceof UUID)) {
             return given.toString();
@@ -47,7 +48,12 @@ public final class ValueOrder {
         if (type == LocalDateTime.class && given instanceof LocalDate day) {
             return day.atStartOfDay();
         }
-        return parsed(given, type, type, column);
+        return parsed(given, type, column);
+    }
+
+    /** Whether the values of a class are points in time, which compare equal whatever their offsets or zones. */
+    private static boolean isInstant(Class<?> type) {
+        return type == Instant.class || type == OffsetDateTime.class || type == ZonedDateTime.class;
     }
 
     /** Whether the values of a class are compared by their names, which are what files store. */
@@ -78,14 +84,19 @@ public final class ValueOrder {
         return value;
     }
 
-    private static Object parsed(Object given, Class<?> as, Class<?> type, String column) {
-        Optional<FieldType> known = given instanceof String ? FieldType.of(as) : Optional.empty();
-        return known.flatMap(field -> field.parse(String.valueOf(given)))
-                .orElseThrow(() -> new EngineException(
-                        ErrorCode.INVALID_ARGUMENT,
-                        "column '" + column + "' has values of the type " + type.getSimpleName()
-                                + ", which can't be compared with " + given + " ("
-                                + given.getClass().getSimpleName() + ")"));
+    private static Object parsed(Object given, Class<?> type, String column) {
+        Optional<Object> value =
+                given instanceof String text ? StringConstants.parse(text, type, TimeFormats.NONE) : Optional.empty();
+        return value.orElseThrow(() -> incomparable(given, type, column));
+    }
+
+    static EngineException incomparable(Object constant, Class<?> type, String column) {
+        return new EngineException(
+                ErrorCode.INVALID_ARGUMENT,
+                "column '" + column + "' has values of the type " + type.getSimpleName()
+                        + ", which can't be compared with " + constant + " ("
+                        + constant.getClass().getSimpleName() + ")"
+                        + (constant instanceof String ? "; use a constant of the column's type" : ""));
     }
 
     /** Reads a text as a value of a class; empty if it is none. */
@@ -125,6 +136,7 @@ public final class ValueOrder {
         Class<?> type = other instanceof Number number && !isFloating(number) ? BigDecimal.class : other.getClass();
         return reading.read(type, text)
                 .or(() -> other instanceof Number ? reading.read(Double.class, text) : Optional.empty())
+                .or(() -> isInstant(type) ? reading.read(ZonedDateTime.class, text) : Optional.empty())
                 .orElseThrow(() -> new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
                         "'" + text + "' in the column '" + column + "' can't be compared with " + other + " ("
@@ -161,6 +173,9 @@ public final class ValueOrder {
             return high != 0
                     ? high
                     : Long.compareUnsigned(one.getLeastSignificantBits(), another.getLeastSignificantBits());
+        }
+        if (isInstant(value.getClass()) && isInstant(other.getClass())) {
+            return Instant.from((TemporalAccessor) value).compareTo(Instant.from((TemporalAccessor) other));
         }
         return ((Comparable<Object>) value).compareTo(other);
     }

@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.time.ZonedDateTime;
 import java.util.Locale;
 import java.util.Optional;
@@ -111,6 +112,13 @@ public record ValueSpelling(DecimalMark decimalMark, DateOrder order, String cur
         }
     }
 
+    /** Returns whether a string is a number with a decimal comma, in a column for which no mark was detected. */
+    public boolean isUndetectedComma(String text) {
+        return decimalMark == DecimalMark.USUAL
+                && (text.indexOf(',') >= 0 || text.indexOf('.') != text.lastIndexOf('.'))
+                && NumberText.shown(CurrencySign.remove(text, currency)).equals(Optional.of(DecimalMark.COMMA));
+    }
+
     /** Whether a class is one of numbers. */
     public static boolean isNumber(Class<?> type) {
         return Number.class.isAssignableFrom(type)
@@ -127,6 +135,9 @@ public record ValueSpelling(DecimalMark decimalMark, DateOrder order, String cur
         }
         if (type == LocalTime.class) {
             return DateText.time(text).map(LocalTime::toString);
+        }
+        if (type == OffsetTime.class) {
+            return DateText.timeWithOffset(text);
         }
         if (type == LocalDateTime.class) {
             return DateText.dateAndTime(text, order);

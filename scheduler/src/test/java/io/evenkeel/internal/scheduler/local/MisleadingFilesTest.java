@@ -1,12 +1,19 @@
 package io.evenkeel.internal.scheduler.local;
 
+import static io.evenkeel.file.Condition.column;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.dataset.CsvReader;
+import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.file.SaveMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.OffsetTime;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +38,8 @@ class MisleadingFilesTest {
     }
 
     private String file(String text) throws IOException {
-        return Files.writeString(directory.resolve("input"), text).toString();
+        return Files.writeString(Files.createTempFile(directory, "input", ""), text)
+                .toString();
     }
 
     @ParameterizedTest
@@ -64,5 +72,153 @@ class MisleadingFilesTest {
         String path = file("{\"columns\":[\"id\"],\"data\":[[1],[2]]}");
         assertThatThrownBy(() -> session.json(path).records(Key.class).collect())
                 .hasMessageContaining("nested in 'data'");
+    }
+
+    record Tier(String tier) {}
+
+    record Amount(long id, double kg) {}
+
+    record Day(LocalDate day) {}
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Tier,$10,$20\na,$1,$3\nb,$2,$4\n",
+                "Tier,1e-3,1e-4\na,0.91,0.88\nb,0.71,0.55\n",
+                "Tier,true,false\na,true,false\nb,true,true\n",
+                "Tier,1-Jan-26\na,3-Jan-26\nb,4-Jan-26\n"
+            })
+    void aFirstRowWithTheWantedColumnsIsTheHeader(String text) throws IOException {
+        CsvReader reader = session.csv(file(text));
+        assertThat(reader.records(Tier.class).collect()).containsExactly(new Tier("a"), new Tier("b"));
+        assertThat(reader.rows("Tier").collect()).containsExactly(List.of("a"), List.of("b"));
+        assertThatThrownBy(reader::maps).hasMessageContaining("skipLines(0)");
+        assertThat(reader.skipLines(0).maps().collect()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.250-", "(1.250)", "\u22121.250", "1.250 €"})
+    void signsAndCurrenciesDoNotHideAnAmbiguousPoint(String point) throws IOException {
+        String rows = "id\tkg\n" + "1\t0 €\n".repeat(150) + "2\t" + point + "\n3\t3,75\n";
+        assertThatThrownBy(session.csv(file(rows)).records(Amount.class)::collect)
+                .hasMessageContainingAll(point, "decimalMark");
+    }
+
+    @Test
+    void aLateDecimalCommaContradictsAnAmbiguousPointInAnotherFile() throws IOException {
+        String filler = "1\t0\n".repeat(150);
+        String comma = file("id\tkg\n" + filler + "2\t3,75\n");
+        for (String point : List.of(file("id\tKG\n3\t1.250\n"), file("id\tkg\n" + filler + "3\t1.250\n"))) {
+            assertThatThrownBy(session.csv(comma + "," + point).records(Amount.class)::collect)
+                    .hasMessageContainingAll("'3,75'", "'1.250'", point);
+        }
+        String clear = file("id\tkg\n3\t1.250\n4\t0,5\n");
+        assertThat(session.csv(comma + "," + clear).records(Amount.class).collect())
+                .contains(new Amount(2, 3.75), new Amount(3, 1250));
+    }
+
+    record Opening(OffsetTime at) {}
+
+    @Test
+    void readsTheTimesWithOffsetsOfPostgres() throws IOException {
+        assertThat(session.csv(file("at\n10:00:00+01\n10:00:00.5-0330\n"))
+                        .records(Opening.class)
+                        .collect())
+                .containsExactly(
+                        new Opening(OffsetTime.parse("10:00+01:00")),
+                        new Opening(OffsetTime.parse("10:00:00.5-03:30")));
+    }
+
+    record Line(double netKg) {}
+
+    record Order(List<Line> lines) {}
+
+    private static String amount(int id, String kg) {
+        return "{\"id\":" + id + ",\"kg\":" + kg + "}\n";
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3,75", "1.250,50", "1.250.000"})
+    void aDecimalCommaInAJsonStringContradictsAnAmbiguousPoint(String text) throws IOException {
+        String comma = amount(2, '"' + text + '"');
+        String point = amount(3, "\"1.250\"");
+        String filler = amount(1, "0").repeat(150);
+        String late = file(filler + comma + filler + point);
+        String nested = file("{\"lines\":[{\"net_kg\":\"1.250\"},{\"net_kg\":\"" + text + "\"}]}");
+        for (Dataset<?> rows : List.of(
+                session.json(late).skipBadRows().records(Amount.class),
+                session.json(late).where(column("id").equalTo(2)).records(Amount.class),
+                session.json(late).where(column("kg").atLeast(2)).maps(),
+                session.json(file(point + comma)).where(column("id").equalTo(3)).records(Amount.class),
+                session.json(file(filler + point + filler + comma)).records(Amount.class),
+                session.json(file(comma) + "," + file(filler + point))
+                        .where(column("id").equalTo(2))
+                        .records(Amount.class),
+                session.json(nested).records(Order.class))) {
+            assertThatThrownBy(rows::collect).hasMessageContainingAll("'" + text + "' has a decimal comma", "'1.250'");
+        }
+
+        double value = Double.parseDouble(text.replace(".", "").replace(',', '.'));
+        String unrelated = file(comma + amount(3, "1.250") + "{\"id\":4,\"kg\":0,\"version\":\"1.250\"}");
+        assertThat(session.json(unrelated).records(Amount.class).collect())
+                .containsExactly(new Amount(2, value), new Amount(3, 1.25), new Amount(4, 0));
+        assertThat(session.json(file(point)).records(Amount.class).collect()).containsExactly(new Amount(3, 1.25));
+    }
+
+    @Test
+    void roundAmountsAboveAmountsWithCentsAreNames() throws IOException {
+        assertThat(session.csv(file("tier,$10,$20\na,$1.50,$3.00\nb,$1.00,$2.00\n"))
+                        .columns())
+                .containsExactly("tier", "$10", "$20");
+        String headerless = file("c,$10,$20\na,$1.50,$3\nb,$1,$2.50\n");
+        assertThatThrownBy(() -> session.csv(headerless).columns()).hasMessageContaining("looks like a row");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3,75", "1.250,50", "1.250.000"})
+    void aLateDecimalCommaContradictsAnAmbiguousPoint(String comma) throws IOException {
+        String start = "id\tkg\n" + "1\t0\n".repeat(150);
+        CsvReader reader =
+                session.csv(file(start + "2\t" + comma + "\n3\t1.250\n")).skipBadRows();
+        for (Dataset<?> rows : List.of(
+                reader.records(Amount.class),
+                reader.plainNumbers("kg").rows(),
+                reader.where(column("kg").atLeast(2)).rows("id"))) {
+            assertThatThrownBy(rows::collect).hasMessageContainingAll("line 152", "'1.250' in line 153", "decimalMark");
+        }
+        assertThat(reader.decimalMark(',').records(Amount.class).collect()).endsWith(new Amount(3, 1250));
+
+        double value = Double.parseDouble(comma.replace(".", "").replace(',', '.'));
+        assertThat(session.csv(file(start + "2\t" + comma + "\n"))
+                        .records(Amount.class)
+                        .collect())
+                .endsWith(new Amount(2, value));
+    }
+
+    @Test
+    void folderMarkersAreNoData() throws IOException {
+        Files.writeString(Files.createDirectory(directory.resolve("id=1")).resolve("000000_0"), "kg\n1.5\n");
+        Files.createFile(directory.resolve("id=1_$folder$"));
+        session.of(List.of(new Amount(2, 2.5)))
+                .writeCsv(directory.toString())
+                .partitionBy("id")
+                .mode(SaveMode.OVERWRITE_PARTITIONS)
+                .saveRecords(Amount.class);
+        assertThat(session.csv(directory.toString()).records(Amount.class).collect())
+                .containsExactly(new Amount(1, 1.5), new Amount(2, 2.5));
+    }
+
+    @Test
+    void messagesNameTheValueAndTheOption() throws IOException {
+        String dates = file("{\"day\":\"03/02/2026\"}\n");
+        assertThatThrownBy(() -> session.json(dates).records(Day.class).collect())
+                .hasMessageContaining("dateFormat");
+        String words = file("id,kg\n1,n/a\n");
+        assertThatThrownBy(() ->
+                        session.csv(words).where(column("kg").atMost(1)).rows().collect())
+                .hasMessageContaining("'n/a'")
+                .hasMessageNotContaining("''");
+        String total = file("tier,kg\na,1\nb,2\nTotal,3\n");
+        assertThatThrownBy(() -> session.csv(total).rows()).hasMessageContaining("skipLastLines(0)");
     }
 }
