@@ -22,6 +22,11 @@ public final class ByteWriter {
         this.bytes = new byte[Math.max(16, capacity)];
     }
 
+    /** Creates an empty writer that writes into an array until it has to grow. */
+    public ByteWriter(byte[] bytes) {
+        this.bytes = bytes;
+    }
+
     /** The array written to; valid up to {@link #position} and until the next write. */
     public byte[] array() {
         return bytes;

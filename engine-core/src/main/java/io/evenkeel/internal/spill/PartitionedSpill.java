@@ -6,7 +6,7 @@ import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchHasher;
 import io.evenkeel.internal.vector.BatchSource;
-import io.evenkeel.internal.vector.BlockScatter;
+import io.evenkeel.internal.vector.PartitionBuffer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Collection;
@@ -29,7 +29,7 @@ public final class PartitionedSpill implements Closeable {
     private final Spiller file;
     private final BatchHasher hasher = new BatchHasher();
     private final int[] partitions = new int[Batch.MOST_ROWS];
-    private @Nullable BlockScatter scatter;
+    private @Nullable PartitionBuffer scatter;
     private int opened;
 
     public PartitionedSpill(SpillContext context, RowType rowType, int level) {
@@ -40,7 +40,7 @@ public final class PartitionedSpill implements Closeable {
     public PartitionedSpill(SpillContext context, RowType rowType, int level, int partitionCount) {
         this.level = level;
         this.file = new Spiller(context, rowType, partitionCount);
-        this.scatter = new BlockScatter(rowType, partitionCount, BUFFER_BYTES, file::write);
+        this.scatter = new PartitionBuffer(rowType, partitionCount, BUFFER_BYTES, file::write);
     }
 
     /** Adds the remaining pairs of a source. */
@@ -64,7 +64,7 @@ public final class PartitionedSpill implements Closeable {
         return (int) StructuralHash.finish(StructuralHash.step(level, hash)) & (PARTITIONS - 1);
     }
 
-    /** Adds each pair to a given partition, or drops it for {@link BlockScatter#NOWHERE}. */
+    /** Adds each pair to a given partition, or drops it for {@link PartitionBuffer#NOWHERE}. */
     public void add(Batch pairs, int[] partitionOfRow) throws IOException {
         Objects.requireNonNull(scatter).add(pairs, partitionOfRow);
     }

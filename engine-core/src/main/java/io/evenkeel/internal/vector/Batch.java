@@ -373,6 +373,30 @@ public final class Batch {
         return bytes;
     }
 
+    /** Returns the memory that the rows take, without the unused capacity of their dictionaries. */
+    long usedBytes() {
+        long bytes = 0;
+        for (Leaf leaf : leaves) {
+            bytes += leaf.column().usedBytes(size);
+        }
+        return bytes;
+    }
+
+    /** Stops sharing flat dictionaries, so that their owners may reuse them. */
+    void ownFlatDictionaries() {
+        for (Leaf leaf : leaves) {
+            leaf.column().ownFlatDictionary(size);
+        }
+    }
+
+    /** Removes all rows, and reuses the memory of its dictionaries for rows that are appended. No other batch may share them. */
+    void recycle() {
+        size = 0;
+        for (Leaf leaf : leaves) {
+            leaf.column().recycle();
+        }
+    }
+
     /** How many of these rows may be worked on at a time. */
     public int rowsAtATime() {
         long longest = 1;

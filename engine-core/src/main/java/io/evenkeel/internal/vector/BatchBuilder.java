@@ -145,6 +145,12 @@ public final class BatchBuilder {
         return batch;
     }
 
+    /** Starts the next batch in the same memory. Nothing may refer to the last batch's dictionaries any more. */
+    public void recycle() {
+        batch.recycle();
+ clear();
+    }
+
     /** Starts the next batch, with the same row type. */
     public void clear() {
         size = 0;

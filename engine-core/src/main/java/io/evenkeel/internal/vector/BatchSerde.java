@@ -31,6 +31,9 @@ public final class BatchSerde {
     /** The other way round. */
     private final Vector inDictionary = new Vector();
 
+    @SuppressWarnings("UnusedVariable") // written so that the JIT does not drop the loads that prefetch
+    private int prefetched;
+
     private long least;
     private long most;
 
@@ -126,13 +129,16 @@ public final class BatchSerde {
 
     private int measure(Dictionary dictionary, long[] used, int values, long[] into) {
         int length = 0;
-        for (int i = 0; i < values; i++) {
+ int touched = 0;
+ for (int i = 0; i < values; i++) {
             int number = (int) used[i];
             inBlock[number] = 0;
+ touched += dictionary.prefetch(number);
             into[i] = dictionary.length(number);
             length += dictionary.length(number);
         }
-        return length;
+ prefetched = touched;
+ return length;
     }
 
     private static void copy(Dictionary dictionary, long[] used, int values, byte[] into, int start) {
@@ -186,11 +192,8 @@ public final class BatchSerde {
                 int values = in.readVarInt();
                 readNumbers(in, values, 0, values, lengths);
                 int length = in.readInt();
-                Dictionary dictionary = values > rows - rows / 4
-                        ? Dictionary.flat(into.codecOf(column), values, length)
-                        : Dictionary.of(into.codecOf(column), values, length);
-                dictionary.addAll(in, length, lengths, values);
-                into.column(column).own(dictionary);
+                boolean isFlat = values > rows - rows / 4;
+                into.column(column).own(Dictionary.read(into.codecOf(column), in, length, lengths.words(values), values, isFlat));
             }
             readNumbers(in, rows, from, to, into.column(column));
         }

@@ -139,8 +139,7 @@ public abstract class ColumnWriter {
 
         @Override
         void reset() {
-            Dictionary before = column.dictionary();
-            column.own(Dictionary.flat(codec, before.size(), Math.min(before.length(), BatchBuilder.MAX_BYTES)));
+            column.ownEmptyFlatDictionary(codec);
         }
     }
 

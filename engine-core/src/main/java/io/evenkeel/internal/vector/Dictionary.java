@@ -63,23 +63,24 @@ public final class Dictionary {
     private int hashed = 1;
 
     private Dictionary(@Nullable Codec<Object> codec, int entries, int length, long objectLimit) {
+        this(codec, new byte[Math.max(2 * Long.BYTES, length)], new int[entries + 2], objectLimit);
+    }
+
+    private Dictionary(@Nullable Codec<Object> codec, byte[] bytes, int[] offsets, long objectLimit) {
         this.codec = codec;
         this.isText = codec != null && EncodedTexts.isOf(codec);
-        this.out = new ByteWriter(length);
-        this.bytes = out.array();
-        this.offsets = new int[entries + 2];
+        this.out = new ByteWriter(bytes);
+ this.bytes = bytes;
+ this.offsets = offsets;
         this.objectLimit = objectLimit;
     }
 
     /** Returns an empty dictionary for values that repeat. Without a codec it can hold only objects. */
     public static Dictionary of(@Nullable Codec<Object> codec) {
-        return of(codec, 2, 0);
+        return new Dictionary(codec, 2, 0, UNACCOUNTED_BYTES);
     }
 
-    /** Returns such a dictionary with room for a number of entries and bytes. */
-    static Dictionary of(@Nullable Codec<Object> codec, int entries, int length) {
-        return new Dictionary(codec, entries, length, UNACCOUNTED_BYTES);
-    }
+    
 
     /** Returns an empty flat dictionary with room for a number of entries and bytes. */
     public static Dictionary flat(@Nullable Codec<Object> codec, int entries, int length) {
@@ -157,13 +158,42 @@ public final class Dictionary {
         return (all & Words.HIGH_BITS) == 0 ? endEntry(start + length) : -1;
     }
 
-    /** Adds {@code count} encoded values that follow each other in a reader and take {@code length} bytes together. */
-    void addAll(ByteReader in, int length, Vector lengths, int count) {
-        int start = reserve(length);
-        in.readBytes(bytes, start, length);
+    /** Returns a dictionary of {@code count} encoded values that follow each other in a reader and take {@code length} bytes. */
+    static Dictionary read(Codec<Object> codec, ByteReader in, int length, long[] lengths, int count, boolean isFlat) {
+        int[] offsets = new int[count + 3];
+        int longest = 0;
         for (int i = 0; i < count; i++) {
-            endEntry(offsets[size] + (int) lengths.get(i));
+            offsets[i + 2] = offsets[i + 1] + (int) lengths[i];
+            longest = Math.max(longest, (int) lengths[i]);
         }
+        int start = in.skip(length);
+        byte[] bytes = Arrays.copyOfRange(in.array(), start, start + Math.max(2 * Long.BYTES, length));
+        Dictionary read = new Dictionary(codec, bytes, offsets, isFlat ? 0 : UNACCOUNTED_BYTES);
+        read.out.skip(length);
+        read.size = count + 1;
+        read.longest = longest;
+        return read;
+    }
+
+    /** Copies all encoded entries of another dictionary, and returns by how much their ids are larger here. */
+    int addAll(Dictionary other) {
+        int start = reserve(other.length());
+        System.arraycopy(other.bytes, 0, bytes, start, other.length());
+        int shift = size - 1;
+        if (offsets.length <= shift + other.size) {
+            offsets = Arrays.copyOf(offsets, Math.max(shift + other.size + 1, 2 * offsets.length));
+        }
+        for (int id = 2; id <= other.size; id++) {
+            offsets[shift + id] = start + other.offsets[id];
+        }
+        longest = Math.max(longest, other.longest);
+        size = shift + other.size;
+        return shift;
+    }
+
+    /** Returns an empty dictionary that takes over the memory of this one, which must not be used any more. */
+    Dictionary recycle() {
+        return new Dictionary(codec, bytes, offsets, objectLimit);
     }
 
     /** Removes the encoded entry that was added last. Its id must not have been handed out. */
@@ -273,7 +303,7 @@ public final class Dictionary {
     /** Loads an entry into the CPU cache, as {@link HashSlots#fetch} does. The result is meaningless. */
     int prefetch(int id) {
         int end = offsets[id + 1];
-        return end == 0 ? 0 : bytes[end - 1];
+        return end == offsets[id] ? 0 : bytes[offsets[id]] + bytes[end - 1];
     }
 
     /** Returns the value of an entry. Calls may return the same object, so the values must be immutable, unencoded or shared. */

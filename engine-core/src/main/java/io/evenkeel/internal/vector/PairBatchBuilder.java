@@ -73,7 +73,10 @@ public final class PairBatchBuilder {
         return Batch.pairs(rowType(), keys.build(), values.build());
     }
 
-    public void clear() {
+    /** See {@link BatchBuilder#recycle}. */
+ public void recycle() { keys.recycle(); values.recycle(); }
+
+ public void clear() {
         keys.clear();
         values.clear();
     }

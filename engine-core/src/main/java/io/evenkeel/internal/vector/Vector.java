@@ -32,6 +32,9 @@ public final class Vector {
 
     private @Nullable Dictionary copiedFrom;
 
+/** An empty dictionary to use when the vector next needs its own. */
+private @Nullable Dictionary spare;
+
     /** Returns the word of a row. */
     public long get(int row) {
         load();
@@ -145,6 +148,14 @@ public final class Vector {
         return dictionary;
     }
 
+    /** Starts a flat dictionary: in recycled memory, or with room for about as much as the current one holds. */
+    void ownEmptyFlatDictionary(Codec<Object> codec) {
+        int entries = dictionary.size();
+        int length = Math.min(dictionary.length(), BatchBuilder.MAX_BYTES);
+        own(spare != null ? spare : Dictionary.flat(codec, entries + entries / 16, length + length / 16));
+        spare = null;
+    }
+
     /** Takes over a dictionary, which counts towards the size of the vector. */
     void own(Dictionary values) {
         dictionary = values;
@@ -157,7 +168,8 @@ public final class Vector {
         Dictionary before = dictionary;
         words(rows);
         open(rows);
-        own(Dictionary.of(codec));
+        own(spare == null ? Dictionary.of(codec) : spare);
+ spare = null;
         copyValues(before, 0, rows);
     }
 
@@ -227,6 +239,13 @@ public final class Vector {
 
     /** Replaces the ids of another dictionary with ids of the own one, copying each entry once. */
     private void copyValues(Dictionary source, int from, int to) {
+        if (source != copiedFrom && source.isFlat() && source.size() - 1 <= to - from) {
+            long shift = dictionary.addAll(source);
+            for (int row = from; row < to; row++) {
+                words[row] += words[row] == 0 ? 0 : shift;
+            }
+            return;
+        }
         if (source != copiedFrom) {
             copiedFrom = source;
             copied = new int[source.size()];
@@ -245,6 +264,26 @@ public final class Vector {
     /** Returns the memory that some rows take, including a dictionary that the vector owns. */
     long bytes(int rows) {
         return (long) Long.BYTES * (rows & mask) + (ownsDictionary ? dictionary.bytes() : 0);
+    }
+
+    long usedBytes(int rows) {
+        return (long) Long.BYTES * (rows & mask)
+                + (ownsDictionary ? dictionary.length() + (long) Integer.BYTES * dictionary.size() : 0);
+    }
+
+    /** Copies the values of the first rows if they are in a flat dictionary that the vector does not own. */
+    void ownFlatDictionary(int rows) {
+        if (!ownsDictionary && dictionary.isFlat()) {
+            takeOwnership(dictionary.codec(), rows);
+            settle(rows);
+        }
+    }
+
+    /** Empties the vector's own dictionary, which nothing else may refer to, and keeps it for {@link #append}. */
+    void recycle() {
+        if (ownsDictionary && dictionary.longest() <= Batch.MOST_BYTES) { spare = dictionary.recycle();
+        }
+        use(null);
     }
 
     int longestValue() {

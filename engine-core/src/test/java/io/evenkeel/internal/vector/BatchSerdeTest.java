@@ -59,8 +59,8 @@ final class BatchSerdeTest {
             Random random = new Random(new SplittableRandom(seed).nextLong());
             Map<Integer, List<Object>> expected = new HashMap<>();
             Map<Integer, List<Object>> actual = new HashMap<>();
-            BlockScatter scatter =
-                    new BlockScatter(rowType, PARTITIONS, 1 << random.nextInt(22), (partition, block, count) -> {
+            PartitionBuffer scatter =
+                    new PartitionBuffer(rowType, PARTITIONS, 1 << random.nextInt(22), (partition, block, count) -> {
                         int cut = random.nextInt(count + 1);
                         List<Object> rows = actual.computeIfAbsent(partition, any -> new ArrayList<>());
                         rows.addAll(read(rowType, block, count, 0, cut));
@@ -70,7 +70,7 @@ final class BatchSerdeTest {
             for (int round = 0; round < 10; round++) {
                 int different = random.nextBoolean() ? 1 : 1 << random.nextInt(10);
                 long first = 100 * seed + random.nextInt(2);
-                int[] partitions = random.ints(1 + random.nextInt(100), BlockScatter.NOWHERE, PARTITIONS)
+                int[] partitions = random.ints(1 + random.nextInt(100), PartitionBuffer.NOWHERE, PARTITIONS)
                         .toArray();
                 rows.size(0);
                 for (int partition : partitions) {
@@ -83,7 +83,7 @@ final class BatchSerdeTest {
                 scatter.add(rows, partitions);
             }
             scatter.flush();
-            expected.remove(BlockScatter.NOWHERE);
+            expected.remove(PartitionBuffer.NOWHERE);
             assertThat(actual).isEqualTo(expected);
         });
     }

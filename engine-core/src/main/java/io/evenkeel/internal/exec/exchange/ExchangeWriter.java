@@ -11,7 +11,7 @@ import io.evenkeel.internal.shuffle.ShuffleRecords;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.BatchHasher;
-import io.evenkeel.internal.vector.BlockScatter;
+import io.evenkeel.internal.vector.PartitionBuffer;
 import io.evenkeel.internal.vector.PairBatchBuilder;
 import java.io.Closeable;
 import java.io.IOException;
@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExchangeWriter implements Closeable {
 
-    private static final long MAX_BYTES_PER_REDUCER = 1 << 19;
+    /** A small buffer stays in the CPU cache, so it grows only as far as needed to give each reducer a useful batch. */
+    private static final long USUAL_BYTES = 1 << 22;
+
+    private static final long BYTES_PER_REDUCER = 1 << 14;
     private static final long MAX_BYTES = 1 << 25;
 
     /** The buffer's memory is reserved in steps of at least this size; a buffer smaller than one step is not accounted for. */
@@ -55,7 +58,7 @@ public final class ExchangeWriter implements Closeable {
     /** The type of the buffered rows; null if there is no buffer. */
     private @Nullable RowType bufferedType;
 
-    private @Nullable BlockScatter buffer;
+    private @Nullable PartitionBuffer buffer;
 
     /** Creates a writer whose buffer takes at most {@code maxBytes}. */
     public ExchangeWriter(
@@ -69,7 +72,7 @@ public final class ExchangeWriter implements Closeable {
         this.shuffle = shuffle;
         this.tracker = tracker;
         this.memory = memory.lease(new Unspillable("exchange buffer"));
-        this.maxBytes = Math.min(Math.min(maxBytes, MAX_BYTES), function.partitions() * MAX_BYTES_PER_REDUCER);
+        this.maxBytes = Math.min(Math.min(maxBytes, MAX_BYTES), Math.max(USUAL_BYTES, function.partitions() * BYTES_PER_REDUCER));
         this.builder = new PairBatchBuilder(
                 function.comparesKeys() ? BatchBuilder.ofKeys(codecs) : BatchBuilder.ofValues(codecs),
                 BatchBuilder.ofValues(codecs));
@@ -135,7 +138,7 @@ public final class ExchangeWriter implements Closeable {
         } else {
             partitionAndBuffer(pairs);
         }
-        builder.clear();
+        builder.recycle();
     }
 
     private void partitionAndBuffer(Batch pairs) throws Exception {
@@ -155,7 +158,7 @@ public final class ExchangeWriter implements Closeable {
 
     private void buffer(Batch pairs, long[] keyHashes) throws IOException {
         tracker.add(pairs, keyHashes, partitions);
-        BlockScatter target = bufferFor(pairs.rowType());
+        PartitionBuffer target = bufferFor(pairs.rowType());
         target.add(pairs, partitions);
         long needed = target.bytes() / RESERVATION_BYTES * RESERVATION_BYTES;
         if (needed > memory.bytes() && !memory.growWithin(Math.min(maxBytes, needed + needed / 4), maxBytes)) {
@@ -164,7 +167,7 @@ public final class ExchangeWriter implements Closeable {
     }
 
     @SuppressWarnings("ReferenceEquality") // a shortcut for comparing descriptors
-    private BlockScatter bufferFor(RowType type) throws IOException {
+    private PartitionBuffer bufferFor(RowType type) throws IOException {
         if (buffer != null
                 && bufferedType != null
                 && (type == bufferedType || layout(type).equals(layout(bufferedType)))) {
@@ -176,7 +179,7 @@ public final class ExchangeWriter implements Closeable {
         }
         shuffle.layout(layout(type));
         bufferedType = type;
-        buffer = new BlockScatter(
+        buffer = new PartitionBuffer(
                 type,
                 function.partitions(),
                 maxBytes,

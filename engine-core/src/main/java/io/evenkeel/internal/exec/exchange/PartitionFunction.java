@@ -8,7 +8,7 @@ import io.evenkeel.internal.codec.EncodedTexts;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.vector.Batch;
-import io.evenkeel.internal.vector.BlockScatter;
+import io.evenkeel.internal.vector.PartitionBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class PartitionFunction {
 
     /** The partition of a row that is not written. */
-    public static final int DROPPED = BlockScatter.NOWHERE;
+    public static final int DROPPED = PartitionBuffer.NOWHERE;
 
     private final int partitions;
 

@@ -9,7 +9,7 @@ import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchHasher;
 import io.evenkeel.internal.vector.BatchSource;
-import io.evenkeel.internal.vector.BlockScatter;
+import io.evenkeel.internal.vector.PartitionBuffer;
 import java.io.Closeable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ final class SpilledJoin implements Closeable {
     void write(boolean isLeft, BatchSource input) throws IOException {
         PartitionedSpill spill = isLeft ? left : right;
         boolean isPreserved = isLeft ? type.keepsLeft() : type.keepsRight();
-        int nulls = !isPreserved ? BlockScatter.NOWHERE : isLeft ? LEFT_NULLS : RIGHT_NULLS;
+        int nulls = !isPreserved ? PartitionBuffer.NOWHERE : isLeft ? LEFT_NULLS : RIGHT_NULLS;
         BatchHasher hasher = new BatchHasher();
         int[] partitions = new int[Batch.MOST_ROWS];
         for (Batch pairs = input.next(); pairs != null; pairs = input.next()) {

@@ -68,7 +68,7 @@ public final class BatchSerializer {
     private void drainBuilder() throws IOException {
         if (builder.size() > 0) {
             enqueue(builder.build());
-            builder.clear();
+            builder.recycle();
         }
     }
 

@@ -1,0 +1,76 @@
+package io.evenkeel.internal.vector;
+
+import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.RowType;
+import java.io.IOException;
+import java.util.Arrays;
+/**
+ * Buffers rows with their partitions, and emits the rows of each partition as batches serialised by {@link BatchSerde}. The rows
+ * of a partition keep their order. The buffer's memory is reused after each flush. Confined to the task's thread.
+ */
+public final class PartitionBuffer {
+
+    /** The partition of a row that is dropped. */
+    public static final int NOWHERE = -1;
+
+    /** Receives serialised batches. The bytes are valid until it returns. */
+    @FunctionalInterface
+    public interface Target {
+        void write(int partition, ByteWriter batch, int rows) throws IOException;
+    }
+
+    private final Batch buffered;
+    private final int partitions;
+    private final long maxBytes;
+    private final Target target;
+    private final BatchSerde serde = new BatchSerde();
+    private final ByteWriter serialized = new ByteWriter(0);
+    private int[] partitionsOfRows = {};
+    private int[] order = {};
+
+    /** Creates a buffer that flushes itself when it takes {@code maxBytes}, or has almost a full batch per partition. */
+    public PartitionBuffer(RowType rowType, int partitions, long maxBytes, Target target) {
+        this.buffered = new Batch(rowType);
+        this.partitions = partitions;
+        this.maxBytes = maxBytes;
+        this.target = target;
+    }
+
+    /** Adds rows, each with its partition. The buffer retains no flat dictionary of theirs. */
+    public void add(Batch rows, int[] rowPartitions) throws IOException {
+        int size = buffered.size() + rows.size();
+        if (order.length < size) {
+            order = new int[Math.max(size, 2 * order.length)];
+            partitionsOfRows = Arrays.copyOf(partitionsOfRows, order.length);
+        }
+        System.arraycopy(rowPartitions, 0, partitionsOfRows, buffered.size(), rows.size());
+        buffered.append(rows);
+ buffered.ownFlatDictionaries();
+        if (size >= (long) partitions * Batch.MOST_ROWS * 3 / 4 || bytes() >= maxBytes) {
+            flush();
+        }
+    }
+
+    /** Returns the memory that the buffered rows take, given that arrays are up to twice as long as needed. */
+    public long bytes() {
+        return 2 * (buffered.usedBytes() + 2L * Integer.BYTES * buffered.size());
+    }
+
+    /** Emits all buffered rows. */
+    public void flush() throws IOException {
+        if (buffered.size() == 0) {
+            return;
+        }
+        int[] starts = CountingSort.order(partitionsOfRows, buffered.size(), partitions, order);
+        int maxRows = buffered.rowsAtATime();
+        for (int partition = 0; partition < partitions; partition++) {
+            for (int from = starts[partition]; from < starts[partition + 1]; from += maxRows) {
+                int to = Math.min(starts[partition + 1], from + maxRows);
+                serialized.reset();
+                serde.serialize(buffered, order, from, to, serialized);
+                target.write(partition, serialized, to - from);
+            }
+        }
+        buffered.recycle();
+    }
+}
