@@ -76,12 +76,14 @@ final class PackageTable {
         "plan: lambda rule operator exec.aggregate shuffle storage event codec config stats " + BASE,
         "plan.adapt: plan operator sketch exec.aggregate shuffle storage event codec config stats " + BASE,
         "exec.join: exec.exchange plan operator broadcast lambda column spill hash memory codec " + BASE,
-        "task: exec.join exec.group exec.sort exec.exchange lambda rule spill hash vector column broadcast plan.adapt plan operator sketch exec.aggregate read shuffle.format shuffle sort storage.block"
+        "exec.merge: exec.project spill vector operator memory codec " + BASE,
+        "exec.result: memory codec " + BASE,
+        "task: exec.merge exec.result exec.join exec.group exec.sort exec.exchange lambda rule spill hash vector column broadcast plan.adapt plan operator sketch exec.aggregate read shuffle.format shuffle sort storage.block"
                 + " storage memory codec config event stats "
                 + BASE,
         "optimizer: rule lambda plan checkpoint file packing operator exec.aggregate column storage " + BASE,
         // the front door
-        "dataset: exec.group optimizer lambda rule aggregate broadcast checkpoint task plan jdbc csv json text packing file store operator sketch"
+        "dataset: exec.group optimizer lambda rule aggregate broadcast checkpoint task exec.result plan jdbc csv json text packing file store operator sketch"
                 + " exec.aggregate column shuffle codec memory storage config event.log event stats "
                 + BASE,
         // formats with libraries of their own
@@ -94,38 +96,38 @@ final class PackageTable {
         "shuffle.bypass: shuffle.segment shuffle.format shuffle sort storage memory codec config stats " + BASE,
         "shuffle.hash: shuffle.segment shuffle.format shuffle sort storage memory codec config stats " + BASE,
         // skew
-        "skew.**: skew.** compression command plan.adapt plan task csv json text packing file operator broadcast"
+        "skew.**: skew.** compression command plan.adapt plan task exec.result csv json text packing file operator broadcast"
                 + " shuffle sketch exec.aggregate memory codec event.log event config stats "
                 + BASE,
         "skew.strategy: exec.join lambda dataset broadcast plan operator sketch memory codec config stats " + BASE,
         // in Apache Spark's own jobs
         "spark: skew.spark",
         // the scheduler
-        "scheduler.dag: exec.exchange task plan.adapt plan operator exec.aggregate shuffle storage codec config event "
+        "scheduler.dag: exec.exchange task exec.result plan.adapt plan operator exec.aggregate shuffle storage codec config event "
                 + BASE,
-        "scheduler.task: scheduler.dag task plan.adapt plan shuffle event config stats " + BASE,
-        "scheduler.job: scheduler.task scheduler.dag task plan.adapt plan sketch shuffle storage.block codec config"
+        "scheduler.task: scheduler.dag task exec.result plan.adapt plan shuffle event config stats " + BASE,
+        "scheduler.job: scheduler.task scheduler.dag task exec.result plan.adapt plan sketch shuffle storage.block codec config"
                 + " event stats "
                 + BASE,
-        "scheduler.driver: scheduler.job scheduler.task scheduler.dag broadcast task plan.adapt plan operator sketch"
+        "scheduler.driver: scheduler.job scheduler.task scheduler.dag broadcast task exec.result plan.adapt plan operator sketch"
                 + " shuffle storage.block storage memory codec config event stats "
                 + BASE,
-        "scheduler.local: scheduler.driver scheduler.job scheduler.task scheduler.dag broadcast task plan.adapt plan"
+        "scheduler.local: scheduler.driver scheduler.job scheduler.task scheduler.dag broadcast task exec.result plan.adapt plan"
                 + " operator sketch read shuffle.format shuffle sort storage.block storage memory codec config"
                 + " event stats "
                 + BASE,
-        "scheduler.spark: scheduler.job scheduler.task scheduler.dag broadcast task plan.adapt plan operator sketch"
+        "scheduler.spark: scheduler.job scheduler.task scheduler.dag broadcast task exec.result plan.adapt plan operator sketch"
                 + " read file store exec.aggregate shuffle.format shuffle storage.block storage memory codec config event stats "
                 + BASE,
         "launcher: command event.log event config " + BASE,
         "rpc: " + BASE,
         "scheduler.process: rpc launcher scheduler.driver scheduler.local scheduler.job scheduler.task scheduler.dag"
-                + " broadcast task plan.adapt plan operator read shuffle storage.block storage memory codec config"
+                + " broadcast task exec.result plan.adapt plan operator read shuffle storage.block storage memory codec config"
                 + " event stats "
                 + BASE,
         "packages: command",
         // programs
-        "perf.**: exec.exchange perf.** column aggregate command examples.** parquet skew.** scheduler.task scheduler.dag dataset task"
+        "perf.**: exec.exchange perf.** column aggregate command examples.** parquet skew.** scheduler.task scheduler.dag dataset task exec.result"
                 + " plan.adapt plan jdbc csv json text file operator exec.aggregate spill hash vector read shuffle.format shuffle sort sketch"
                 + " broadcast storage.block storage memory codec config event stats "
                 + BASE,

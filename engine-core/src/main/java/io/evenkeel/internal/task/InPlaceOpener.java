@@ -1,5 +1,6 @@
 package io.evenkeel.internal.task;
 
+import io.evenkeel.internal.exec.merge.InputPartition;
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.exec.aggregate.AggregatedRows;
 import io.evenkeel.internal.exec.aggregate.AggregationContext;
@@ -14,8 +15,8 @@ import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Opens what a reducer makes of rows that lie by their keys already. Confined to the task's thread. */
-record InPlaceOpener(List<MergedRows.Part> parts, List<KeyedSide> sides, ReduceInputs inputs)
+/** Opens reduce-side operators on input that is already partitioned by key. Confined to the task's thread. */
+record InPlaceOpener(List<InputPartition> parts, List<KeyedSide> sides, ReduceInputs inputs)
         implements ReduceVisitor<Records<Object>> {
 
     @Override

@@ -1,5 +1,7 @@
 package io.evenkeel.internal.task;
 
+import io.evenkeel.internal.exec.merge.InputPartition;
+import io.evenkeel.internal.exec.merge.ReplayableRows;
 import io.evenkeel.error.Cleanup;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.TaskAttemptId;
@@ -169,9 +171,9 @@ final class StepOpener implements Closeable {
             List<Place> places = step.operator() instanceof MergeOperator.Coalesce
                     ? program.concatenated(at)
                     : step.reads(at.partition());
-            List<MergedRows.Part> parts = new ArrayList<>();
+            List<InputPartition> parts = new ArrayList<>();
             places.forEach(place -> parts.add(() -> openPart(place)));
-            Records<Object> rows = MergedRows.open(step.operator(), parts, task, services, spills);
+            Records<Object> rows = MergeOpener.open(step.operator(), parts, task, services, spills);
             return Optional.of(
                     step.operator() instanceof MergeOperator.ReduceInPlace ? lastRow.watchIntermediate(rows) : rows);
         }

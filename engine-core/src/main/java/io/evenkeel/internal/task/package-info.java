@@ -1,4 +1,4 @@
-/** What an executor does: opens the program of a stage on one partition, runs it, and reports. */
+/** One task attempt: opens the operators of a stage on one partition, runs them, commits the output and reports. */
 @NullMarked
 package io.evenkeel.internal.task;
 

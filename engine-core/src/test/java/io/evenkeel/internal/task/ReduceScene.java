@@ -1,5 +1,6 @@
 package io.evenkeel.internal.task;
 
+import io.evenkeel.internal.exec.merge.InputPartition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.config.ByteSize;
@@ -159,9 +160,9 @@ final class ReduceScene implements AutoCloseable {
 
     /** Opens what is made of rows where they lie, each list a part; the caller closes it. */
     Records<Object> merge(MergeOperator operator, List<List<Object>> parts) throws Exception {
-        List<MergedRows.Part> opening = new ArrayList<>();
+        List<InputPartition> opening = new ArrayList<>();
         parts.forEach(rows -> opening.add(() -> new IteratorRecords<>(rows.iterator())));
-        return MergedRows.open(operator, opening, task, services, spills);
+        return MergeOpener.open(operator, opening, task, services, spills);
     }
 
     long spills() {

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.task;
+package io.evenkeel.internal.exec.merge;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
@@ -10,7 +10,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of two partitions side by side, as pairs; they must be equally many. Confined to the task's thread. */
-final class ZippedRows implements Records<Object> {
+public final class ZippedRows implements Records<Object> {
 
     private final Records<Object> lefts;
     private final Records<Object> rights;
@@ -18,7 +18,7 @@ final class ZippedRows implements Records<Object> {
     private @Nullable Object right;
     private long rows;
 
-    ZippedRows(Records<Object> lefts, Records<Object> rights) {
+    public ZippedRows(Records<Object> lefts, Records<Object> rights) {
         this.lefts = lefts;
         this.rights = rights;
     }

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.task;
+package io.evenkeel.internal.exec.result;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;

@@ -1,5 +1,9 @@
 package io.evenkeel.internal.task;
 
+import io.evenkeel.internal.exec.merge.InputPartition;
+import io.evenkeel.internal.exec.merge.CartesianRows;
+import io.evenkeel.internal.exec.merge.ConcatenatedParts;
+import io.evenkeel.internal.exec.merge.ZippedRows;
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.plan.MergeOperator;
@@ -11,21 +15,17 @@ import io.evenkeel.operator.TaskContext;
 import java.io.Closeable;
 import java.util.List;
 
-/** Opens what is made of partitions that are read where they lie. Stateless. */
-final class MergedRows {
+/** Opens the operators that read several partitions in one task, without a shuffle. Stateless. */
+final class MergeOpener {
 
-    private MergedRows() {}
+    private MergeOpener() {}
 
-    /** Opens one of the partitions; who opens it closes it. */
-    @FunctionalInterface
-    interface Part {
-        Records<Object> open() throws Exception;
-    }
+    
 
     /** Opens the merged rows, which open and close their parts. */
     static Records<Object> open(
             MergeOperator operator,
-            List<Part> parts,
+            List<InputPartition> parts,
             TaskContext context,
             ExecutorServices services,
             SpillContext spills)
@@ -44,7 +44,7 @@ final class MergedRows {
         return openBoth(operator, parts);
     }
 
-    private static Records<Object> openBoth(MergeOperator operator, List<Part> parts) throws Exception {
+    private static Records<Object> openBoth(MergeOperator operator, List<InputPartition> parts) throws Exception {
         Records<Object> left = parts.get(0).open();
         try {
             Records<Object> right = parts.get(1).open();

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.task;
+package io.evenkeel.internal.exec.result;
 
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.EncodedRows;
@@ -18,7 +18,7 @@ public final class Answers {
 
     private Answers() {}
 
-    static EncodedRows encode(@Nullable Object answer, CodecRegistry codecs) {
+    public static EncodedRows encode(@Nullable Object answer, CodecRegistry codecs) {
         if (answer instanceof ResultRows<?> rows) {
             return new EncodedRows(CHUNKS, rows.size(), rows.bytes());
         }

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.task;
+package io.evenkeel.internal.exec.merge;
 
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.record.Detachable;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Each row of one partition with each of another, as pairs. The right rows are computed once and kept. Confined to the
  * task's thread.
  */
-final class CartesianRows implements Records<Object> {
+public final class CartesianRows implements Records<Object> {
 
     private final Records<Object> lefts;
     private final ReplayableRows rights;
@@ -31,7 +31,7 @@ final class CartesianRows implements Records<Object> {
     }
 
     /** Reads the right part as a whole, then opens the left one. */
-    static CartesianRows of(MergedRows.Part left, MergedRows.Part right, TaskContext context, SpillContext spills)
+    public static CartesianRows of(InputPartition left, InputPartition right, TaskContext context, SpillContext spills)
             throws Exception {
         ReplayableRows kept = ReplayableRows.of(right, context, spills);
         try {

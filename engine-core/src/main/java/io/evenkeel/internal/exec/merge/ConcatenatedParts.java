@@ -1,4 +1,4 @@
-package io.evenkeel.internal.task;
+package io.evenkeel.internal.exec.merge;
 
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
@@ -9,12 +9,12 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /** One partition after the other; each is opened when the one before has come to its end. Confined to the task's thread. */
-final class ConcatenatedParts implements Records<Object> {
+public final class ConcatenatedParts implements Records<Object> {
 
-    private final Queue<MergedRows.Part> left;
+    private final Queue<InputPartition> left;
     private @Nullable Records<Object> open;
 
-    ConcatenatedParts(List<MergedRows.Part> parts) {
+    public ConcatenatedParts(List<InputPartition> parts) {
         this.left = new ArrayDeque<>(parts);
     }
 
@@ -44,7 +44,7 @@ final class ConcatenatedParts implements Records<Object> {
 
     private @Nullable Records<Object> next() throws Exception {
         closeOpen();
-        MergedRows.Part part = left.poll();
+        InputPartition part = left.poll();
         open = part == null ? null : part.open();
         return open;
     }

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.task;
+package io.evenkeel.internal.exec.merge;
 
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.codec.RowType;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The rows of a partition, computed once and stored in memory or on disk, to be read any number of times. Each read creates new
  * objects. Confined to the task's thread.
  */
-final class ReplayableRows implements Closeable {
+public final class ReplayableRows implements Closeable {
 
     private static final int FEW_BYTES = 8 << 10;
 
@@ -39,7 +39,7 @@ final class ReplayableRows implements Closeable {
     }
 
     /** Reads a partition to its end. */
-    static ReplayableRows of(MergedRows.Part part, TaskContext context, SpillContext spills) throws Exception {
+    public static ReplayableRows of(InputPartition part, TaskContext context, SpillContext spills) throws Exception {
         RowType anything = RowType.of(context.codecs().tagged());
         ReplayableRows rows = new ReplayableRows(spills, anything);
         try {
@@ -51,7 +51,7 @@ final class ReplayableRows implements Closeable {
         }
     }
 
-    private void addAll(MergedRows.Part part, BatchBuilder builder) throws Exception {
+    private void addAll(InputPartition part, BatchBuilder builder) throws Exception {
         try (Records<Object> rows = part.open()) {
             rows.forEachRemaining(row -> {
                 builder.add(Detachable.detach(row));
@@ -77,7 +77,7 @@ final class ReplayableRows implements Closeable {
 
     /** Returns a reader of all rows. */
     @SuppressWarnings("NullAway") // rows may be null
-    Records<Object> open() {
+    public Records<Object> open() {
         return new IteratorRecords<>(
                 few != null
                         ? IntStream.range(0, fewCount).mapToObj(few).iterator()

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.task;
+package io.evenkeel.internal.exec.result;
 
 import java.io.Serializable;
 
