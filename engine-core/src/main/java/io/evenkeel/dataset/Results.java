@@ -1,8 +1,8 @@
 package io.evenkeel.dataset;
 
-import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.exec.result.ResultBudget;
 import io.evenkeel.internal.exec.result.ResultRows;
+import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.record.Pair;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

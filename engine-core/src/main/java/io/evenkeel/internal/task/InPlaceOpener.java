@@ -1,11 +1,11 @@
 package io.evenkeel.internal.task;
 
-import io.evenkeel.internal.exec.merge.InputPartition;
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.exec.aggregate.AggregatedRows;
 import io.evenkeel.internal.exec.aggregate.AggregationContext;
 import io.evenkeel.internal.exec.exchange.LocalShuffle;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.merge.InputPartition;
 import io.evenkeel.internal.operator.MapOperator;
 import io.evenkeel.internal.plan.MergeOperator.KeyedSide;
 import io.evenkeel.internal.plan.ReduceOperator;

@@ -1,11 +1,11 @@
 package io.evenkeel.internal.task;
 
-import io.evenkeel.internal.exec.merge.InputPartition;
-import io.evenkeel.internal.exec.merge.CartesianRows;
-import io.evenkeel.internal.exec.merge.ConcatenatedParts;
-import io.evenkeel.internal.exec.merge.ZippedRows;
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.merge.CartesianRows;
+import io.evenkeel.internal.exec.merge.ConcatenatedParts;
+import io.evenkeel.internal.exec.merge.InputPartition;
+import io.evenkeel.internal.exec.merge.ZippedRows;
 import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.PulledRows;
@@ -19,8 +19,6 @@ import java.util.List;
 final class MergeOpener {
 
     private MergeOpener() {}
-
-    
 
     /** Opens the merged rows, which open and close their parts. */
     static Records<Object> open(

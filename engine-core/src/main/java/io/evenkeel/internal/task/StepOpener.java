@@ -1,11 +1,11 @@
 package io.evenkeel.internal.task;
 
-import io.evenkeel.internal.exec.merge.InputPartition;
-import io.evenkeel.internal.exec.merge.ReplayableRows;
 import io.evenkeel.error.Cleanup;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.exec.merge.InputPartition;
+import io.evenkeel.internal.exec.merge.ReplayableRows;
 import io.evenkeel.internal.operator.Operator;
 import io.evenkeel.internal.operator.RowSource;
 import io.evenkeel.internal.plan.MergeOperator;

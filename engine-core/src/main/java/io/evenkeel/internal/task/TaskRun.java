@@ -1,6 +1,5 @@
 package io.evenkeel.internal.task;
 
-import io.evenkeel.internal.exec.result.Answers;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
@@ -15,6 +14,7 @@ import io.evenkeel.internal.broadcast.TaskBroadcasts;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.EncodedRows;
 import io.evenkeel.internal.error.Interrupts;
+import io.evenkeel.internal.exec.result.Answers;
 import io.evenkeel.internal.id.AccumulatorId;
 import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.record.Records;

@@ -148,7 +148,7 @@ public final class BatchBuilder {
     /** Starts the next batch in the same memory. Nothing may refer to the last batch's dictionaries any more. */
     public void recycle() {
         batch.recycle();
- clear();
+        clear();
     }
 
     /** Starts the next batch, with the same row type. */

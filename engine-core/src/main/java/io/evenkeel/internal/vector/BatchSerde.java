@@ -129,16 +129,16 @@ public final class BatchSerde {
 
     private int measure(Dictionary dictionary, long[] used, int values, long[] into) {
         int length = 0;
- int touched = 0;
- for (int i = 0; i < values; i++) {
+        int touched = 0;
+        for (int i = 0; i < values; i++) {
             int number = (int) used[i];
             inBlock[number] = 0;
- touched += dictionary.prefetch(number);
+            touched += dictionary.prefetch(number);
             into[i] = dictionary.length(number);
             length += dictionary.length(number);
         }
- prefetched = touched;
- return length;
+        prefetched = touched;
+        return length;
     }
 
     private static void copy(Dictionary dictionary, long[] used, int values, byte[] into, int start) {
@@ -193,7 +193,8 @@ public final class BatchSerde {
                 readNumbers(in, values, 0, values, lengths);
                 int length = in.readInt();
                 boolean isFlat = values > rows - rows / 4;
-                into.column(column).own(Dictionary.read(into.codecOf(column), in, length, lengths.words(values), values, isFlat));
+                into.column(column)
+                        .own(Dictionary.read(into.codecOf(column), in, length, lengths.words(values), values, isFlat));
             }
             readNumbers(in, rows, from, to, into.column(column));
         }

@@ -70,8 +70,8 @@ public final class Dictionary {
         this.codec = codec;
         this.isText = codec != null && EncodedTexts.isOf(codec);
         this.out = new ByteWriter(bytes);
- this.bytes = bytes;
- this.offsets = offsets;
+        this.bytes = bytes;
+        this.offsets = offsets;
         this.objectLimit = objectLimit;
     }
 
@@ -79,8 +79,6 @@ public final class Dictionary {
     public static Dictionary of(@Nullable Codec<Object> codec) {
         return new Dictionary(codec, 2, 0, UNACCOUNTED_BYTES);
     }
-
-    
 
     /** Returns an empty flat dictionary with room for a number of entries and bytes. */
     public static Dictionary flat(@Nullable Codec<Object> codec, int entries, int length) {

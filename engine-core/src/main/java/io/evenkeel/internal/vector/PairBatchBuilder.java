@@ -74,9 +74,12 @@ public final class PairBatchBuilder {
     }
 
     /** See {@link BatchBuilder#recycle}. */
- public void recycle() { keys.recycle(); values.recycle(); }
+    public void recycle() {
+        keys.recycle();
+        values.recycle();
+    }
 
- public void clear() {
+    public void clear() {
         keys.clear();
         values.clear();
     }

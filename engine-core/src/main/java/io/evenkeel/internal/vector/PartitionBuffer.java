@@ -4,6 +4,7 @@ import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.RowType;
 import java.io.IOException;
 import java.util.Arrays;
+
 /**
  * Buffers rows with their partitions, and emits the rows of each partition as batches serialised by {@link BatchSerde}. The rows
  * of a partition keep their order. The buffer's memory is reused after each flush. Confined to the task's thread.
@@ -45,7 +46,7 @@ public final class PartitionBuffer {
         }
         System.arraycopy(rowPartitions, 0, partitionsOfRows, buffered.size(), rows.size());
         buffered.append(rows);
- buffered.ownFlatDictionaries();
+        buffered.ownFlatDictionaries();
         if (size >= (long) partitions * Batch.MOST_ROWS * 3 / 4 || bytes() >= maxBytes) {
             flush();
         }

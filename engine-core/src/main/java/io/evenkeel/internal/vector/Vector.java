@@ -32,8 +32,8 @@ public final class Vector {
 
     private @Nullable Dictionary copiedFrom;
 
-/** An empty dictionary to use when the vector next needs its own. */
-private @Nullable Dictionary spare;
+    /** An empty dictionary to use when the vector next needs its own. */
+    private @Nullable Dictionary spare;
 
     /** Returns the word of a row. */
     public long get(int row) {
@@ -169,7 +169,7 @@ private @Nullable Dictionary spare;
         words(rows);
         open(rows);
         own(spare == null ? Dictionary.of(codec) : spare);
- spare = null;
+        spare = null;
         copyValues(before, 0, rows);
     }
 
@@ -281,7 +281,8 @@ private @Nullable Dictionary spare;
 
     /** Empties the vector's own dictionary, which nothing else may refer to, and keeps it for {@link #append}. */
     void recycle() {
-        if (ownsDictionary && dictionary.longest() <= Batch.MOST_BYTES) { spare = dictionary.recycle();
+        if (ownsDictionary && dictionary.longest() <= Batch.MOST_BYTES) {
+            spare = dictionary.recycle();
         }
         use(null);
     }

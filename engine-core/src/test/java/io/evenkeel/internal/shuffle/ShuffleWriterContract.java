@@ -3,6 +3,7 @@ package io.evenkeel.internal.shuffle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.memory.MemoryConsumer;
 import io.evenkeel.internal.memory.MemoryLease;
@@ -182,6 +183,45 @@ public abstract class ShuffleWriterContract {
                 }
             }
         }
+    }
+
+    /** A batch is stored whole and counts as its rows, whether it shares a chunk, fills one, or is spilled. */
+    @Test
+    void countsTheRowsOfBatches() {
+        Seeds.each(replay("countsTheRowsOfBatches"), 4, seed -> {
+            Random random = new Random(seed);
+            List<ByteWriter> expected = List.of(new ByteWriter(0), new ByteWriter(0), new ByteWriter(0));
+            long[] rows = new long[expected.size()];
+            long memory = seed % 2 == 0 ? PLENTY : 1 << 20;
+            try (ShuffleBench bench = bench(rows.length, Compression.LZ4, memory, FaultyBlockFiles.counting())
+                            .leaving(RawQuota.ofBytes(random.nextInt(1 << 20), 1));
+                    Attempt task = bench.begin(0, 0)) {
+                task.writer().layout(TestRecord.A);
+                for (int batch = 0; batch < 200; batch++) {
+                    int reducer = random.nextInt(rows.length);
+                    byte[] bytes = new byte[1 << random.nextInt(18)];
+                    Arrays.fill(bytes, (byte) batch); // one row per byte
+                    task.writer().write(reducer, bytes, 0, bytes.length, bytes.length);
+                    expected.get(reducer).writeBytes(bytes, 0, bytes.length);
+                    rows[reducer] += bytes.length;
+                }
+                MapOutput output = task.writer().commit();
+                assertThat(output.reducerRecords()).isEqualTo(rows);
+                for (int reducer = 0; reducer < rows.length; reducer++) {
+                    ByteWriter actual = new ByteWriter(0);
+                    try (ShuffleBlockReader reader =
+                            bench.reader(reducer, List.of(task.status(output)), new TaskCounters())) {
+                        for (Chunk chunk = reader.next(); chunk != null; chunk = reader.next()) {
+                            assertThat(chunk.records()).isEqualTo(chunk.length());
+                            actual.writeBytes(chunk.bytes(), chunk.offset(), chunk.length());
+                        }
+                    }
+                    assertThat(Arrays.mismatch(
+                                    actual.toByteArray(), expected.get(reducer).toByteArray()))
+                            .isNegative();
+                }
+            }
+        });
     }
 
     @Test

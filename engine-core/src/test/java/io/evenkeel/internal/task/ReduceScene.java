@@ -1,6 +1,5 @@
 package io.evenkeel.internal.task;
 
-import io.evenkeel.internal.exec.merge.InputPartition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.config.ByteSize;
@@ -18,6 +17,7 @@ import io.evenkeel.internal.broadcast.ExecutorBroadcasts;
 import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.exec.exchange.PartitionRule;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.merge.InputPartition;
 import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.StorageEvictor;
 import io.evenkeel.internal.memory.TaskMemory;

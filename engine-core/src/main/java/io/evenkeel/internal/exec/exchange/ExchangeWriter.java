@@ -11,8 +11,8 @@ import io.evenkeel.internal.shuffle.ShuffleRecords;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.BatchHasher;
-import io.evenkeel.internal.vector.PartitionBuffer;
 import io.evenkeel.internal.vector.PairBatchBuilder;
+import io.evenkeel.internal.vector.PartitionBuffer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Arrays;
@@ -72,7 +72,8 @@ public final class ExchangeWriter implements Closeable {
         this.shuffle = shuffle;
         this.tracker = tracker;
         this.memory = memory.lease(new Unspillable("exchange buffer"));
-        this.maxBytes = Math.min(Math.min(maxBytes, MAX_BYTES), Math.max(USUAL_BYTES, function.partitions() * BYTES_PER_REDUCER));
+        this.maxBytes = Math.min(
+                Math.min(maxBytes, MAX_BYTES), Math.max(USUAL_BYTES, function.partitions() * BYTES_PER_REDUCER));
         this.builder = new PairBatchBuilder(
                 function.comparesKeys() ? BatchBuilder.ofKeys(codecs) : BatchBuilder.ofValues(codecs),
                 BatchBuilder.ofValues(codecs));

@@ -2,10 +2,10 @@ package io.evenkeel.internal.scheduler.process;
 
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.codec.EncodedRows;
+import io.evenkeel.internal.exec.result.Answers;
 import io.evenkeel.internal.rpc.MessageForm;
 import io.evenkeel.internal.rpc.MessageInput;
 import io.evenkeel.internal.rpc.MessageOutput;
-import io.evenkeel.internal.exec.result.Answers;
 import io.evenkeel.internal.task.RowCounts;
 import io.evenkeel.stats.TaskMetrics;
 import java.io.IOException;
