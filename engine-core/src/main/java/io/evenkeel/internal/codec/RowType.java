@@ -10,40 +10,40 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the values of a codec fall into columns: a tree whose leaves are the parts of an encoding, in their order there. It
- * follows from the codec alone, so writers and readers of one layout agree on it. Immutable.
+ * The schema of a batch: a tree whose leaves are its columns, in the order of the codec's encoding. It follows from the
+ * codec alone, so the writer and the reader of a shuffle agree on it. Immutable.
  *
- * @param type a primitive type for numbers; else a class that all values have
- * @param codec null for a primitive component of a record
- * @param columns how many it has
+ * @param type a primitive type for numbers, and otherwise a class that all values have
+ * @param codec null for a primitive component
+ * @param columns the number of columns
  */
 public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, List<RowType> parts, int columns) {
-    /** What has more stays encoded: the JVM does not compile the method that would put it together. */
+    /** A wider record is one encoded column, because the JVM would not compile the method that creates it. */
     private static final int MOST_COLUMNS = 256;
 
     /** The type of {@link Long} values. */
     public static final RowType LONG = of(BoxedCodecs.longs());
 
-    /** What a part is. */
+    /** The kind of a node. */
     public enum Kind {
         /** A column of primitive values. */
         NUMBER,
-        /** A column of values that can't be taken apart. */
+        /** A column of dictionary ids, for strings and for values that cannot be split. */
         ENCODED,
         /** The columns of a {@link LogicalType}: its words, and for decimals the encoded values that do not fit. */
         LOGICAL,
-        /** A column that tells whether there is a value, and the columns of that. */
+        /** A null flag that is 1 where there is a value, followed by the columns of the value. */
         NULLABLE,
         /** The columns of a record's components, a flat bean's fields, or the elements of a fixed-length array. */
         PARTS
     }
 
-    /** That of a codec. */
+    /** Returns the type of a codec's values. */
     public static RowType of(Codec<Object> codec) {
         return of(codec, Object.class, new HashSet<>());
     }
 
-    /** @param open the records that this is a part of: one that contains itself is taken apart once */
+    /** @param open the enclosing records; a recursive record is split only once */
     private static RowType of(Codec<Object> codec, Class<?> declared, Set<Codec<Object>> open) {
         if (codec instanceof NullableCodec nullable) {
             return nullable(of(nullable.ofValues(), declared, open));
@@ -104,24 +104,24 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
         return new RowType(Kind.PARTS, type, codec, List.copyOf(parts), columns);
     }
 
-    /** The values of another one, or null. */
+    /** Returns the type that also takes null. */
     public static RowType nullable(RowType value) {
         return new RowType(
                 Kind.NULLABLE, Object.class, new NullableCodec(value.ownCodec()), List.of(value), 1 + value.columns());
     }
 
-    /** Pairs of the values of two. */
+    /** Returns the type of key-value pairs. */
     public static RowType pair(RowType key, RowType value) {
         return ofParts(
                 Pair.class, new TupleCodec(Pair.class, List.of(key.ownCodec(), value.ownCodec())), List.of(key, value));
     }
 
-    /** The codec of what is an object. */
+    /** Returns the codec. It must not be a primitive component. */
     public Codec<Object> ownCodec() {
         return Objects.requireNonNull(codec);
     }
 
-    /** Whether its values never change, so that rows may share one. */
+    /** Returns whether its values are immutable, so that rows may share an object. */
     public boolean isImmutable() {
         return codec instanceof EnumCodec || (codec instanceof LeafCodec<?> && ConstantClasses.isValue(type));
     }
@@ -131,7 +131,7 @@ public record RowType(Kind kind, Class<?> type, @Nullable Codec<Object> codec, L
         return kind == Kind.PARTS && !type.isRecord() && !type.isArray();
     }
 
-    /** That of the values which are not null. */
+    /** Returns the type of the values that are not null. */
     public RowType withoutNull() {
         return kind == Kind.NULLABLE ? parts.get(0) : this;
     }

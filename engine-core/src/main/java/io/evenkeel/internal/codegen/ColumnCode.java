@@ -17,7 +17,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Makes rows of one form of the columns, by code that is written for the form. Stateless. */
+/** Generated code that creates the row objects of one {@link RowForm} from vectors. Stateless. */
 public abstract class ColumnCode {
 
     private static final String VECTOR = Type.getInternalName(Vector.class);
@@ -29,7 +29,7 @@ public abstract class ColumnCode {
 
     protected ColumnCode() {}
 
-    /** The row at a place. */
+    /** Creates the row at a position. */
     public abstract Object make(Vector[] columns, int at);
 
     /** Loads the lazy vectors that it reads. Call this before a loop over many rows. */
@@ -58,11 +58,11 @@ public abstract class ColumnCode {
         return code;
     }
 
-    /** Code that is being written: the columns are variable 1, and the place is variable 2. */
+    /** The method being generated. The vectors are local variable 1, and the position is variable 2. */
     private record Writing(
             RecordCode made, MethodVisitor code, @Nullable BitSet wanted, boolean poisons) {
 
-        /** Loads what a form says, as a type that its argument takes. */
+        /** Pushes the value of a form as the given argument type. */
         void load(RowForm form, Class<?> argument) {
             if (form instanceof Column column) {
                 load(column, argument);

@@ -15,20 +15,23 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Takes rows of one form apart, into the columns that they can be made of again, by code that is written for the form. Stateless. */
+/**
+ * Generated code that writes row objects into the columns of one {@link RowForm}: the inverse of {@link ColumnCode}.
+ * Stateless.
+ */
 public abstract class ComponentStore {
 
     private static final String WRITER = Type.getInternalName(VectorWriter.class);
 
     protected ComponentStore() {}
 
-    /** Whether a row is of the form. */
+    /** Returns whether a row has the form. */
     public abstract boolean takes(@Nullable Object row);
 
-    /** Puts the parts of a row that it {@link #takes} to a place. */
+    /** Writes a row that it {@link #takes} to a position. */
     public abstract void store(Object row, VectorWriter[] columns, int at);
 
-    /** Whether a value is there, and of a class. */
+    /** Returns whether a value is not null and has exactly this class. */
     public static boolean is(@Nullable Object value, Class<?> type) {
         return value != null && value.getClass() == type;
     }
@@ -64,13 +67,13 @@ public abstract class ComponentStore {
         return (ComponentStore) made.instance();
     }
 
-    /** Where a branch leads; nothing is on the stack there, and no variable beside the arguments. */
+    /** Places a branch target, at which the stack is empty and the only local variables are the arguments. */
     private static void behind(MethodVisitor code, Label label) {
         code.visitLabel(label);
         code.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
     }
 
-    /** A component of a part of the row; the row itself, variable 1, where there is no record. */
+    /** A component of a part of the row, or the row itself (local variable 1) if there is no record. */
     private record Part(@Nullable Part record, @Nullable RecordShape shape, int component) {
 
         void load(RecordCode made, MethodVisitor code) {
@@ -86,10 +89,10 @@ public abstract class ComponentStore {
         }
     }
 
-    /** Code that is being written: the columns are variable 2, and the place is variable 3. */
+    /** The method being generated. The writers are local variable 2, and the position is variable 3. */
     private record Writing(RecordCode made, MethodVisitor code) {
 
-        /** Goes elsewhere if a part is not of a form. */
+        /** Jumps to {@code other} if a part does not have a form. */
         void check(Part part, RowForm form, Class<?> declared, Label other) {
             if (form instanceof Made record) {
                 is(part, record.shape().type(), other);

@@ -19,14 +19,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls a function that only computes for rows in columns, and puts what is new in its results into columns behind the others:
- * so these lie in columns, too. Nobody can tell when such a function is called, or how often. Immutable.
+ * Calls a pure function for the rows of a batch, and stores the values that it computes in additional columns, so that
+ * its results are columnar too. Immutable.
  *
- * @param rows makes the results of all columns
- * @param types of the new columns
+ * @param rows creates the results from the old and new columns
+ * @param types the types of the new columns
  */
 public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loops) {
-    /** For rows that are made of so many columns; nothing if the function does more. */
+    /**
+     * Returns the computation for rows with this many columns; empty if the function is impure or returns mutable
+     * values.
+     */
     public static Optional<ComputedColumns> of(
             RecordLoops records, SerializableFunction<Object, Object> function, int columns) {
         BitSet used = new BitSet();
@@ -40,7 +43,7 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
             Class<?>[] all = new Class<?>[columns];
             records.form().addTypes(all);
             for (int i = 0; i < columns; i++) {
-                used.set(i, used.get(i) || (all[i] != null && all[i].isPrimitive())); // it may take them out of boxes
+                used.set(i, used.get(i) || (all[i] != null && all[i].isPrimitive())); // the function may unbox them
             }
             Loops loops = TemplateClass.instance(
                     MethodHandles.lookup(),
@@ -113,12 +116,12 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
         }
     }
 
-    /** The loop, which is a class of its own for each function, as {@link WorkLoops} are. */
+    /** The loop. Each function gets a class of its own, as for {@link WorkLoops}. */
     abstract static class Loops {
         abstract void run(Vector[] columns, int[] places, int count, VectorWriter[] writers) throws Exception;
     }
 
-    /** What each class of loops is a copy of. */
+    /** The template of which each loop class is a copy. */
     static final class Template extends Loops {
         private static final ColumnCode MAKE = TemplateClass.constant(MethodHandles.lookup(), 0, ColumnCode.class);
 

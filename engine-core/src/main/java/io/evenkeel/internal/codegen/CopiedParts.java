@@ -5,12 +5,12 @@ import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 
 /**
- * Parts of {@link RowWork} that need no function, since they are components as they are: the columns are copied. The loops are
- * the same for all programs, and so are compiled once. Immutable.
+ * The keys and inputs of a {@link RowWork} that are plain columns, and are copied instead of calling a function. These
+ * loops are shared by all programs, so they are compiled once. Immutable.
  *
- * @param key the component that keys are, or {@link #NONE}
- * @param keyType the class of keys; {@code Object} for those of a column of objects
- * @param inputs the components that inputs are, each of them {@link #NONE} if it is not copied
+ * @param key the column of the keys, or {@link #NONE}
+ * @param keyType the class of the keys; {@code Object} for a column of objects
+ * @param inputs the column of each input, or {@link #NONE} if it is not copied
  * @param types the types of all columns
  */
 @SuppressWarnings("ArrayRecordComponent") // nobody changes it
@@ -22,7 +22,7 @@ public record CopiedParts(int key, Class<?> keyType, int[] inputs, Class<?>[] ty
         return key == NONE && Arrays.stream(inputs).allMatch(input -> input == NONE);
     }
 
-    /** Copies what belongs to the rows that are left. */
+    /** Copies the words of the selected rows. */
     public void copy(Vector[] columns, RowValues into) {
         if (key != NONE) {
             copyKeys(columns[key], into);

@@ -1,24 +1,24 @@
 package io.evenkeel.internal.codegen;
 
-/** Says at which row of a batch a function failed; whoever gave the batch throws the cause. */
+/** Reports the row of a batch at which a function failed. The source of the batch rethrows the cause. */
 public final class FailedRowException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
     private final int at;
 
-    /** @param at the row's place in its batch */
+    /** Creates the exception for a position in the vectors. */
     public FailedRowException(int at, Throwable cause) {
         super(null, cause, false, false);
         this.at = at;
     }
 
-    /** The row's place in its batch. */
+    /** Returns the position of the row in the vectors. */
     public int at() {
         return at;
     }
 
-    /** What the function threw; throws it itself if it is an error. */
+    /** Returns the exception that the function threw, or throws it if it is an {@link Error}. */
     public Exception reason() {
         Throwable cause = getCause();
         if (cause instanceof Error error) {

@@ -8,22 +8,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The loop that takes one number from records of columns, for inputs that {@link WorkLoops} have no place for. Only for functions
- * that compute and do nothing else, since they are not called row by row with the others. Stateless.
+ * The loop that evaluates one aggregation input beyond the number that {@link WorkLoops} can inline. The function must
+ * be pure, since it is not called together with the others for each row. Stateless.
  */
 public abstract class InputLoops {
 
     InputLoops() {}
 
-    /** @param maker makes what the function takes */
+    /** Returns the loop for a function, whose argument {@code maker} creates. */
     static InputLoops of(ColumnCode maker, SerializableFunction<Object, Object> function) {
         return TemplateClass.instance(MethodHandles.lookup(), Template.class, List.of(maker, function));
     }
 
-    /** Takes the numbers of the rows that are left. */
+    /** Evaluates the input for the selected rows. */
     public abstract void run(Vector[] columns, RowValues into, int input, RowWork.Kind kind) throws FailedRowException;
 
-    /** What each class of loops is a copy of. */
+    /** The template of which each loop class is a copy. */
     static final class Template extends InputLoops {
 
         private static final ColumnCode MAKE = TemplateClass.constant(MethodHandles.lookup(), 0, ColumnCode.class);

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes one step of two that follow each other, where there are more than loops have a place for. Stateless. */
+/** Fuses adjacent steps when there are more than a generated loop can hold. Stateless. */
 public final class JoinedSteps {
 
     private JoinedSteps() {}
@@ -28,17 +28,17 @@ public final class JoinedSteps {
         }
     }
 
-    /** Steps that do the same as these, and are one less if they are one too many and two can be joined. */
+    /** Returns equivalent steps. If there is one too many, two adjacent ones are fused where possible. */
     public static List<Step> fitting(List<Step> steps) {
         List<Step> fitting = new ArrayList<>(steps);
-        // the compiler of the JVM does not put a method into itself again and again, so single steps are joined first
+        // The JIT limits recursive inlining, so single steps are fused first.
         if (steps.size() == RowWork.MOST_STEPS + 1 && !join(fitting, 0)) {
             join(fitting, 1);
         }
         return List.copyOf(fitting);
     }
 
-    /** Joins the first two steps that can be, of which no more than so many were joined before. */
+    /** Fuses the first pair of steps that can be fused and has been through at most {@code mostJoined} fusions. */
     private static boolean join(List<Step> steps, int mostJoined) {
         for (int i = 0; i + 1 < steps.size(); i++) {
             Step first = steps.get(i);

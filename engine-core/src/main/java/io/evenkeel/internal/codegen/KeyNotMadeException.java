@@ -1,6 +1,6 @@
 package io.evenkeel.internal.codegen;
 
-/** Says that a function failed when it was asked for the key of a row. */
+/** Reports that the key function failed when the key of a row was requested after the loop. */
 public final class KeyNotMadeException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -14,7 +14,7 @@ public final class KeyNotMadeException extends RuntimeException {
         this.reason = reason;
     }
 
-    /** The same with what tells the row. */
+    /** Returns the same failure with the position of the row. */
     public FailedRowException atRow() {
         return new FailedRowException(place, reason);
     }

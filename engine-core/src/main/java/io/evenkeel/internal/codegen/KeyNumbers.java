@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Numbers for keys that are made of some components alone. A number says which values these have, as the columns of one block
- * write them: equal numbers are equal keys, and a key is made once for each. Equal keys may have several numbers. Immutable.
+ * Packs the words of the columns that a pure key function reads into one number. Equal numbers mean equal keys, so the
+ * function is called once per number. Equal keys may have different numbers. Immutable.
  */
 public final class KeyNumbers {
 
-    /** Numbers of so few bits may be places in an array. */
+    /** A number of at most this many bits is small enough to memoise any key for. */
     public static final int FEW_BITS = 21;
 
     /** The spare bits of a column, so that it can grow before the numbering has to change. */
@@ -24,7 +24,7 @@ public final class KeyNumbers {
     private final List<Part> parts;
     private final int bits;
 
-    /** One component, and where in the number its value stands. */
+    /** One column, and the bit field that holds its word. */
     private record Part(int component, Class<?> type, int bits, int shift, Dictionary dictionary) {
 
         boolean fits(Vector column, int rows) {
@@ -37,7 +37,7 @@ public final class KeyNumbers {
         this.bits = bits;
     }
 
-    /** Numbers for the values of some components in these columns; none if they don't fit into a long. */
+    /** Returns a numbering for some columns; empty if they need more than 64 bits or hold mostly distinct objects. */
     public static Optional<KeyNumbers> of(BitSet components, RowForm form, Vector[] columns, int rows) {
         Class<?>[] types = form.types();
         List<Part> parts = new ArrayList<>();
@@ -57,7 +57,7 @@ public final class KeyNumbers {
         return shift <= Long.SIZE ? Optional.of(new KeyNumbers(parts, shift)) : Optional.empty();
     }
 
-    /** Room to grow does not make numbers too many for an array. */
+    /** Adds spare bits, unless that alone would exceed {@link #FEW_BITS}. */
     private static int withRoom(int bits) {
         return bits > FEW_BITS ? bits + BITS_TO_GROW : Math.max(bits, Math.min(bits + BITS_TO_GROW, FEW_BITS - 1));
     }
@@ -84,7 +84,7 @@ public final class KeyNumbers {
                 : type.isPrimitive() ? Byte.SIZE * PrimitiveKind.of(type).width() : Integer.SIZE;
     }
 
-    /** Whether the values of these columns have such numbers too. */
+    /** Returns whether the numbering also applies to these vectors. */
     public boolean fits(Vector[] columns, int rows) {
         for (Part part : parts) {
             if (!part.fits(columns[part.component()], rows)) {
@@ -94,12 +94,12 @@ public final class KeyNumbers {
         return true;
     }
 
-    /** How many bits of a number are used, from the lowest one on. */
+    /** Returns how many low bits of a number are used. */
     public int bits() {
         return bits;
     }
 
-    /** Puts the numbers of some rows into an array. */
+    /** Computes the numbers of the rows at some positions. */
     public void number(Vector[] columns, int[] places, int count, long[] into) {
         Arrays.fill(into, 0, count, 0);
         for (Part part : parts) {

@@ -9,8 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the values of rows in columns are had by who combines them, in loops of its own: a value that is made and combined in one
- * loop needs no object. Its functions only compute, so nobody can tell when they are called, or how often. Thread-safe.
+ * An aggregation input that the accumulator evaluates in a loop of its own, so that the JIT can eliminate a value that
+ * is created and combined at once. Its functions are pure, so the time and number of calls cannot be observed.
+ * Thread-safe.
  */
 public final class LateValues {
 
@@ -32,22 +33,22 @@ public final class LateValues {
         this.input = input;
     }
 
-    /** Makes the rows. */
+    /** Returns the code that creates the rows. */
     public ColumnCode maker() {
         return maker;
     }
 
-    /** Gives the value of a row. */
+    /** Returns the function from a row to its value. */
     public SerializableFunction<Object, Object> value() {
         return value;
     }
 
-    /** Takes from a value what is combined; null for the value itself. */
+    /** Returns the function from a value to the input, or null if the value is the input. */
     public @Nullable SerializableFunction<Object, Object> input() {
         return input;
     }
 
-    /** The loops that something tells from others, which are made if they are not there. */
+    /** Returns the cached loops with an identity, creating them if necessary. */
     public <T> T loops(List<Object> identity, Class<T> type, Supplier<T> made) {
         return type.cast(LOOPS.get(List.of(keyOf(value), keyOf(input), form, this, identity), made::get));
     }

@@ -13,15 +13,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the canonical constructor of a record class without a box around numbers. Each record class has a factory class of
- * its own, to which the constructor is a constant. Stateless.
+ * Calls the canonical constructor of a record class without boxing. Each record class has its own factory class, in
+ * which the constructor is a constant. Stateless.
  */
 public abstract class RecordFactory {
 
     private static final MethodType MAKE =
             MethodType.methodType(Object.class, long[].class, double[].class, Object[].class);
 
-    /** Kept with each record class, so that its factory goes when it goes. */
+    /** Stored with each record class, so that the factory is unloaded with it. */
     private static final ClassValue<RecordFactory> KNOWN = new ClassValue<>() {
         @Override
         protected RecordFactory computeValue(Class<?> type) {
@@ -32,9 +32,9 @@ public abstract class RecordFactory {
     RecordFactory() {}
 
     /**
-     * The factory of a record class.
+     * Returns the factory of a record class.
      *
-     * @throws EngineException if the class's module does not let its constructor be called
+     * @throws EngineException if the class's module does not open its constructor
      */
     public static RecordFactory of(Class<?> type) {
         return KNOWN.get(type);
@@ -68,18 +68,18 @@ public abstract class RecordFactory {
                 record.asType(record.type().changeReturnType(Object.class)), MAKE, arrays);
     }
 
-    /** Whether a component's value is looked for among the decimals. */
+    /** Returns whether a component is passed in the array of doubles. */
     public static boolean isDecimal(Class<?> component) {
         return component == double.class || component == float.class;
     }
 
     /**
-     * Makes a record. Each component has the same place in all three arrays, and its value stands in one of them: decimals,
-     * objects, or whole numbers, with characters by their code and {@code true} as 1. Throws what the constructor throws.
+     * Creates a record, and throws what its constructor throws. Each component is read at its index from one of the
+     * three arrays. Characters and booleans are passed as integers.
      */
     public abstract Object make(long[] wholes, double[] decimals, @Nullable Object[] objects) throws Throwable;
 
-    /** What each factory class is a copy of. */
+    /** The template of which each factory class is a copy. */
     static final class Template extends RecordFactory {
 
         private static final MethodHandle MAKER = TemplateClass.constant(MethodHandles.lookup(), 0, MethodHandle.class);

@@ -19,13 +19,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The loops that take records of one class apart into columns, and make them of columns. Each record class has a class of
- * loops of its own, made from one template: to the compiler of the JVM the components are constants there, so that it
- * copies them without a call, and does not make a record that nobody keeps. Thread-safe.
+ * The generated code for one {@link RowForm}, and the cache of the loops that run user functions on its rows. Each form
+ * has its own copy of a template class. The JIT sees its code as a constant, inlines it, and eliminates row objects
+ * that do not escape. Thread-safe.
  */
 public abstract class RecordLoops implements ClassScopedCache.Key {
 
-    /** Kept with each record class, so that its loops go when it goes. */
+    /** Stored with each record class, so that the loops are unloaded with it. */
     private static final ClassValue<Optional<RecordLoops>> KNOWN = new ClassValue<>() {
         @Override
         protected Optional<RecordLoops> computeValue(Class<?> type) {
@@ -33,7 +33,10 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
         }
     };
 
-    /** Not fields of the loops: those of {@code Pair} would keep the classes of every program alive. */
+    /**
+     * These caches are not instance fields, because those of {@code Pair} would keep the classes of every program
+     * alive.
+     */
     private static final ClassScopedCache<Optional<WorkPlan>> WORKS = new ClassScopedCache<>();
 
     private static final ClassScopedCache<RecordLoops> OTHER_FORMS = new ClassScopedCache<>();
@@ -42,16 +45,19 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
 
     private static final int MAX_MAKERS = 64;
 
-    /** What makes records of some components only. */
+    /** The code that creates rows from only some columns. */
     @GuardedBy("itself")
     private final Map<BitSet, ColumnCode> makers = new LastUsed<>(MAX_MAKERS);
 
-    /** Made when the first record is taken apart. */
+    /** Generated when the first row is stored. */
     private volatile @Nullable ComponentStore store;
 
     public RecordLoops() {}
 
-    /** Those of a class; none if it is no record class, or one whose constructor does more than assign the components. */
+    /**
+     * Returns the loops with one column per component; empty unless the class is a record whose constructor only
+     * assigns.
+     */
     public static Optional<RecordLoops> of(Class<?> type) {
         return KNOWN.get(type);
     }
@@ -74,7 +80,7 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
                 MethodHandles.lookup(), Template.class, List.of(form, ColumnCode.of(form, null, rules), rules));
     }
 
-    /** The loops for rows of another form that are made of the same columns, and perhaps of others beside them. */
+    /** Returns the loops for another form over the same or more columns. */
     public RecordLoops on(RowForm other) {
         return on(other, reads().rules());
     }
@@ -87,16 +93,16 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
         return OTHER_FORMS.get(List.of(this, other, rules), () -> define(other, rules));
     }
 
-    /** The same for what a function makes of each row, if that is all in the columns; nothing if it has to be called. */
+    /** Returns the loops for the results of a function that only rearranges columns; empty if it has to be called. */
     public Optional<RecordLoops> after(SerializableFunction<Object, Object> function) {
         return Optional.ofNullable(reads().of(function).part()).map(this::on);
     }
 
     /**
-     * How that is done on records of the class; empty unless all its functions are pure and hold only constants.
+     * Returns the plan for some work; empty unless all its functions are pure and capture only constants.
      *
-     * @param isMapped whether the rows are what the last step gave, and not in the columns
-     * @param areKeysNumbered whether keys are told apart without being made
+     * @param isMapped whether the rows are the results of the last step, and are not stored in the columns
+     * @param areKeysNumbered whether the loop need not compute the keys
      */
     public Optional<WorkPlan> plan(RowWork work, boolean isMapped, boolean areKeysNumbered) {
         return work.identity()
@@ -106,9 +112,9 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
     }
 
     /**
-     * The loops that do steps; none where their functions hold something that may change.
+     * Returns the loop that applies steps; empty if a function captures mutable state.
      *
-     * @param given makes the rows that go on, null for what the last step gave
+     * @param given creates the rows that are passed on, or is null if they are the results of the last step
      */
     public Optional<WorkLoops> steps(List<RowWork.Step> wanted, @Nullable ColumnCode given) {
         return RowWork.identity(wanted)
@@ -116,7 +122,7 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
                         List.of(this, identity, Optional.ofNullable(given)), () -> WorkLoops.ofSteps(wanted, given)));
     }
 
-    /** Makes records of which somebody looks at some components only: the others are empty, or 0. */
+    /** Returns the code that creates rows from some columns only. The other parts are null or 0. */
     public ColumnCode maker(BitSet components) {
         BitSet wanted = (BitSet) components.clone();
         synchronized (makers) {
@@ -124,7 +130,7 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
         }
     }
 
-    /** What a function gives as more columns behind so many; nothing if it does more than compute. */
+    /** Returns a function's results as columns after the first {@code columns}; empty if it is impure. */
     public Optional<ComputedColumns> computed(SerializableFunction<Object, Object> function, int columns) {
         return FunctionKey.of(function)
                 .flatMap(key ->
@@ -136,21 +142,21 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
         return List.of(form());
     }
 
-    /** Makes whole records. */
+    /** Returns the code that creates whole rows. */
     public abstract ColumnCode maker();
 
-    /** What functions read of these records. */
+    /** Returns the analysis of functions on these rows. */
     public abstract ComponentReads reads();
 
-    /** How rows are made of the columns. */
+    /** Returns how rows are created from the columns. */
     public abstract RowForm form();
 
-    /** The record class, where each component has a column of its own. */
+    /** Returns the record class of the rows, which must be records. */
     public RecordShape shape() {
         return ((Made) form()).shape();
     }
 
-    /** Takes such rows apart. */
+    /** Returns the code that writes such rows into columns. */
     public ComponentStore store() {
         ComponentStore known = store;
         if (known == null) {
@@ -160,13 +166,13 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
         return known;
     }
 
-    /** Makes the row at a place. */
+    /** Creates the row at a position. */
     public abstract Object row(Vector[] columns, int at);
 
     /** Passes rows to a sink. Returns the position after the last one, or its complement if the sink wants no more. */
     public abstract int push(Vector[] columns, int from, int to, Sink<? super Object> sink) throws Exception;
 
-    /** What each class of loops is a copy of. */
+    /** The template of which each class of loops is a copy. */
     static final class Template extends RecordLoops {
 
         private static final RowForm FORM = TemplateClass.constant(MethodHandles.lookup(), 0, RowForm.class);

@@ -15,8 +15,10 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How rows are made of columns that lie side by side: records within records, down to values that stand in a column each. Several
- * parts may be made of one column. Immutable.
+ * An expression that builds a row object from numbered columns: a tree of records and arrays whose leaves are column
+ * references. A {@code RowType} is the schema of a batch and has one column per leaf. A form is a projection over such
+ * columns: it may use one several times or not at all, so a function that only rearranges its input just changes the
+ * form. Immutable.
  */
 public sealed interface RowForm extends InputShape {
 
@@ -50,17 +52,17 @@ public sealed interface RowForm extends InputShape {
         });
     }
 
-    /** The columns that it is made of, by their numbers. */
+    /** Returns the numbers of the columns that it uses. */
     default BitSet columns() {
         BitSet all = new BitSet();
         addColumns(all);
         return all;
     }
 
-    /** Adds them to others. */
+    /** Adds the columns that it uses to a set. */
     void addColumns(BitSet all);
 
-    /** The same of columns that stand so many places further on. */
+    /** Returns the same form with {@code by} added to all column numbers. */
     RowForm moved(int by);
 
     /** Returns the type of each column by its number; null for those that are not used. */
@@ -70,10 +72,10 @@ public sealed interface RowForm extends InputShape {
         return all;
     }
 
-    /** Puts the type of each column to its place. */
+    /** Stores the type of each column at its number. */
     void addTypes(Class<?>[] all);
 
-    /** A value that stands in a column; a number is put into a box where an object is wanted. */
+    /** The value in a column. A number is boxed where an object is expected. */
     record Column(int number, Class<?> type) implements RowForm {
 
         @Override
@@ -168,7 +170,7 @@ public sealed interface RowForm extends InputShape {
         }
     }
 
-    /** A record whose constructor does nothing but assign its components. */
+    /** A record whose constructor only assigns its components. */
     record Made(RecordShape shape, List<RowForm> parts) implements RowForm {
 
         /** Copies the list. */
@@ -176,7 +178,7 @@ public sealed interface RowForm extends InputShape {
             parts = List.copyOf(parts);
         }
 
-        /** Each component stands in a column of its own, in their order. */
+        /** Returns the form that has one column per component, in their order. */
         public static Made of(RecordShape shape) {
             List<RowForm> columns = new ArrayList<>();
             for (int i = 0; i < shape.components().size(); i++) {
@@ -264,7 +266,7 @@ public sealed interface RowForm extends InputShape {
         }
     }
 
-    /** Something that may be missing: a column of truths says whether it is there. */
+    /** A value that is null where the column {@code number} is 0. */
     record Perhaps(int number, RowForm form) implements RowForm {
 
         @Override
@@ -305,7 +307,7 @@ public sealed interface RowForm extends InputShape {
         }
     }
 
-    /** A part that nobody looks at: null, or 0. */
+    /** A part that no function reads. It is null or 0. */
     record Unread() implements RowForm {
 
         @Override

@@ -4,7 +4,6 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.vector.Batch;
-import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,26 +12,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@link RowWork} gives for some rows: keys, and for each input a number or an object. Filled by {@link WorkLoops}, and
- * filled again for the next rows. Confined to the task's thread.
+ * The results of a {@link RowWork} for some rows: their positions, their keys, and a number or object for each input.
+ * Reused for each range of rows. Confined to the task's thread.
  */
 public final class RowValues {
 
-    /** Says that a key is an object. */
+    /** The kind of a key that is stored as an object. */
     static final byte OBJECT = 0;
 
-    /** Says that a key is a number, of which no object was made. */
+    /** The kinds of keys that are stored as unboxed numbers. */
     static final byte INTEGER = 1;
 
     public static final byte LONG = 2;
 
-    /** Says that a key is the number of a value in {@link #dictionary}. */
-    static final byte CODE = 3;
+    /** The kind of a key that was not computed, and is identified by {@link #numbers}. */
+    private static final byte NUMBERED = 3;
 
-    /** Says that a key was not made, and has one of {@link #numbers}. */
-    private static final byte NUMBERED = 4;
-
-    /** Where in the columns the rows are. */
+    /** The positions of the rows in the vectors. */
     public final int[] places;
 
     final byte[] keyKinds;
@@ -41,7 +37,7 @@ public final class RowValues {
     public final List<long[]> longs = new ArrayList<>();
     public final List<double[]> doubles = new ArrayList<>();
 
-    /** Values of inputs that are no Long, by input and row; null for an input that has none. */
+    /** The input values that are not a {@code Long}, by input and row; null for an input that has none. */
     final @Nullable Object[] @Nullable [] others;
 
     private final int mostRows;
@@ -50,11 +46,6 @@ public final class RowValues {
     public int size;
     int integerKeys;
     int longKeys;
-    int codedKeys;
-
-    /** Of the column that has the keys; null if there is none. */
-    @Nullable
-    Dictionary dictionary;
 
     private Map<Integer, LateValues> late = Map.of();
     private Vector[] columns = {};
@@ -62,7 +53,7 @@ public final class RowValues {
     private @Nullable KeyNumbers numbers;
     private SerializableFunction<Integer, Object> keyAt = place -> place;
 
-    /** What marks a value that is no Long, where null is one. */
+    /** Stands for null in {@link #others}. */
     private static final Object NOTHING = new Object();
 
     public RowValues(RowWork work, int mostRows) {
@@ -84,13 +75,12 @@ public final class RowValues {
         return scratch;
     }
 
-    /** Forgets all rows. */
+    /** Removes all rows. */
     public void clear() {
         size = 0;
         integerKeys = 0;
         longKeys = 0;
-        codedKeys = 0;
-        dictionary = null;
+
         numbers = null;
         late = Map.of();
         for (int input = 0; input < others.length; input++) {
@@ -98,37 +88,39 @@ public final class RowValues {
         }
     }
 
-    /** All rows from a place on are there. */
+    /** Selects a range of rows. */
     public void takeAll(int from, int count) {
         GroupByHash.ascend(from, count, places);
         size = count;
     }
 
-    /** Some inputs were not taken, and are to be made of these columns. */
+    /** Leaves some inputs to the accumulators, which evaluate them on these vectors. */
     public void leave(Map<Integer, LateValues> inputs, Vector[] ofRows) {
         late = inputs;
         columns = ofRows;
         inputs.values().forEach(input -> input.maker().preload(ofRows));
     }
 
-    /** How an input is made that was not taken; null if it was. */
+    /** Returns how to evaluate an input that was left to its accumulator, or null if it was evaluated. */
     public @Nullable LateValues late(int input) {
         return late.get(input);
     }
 
-    /** What {@link #late} values are made of. */
+    /** Returns the vectors on which {@link #late} inputs are evaluated. */
     public Vector[] columns() {
         return columns;
     }
 
-    /** All keys have numbers, which stand where those of numbers do that are keys. */
+    /**
+     * Marks the keys as numbered. Their numbers are in {@link #keyNumbers}, and {@code key} computes one by position.
+     */
     public void numberKeys(KeyNumbers ofKeys, SerializableFunction<Integer, Object> key) {
         numbers = ofKeys;
         keyAt = key;
         Arrays.fill(keyKinds, 0, size, NUMBERED);
     }
 
-    /** Takes the inputs, which are numbers, from the value of one more row, which lies in no columns. */
+    /** Adds a row that is not in vectors, evaluating the inputs on its value. */
     public void add(List<RowWork.Input> inputs, Object value) throws Exception {
         for (int i = 0; i < inputs.size(); i++) {
             RowWork.Input input = inputs.get(i);
@@ -153,42 +145,32 @@ public final class RowValues {
         values[row] = value == null ? NOTHING : value;
     }
 
-    /** Where in the columns the rows are. */
+    /** Returns the positions of the rows in the vectors. */
     public int[] places() {
         return places;
     }
 
-    /** How many rows there are: those that met all conditions. */
+    /** Returns the number of rows that passed all filters. */
     public int size() {
         return size;
     }
 
-    /**
-     * What all keys have numbers of, so that equal numbers are equal keys: a {@link Dictionary} or {@link KeyNumbers}; null if
-     * there is nothing.
-     */
-    public @Nullable Object numbering() {
-        return numbers != null ? numbers : codedKeys == size ? dictionary : null;
+    /** Returns the numbering of the keys, in which equal numbers are equal keys; null if they have none. */
+    public @Nullable KeyNumbers numbering() {
+        return numbers;
     }
 
-    /** How many bits of such numbers are used. */
-    public int numberBits() {
-        return numbers != null
-                ? numbers.bits()
-                : Integer.SIZE - Integer.numberOfLeadingZeros(dictionary == null ? 0 : dictionary.size());
-    }
-
-    /** The numbers of the keys. */
+    /** Returns the keys if they are numbers, or their numbers in the {@link #numbering}. */
     public long[] keyNumbers() {
         return keyNumbers;
     }
 
-    /** The class of all keys, if that is Integer or Long; else null. */
+    /** Returns the class of all keys if it is {@code Integer} or {@code Long}, and otherwise null. */
     public @Nullable Class<?> numberKeys() {
         return integerKeys == size ? Integer.class : longKeys == size ? Long.class : null;
     }
 
-    /** Makes flat rows of the keys; false unless all are numbers such as these have. */
+    /** Copies the keys into a batch. Returns false unless all are numbers of its type. */
     public boolean flattenKeys(Batch into) {
         Class<?> type = numberKeys();
         if (type == null || into.rowType().type() != Primitives.unbox(type)) {
@@ -199,12 +181,7 @@ public final class RowValues {
         return true;
     }
 
-    /** The number that a key is, if all are numbers. */
-    public long numberKey(int row) {
-        return keyNumbers[row];
-    }
-
-    /** Makes a key that has a number only, or fails as the program's function does. */
+    /** Calls the key function for a numbered key. */
     private Object madeKey(int row) {
         try {
             return keyAt.apply(places[row]);
@@ -213,43 +190,43 @@ public final class RowValues {
         }
     }
 
-    /** A key as an object. */
+    /** Returns the key of a row as an object. */
     public @Nullable Object key(int row) {
         return switch (keyKinds[row]) {
             case NUMBERED -> madeKey(row);
             case INTEGER -> (Object) (int) keyNumbers[row];
             case LONG -> (Object) keyNumbers[row];
-            case CODE -> dictionary == null ? null : dictionary.value((int) keyNumbers[row]);
+
             default -> keyObjects[row];
         };
     }
 
-    /** The numbers of an input of the kind LONG. */
+    /** Returns the values of an input of the kind {@code LONG}. */
     public long[] longs(int input) {
         return longs.get(input);
     }
 
-    /** The numbers of an input of the kind DOUBLE. */
+    /** Returns the values of an input of the kind {@code DOUBLE}. */
     public double[] doubles(int input) {
         return doubles.get(input);
     }
 
-    /** Says which row is combined, for the case that this fails. */
+    /** Records the row that is being aggregated, for {@link #failed}. */
     public void combining(int row) {
         combined = row;
     }
 
-    /** What to throw where a row could not be combined. */
+    /** Returns the exception for a failure at the row that is being aggregated. */
     public FailedRowException failed(Throwable reason) {
         return new FailedRowException(places[combined], reason);
     }
 
-    /** Whether some values of an input are no Long. */
+    /** Returns whether some values of an input are not a {@code Long}. */
     public boolean hasOthers(int input) {
         return others[input] != null;
     }
 
-    /** The value of an input of the kind LONG or OBJECT as an object. */
+    /** Returns the value of an input of the kind {@code LONG} or {@code OBJECT} as an object. */
     public @Nullable Object value(int input, int row) {
         @Nullable Object[] values = others[input];
         Object other = values == null ? null : values[row];

@@ -16,51 +16,47 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The functions that are called for each row before rows are combined by key: steps on the way, key and value, and what is
- * taken from the value. Immutable.
- *
- * @param keyComponent the component of the record whose value most keys are, if that is known: such a key is its value's number
- *     in the dictionary of the column
+ * The functions that an operator calls for each row: the pending filter and map steps, the key and value functions, and
+ * the aggregation inputs that are computed from the value. Immutable.
  */
 public record RowWork(
         List<Step> steps,
         SerializableFunction<Object, Object> key,
         SerializableFunction<Object, Object> value,
-        List<Input> inputs,
-        int keyComponent) {
+        List<Input> inputs) {
 
-    /** Says that keys are not looked for among the components. */
-    public static final int NO_COMPONENT = -1;
-
-    /** So many steps are constants of the loops; with more, rows go one by one. */
+    /** The number of steps that a generated loop holds. With more, rows are processed one at a time. */
     static final int MOST_STEPS = 4;
 
-    /** So many inputs are; others have loops of their own. */
+    /** The number of inputs that a generated loop holds. Further ones get loops of their own. */
     static final int MOST_INPUTS = 6;
 
     /**
-     * A function that makes another row of a row, or a condition that some rows meet: one of the two is null.
+     * A map or a filter: exactly one of {@code function} and {@code condition} is null.
      *
-     * @param of makes the row that it takes of the columns; null if it takes what the step before it gave
+     * @param of creates its argument from the columns; null if the argument is the result of the previous step
      */
     public record Step(
             @Nullable SerializableFunction<Object, Object> function,
             @Nullable SerializablePredicate<Object> condition,
             @Nullable RecordLoops of) {
 
-        /** A step with rows that are not in columns. */
+        /** Creates a step whose argument is the result of the previous one. */
         public Step(
                 @Nullable SerializableFunction<Object, Object> function,
                 @Nullable SerializablePredicate<Object> condition) {
             this(function, condition, null);
         }
 
-        /** The same for rows that lie in columns. */
+        /** Returns the same step on rows of a form. */
         public Step on(@Nullable RecordLoops rows) {
             return new Step(function, condition, rows);
         }
 
-        /** What makes the rows that it takes, of which only what it reads; null if it takes what the step before it gave. */
+        /**
+         * Returns the code that creates its argument from the columns that it reads; null if it takes the previous
+         * result.
+         */
         @Nullable
         ColumnCode maker() {
             BitSet read = of == null ? null : of.reads().components(code());
@@ -71,38 +67,38 @@ public record RowWork(
             return LambdaAnalyzer.analyze(code(), of == null ? null : of.form()).isPure();
         }
 
-        /** The one of the two that there is. */
+        /** Returns the function or the condition. */
         public Object code() {
             return Objects.requireNonNull(function != null ? function : condition);
         }
 
-        /** What the function makes of a row. */
+        /** Applies the function. */
         public Object apply(Object row) throws Exception {
             return Objects.requireNonNull(function).apply(row);
         }
     }
 
-    /** What a number is taken as. */
+    /** How an input is stored. */
     public enum Kind {
-        /** As a Long; other values are put aside. */
+        /** As a long; other values are stored as objects. */
         LONG,
         DOUBLE,
-        /** As it is. */
+        /** As an object. */
         OBJECT,
-        /** As it is, and as {@link LateValues} where it can be. */
+        /** As an object, or as {@link LateValues} where possible. */
         LATE,
-        /** Nobody wants to know it. */
+        /** Not at all: the function is only called. */
         CALLED
     }
 
     /**
-     * What is taken from a value.
+     * An aggregation input.
      *
-     * @param function null for the value itself
+     * @param function computes it from the value; null if it is the value
      */
     public record Input(@Nullable SerializableFunction<Object, Object> function, Kind kind) {
 
-        /** What it looks at of the value. */
+        /** Returns the parts of the value that it reads. */
         public PartsRead partsRead() {
             return function != null
                     ? FunctionReads.of(function).read(PartsRead.ALL)
@@ -110,9 +106,9 @@ public record RowWork(
         }
 
         /**
-         * What it reads of a record; nothing where the value is not looked at.
+         * Returns what it reads of a row.
          *
-         * @param values what the function reads that gives the value
+         * @param values what the value function reads
          */
         Reads reads(ComponentReads reads, Reads values) {
             if (function == null) {
@@ -129,17 +125,12 @@ public record RowWork(
         inputs = List.copyOf(inputs);
     }
 
-    /** The same behind other steps. */
+    /** Returns the same work after other steps. */
     public RowWork behind(List<Step> others) {
-        return new RowWork(others, key, value, inputs, keyComponent);
+        return new RowWork(others, key, value, inputs);
     }
 
-    /** The same with a component that most keys are. */
-    public RowWork withKeyComponent(int component) {
-        return new RowWork(steps, key, value, inputs, component);
-    }
-
-    /** The components that are read for values, and for what is taken from these; null if it may be all. */
+    /** Returns the columns that the value function and the inputs read, or null for all. */
     public static @Nullable BitSet componentsRead(ComponentReads reads, Object value, List<Input> inputs) {
         BitSet all = new BitSet();
         Reads values = reads.of(value);
@@ -176,13 +167,13 @@ public record RowWork(
                                 || LambdaAnalyzer.analyze(input, ofValues).isPure());
     }
 
-    /** What tells it from others; nothing where a function holds something that may change, or where there are too many. */
+    /** Returns the cache key of its loops; empty if a function captures mutable state, or there are too many steps. */
     public Optional<List<Object>> identity() {
         if (steps.size() > MOST_STEPS) {
             return Optional.empty();
         }
         List<Object> functions = new ArrayList<>();
-        List<Object> identity = new ArrayList<>(List.of(keyComponent));
+        List<Object> identity = new ArrayList<>();
         describe(steps, functions, identity);
         functions.add(key);
         functions.add(value);
@@ -196,7 +187,7 @@ public record RowWork(
         return identity(functions, identity);
     }
 
-    /** What tells steps from others, likewise. */
+    /** Returns such a key for steps alone. */
     public static Optional<List<Object>> identity(List<Step> steps) {
         if (steps.size() > MOST_STEPS) {
             return Optional.empty();

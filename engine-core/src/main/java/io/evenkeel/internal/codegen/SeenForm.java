@@ -13,25 +13,25 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds how rows lie best in columns by looking at them, since their types say little of what is in a pair: records within
- * records, numbers without their boxes, and what may be missing. Stateless.
+ * Infers a {@link RowForm} from sample rows, because the declared types say little about the content of a pair: nested
+ * records, unboxed numbers, logical types, and the parts that may be null. Stateless.
  */
 public final class SeenForm {
 
     private static final int MOST_DEPTH = 8;
 
-    /** With more columns only the row itself is taken apart: the JVM does not compile methods that are too long. */
+    /** Beyond this only the top-level record is split, because the JVM does not compile very long methods. */
     private static final int MOST_COLUMNS = 128;
 
-    /** What has been null so far. */
+    /** The form of a part that was null in all rows so far. */
     private static final Column NOTHING = new Column(0, Void.class);
 
     private SeenForm() {}
 
-    /** The form of some rows; null if they are no records, or can't be taken apart. */
+    /** Returns the form of some rows, or null if they are not records that can be split. */
     public static @Nullable Made of(List<? extends @Nullable Object> rows) {
         RowForm form = NOTHING;
-        // twice: what was null before it was anything else shows only then
+        // Two passes: a part that was null before its first value is found to be nullable only in the second.
         for (int i = 0; i < 2 * rows.size(); i++) {
             Object row = rows.get(i % rows.size());
             form = row == null ? null : with(form, row, Object.class, 0);
@@ -42,7 +42,7 @@ public final class SeenForm {
         return numbered(form);
     }
 
-    /** The form of rows that have one, and of another row; null if there is none. */
+    /** Returns a form that is widened to take another row, or null if there is none. */
     public static @Nullable Made with(Made form, @Nullable Object row) {
         return row != null && with(form, row, Object.class, 0) instanceof Made both ? numbered(both) : null;
     }
@@ -68,7 +68,7 @@ public final class SeenForm {
         return type == declared || Primitives.box(type) == value.getClass() ? form : new Column(0, declared);
     }
 
-    /** What may be missing; objects may be so in any column. */
+    /** Returns a form that also takes null, as a column of objects already does. */
     private static RowForm perhaps(RowForm form) {
         return form instanceof Column column && !column.type().isPrimitive() ? form : new Perhaps(0, form);
     }

@@ -9,11 +9,11 @@ import java.util.BitSet;
 import org.objectweb.asm.Type;
 
 /**
- * The function that gives records as they are, for who looks at some of their components only: where they lie in columns, the
- * others need not be read, and are empty or 0. Immutable.
+ * The identity function on records, which declares that only some components are read downstream. A columnar source can
+ * leave the others null or 0. Immutable.
  *
- * @param record the class of the records as class files write it
- * @param read the components that are looked at
+ * @param record the internal name of the record class
+ * @param read the components that are read
  */
 public record SomeComponents(String record, BitSet read)
         implements SerializableFunction<Object, Object>, ComponentSelection {
@@ -33,7 +33,7 @@ public record SomeComponents(String record, BitSet read)
         return row;
     }
 
-    /** A record as it comes out of columns, with the other components empty; any other row as it is. Slow: for a few. */
+    /** Returns a record with its unread components cleared, or any other row as it is. Too slow for many rows. */
     public Object emptied(Object row) {
         if (!isOf(row.getClass())) {
             return row;
@@ -59,7 +59,7 @@ public record SomeComponents(String record, BitSet read)
         return record.equals(Type.getInternalName(type));
     }
 
-    /** Whether who looks at what another one gives finds it here too. */
+    /** Returns whether it reads all that another one reads. */
     public boolean covers(SomeComponents other) {
         BitSet missing = other.read();
         missing.andNot(read);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What loops need of their steps, step by step, so that each part can be a constant to them. Immutable. */
+/** The parts of a list of steps by index, from which a loop class initialises its constants. Immutable. */
 record StepCode(List<RowWork.Step> steps, List<Optional<ColumnCode>> makers) {
 
     StepCode(List<RowWork.Step> steps) {
@@ -25,7 +25,9 @@ record StepCode(List<RowWork.Step> steps, List<Optional<ColumnCode>> makers) {
         return steps.size();
     }
 
-    /** Makes what a step takes; null if there is no such step, or if it takes what the one before gave. */
+    /**
+     * Returns the code that creates a step's argument; null if there is no such step or it takes the previous result.
+     */
     @Nullable
     ColumnCode maker(int step) {
         return step < count() ? makers.get(step).orElse(null) : null;

@@ -12,19 +12,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The loop that does {@link RowWork} on records of columns. Each work has a class of its own for that, to which its functions
- * are constants: the compiler of the JVM puts them into the loop, where the record need not be made, and what no function asks
- * for is not read. Stateless.
+ * The loop that runs filter and map steps over vectors. It then either evaluates the rest of a {@link RowWork} or
+ * passes the row to a sink. Each combination of functions has its own copy of a template class, in which they are
+ * constants. The JIT therefore inlines them, eliminates the row objects, and skips the columns that are not read.
+ * Stateless.
  */
 public abstract class WorkLoops {
 
     WorkLoops() {}
 
     /**
-     * Loops for a part of such work.
+     * Returns the loop for some work.
      *
-     * @param called which part
-     * @param given makes the rows whose keys and values are taken; null for what the last step gave
+     * @param called the functions that the loop calls
+     * @param given creates the rows after the steps; null if they are the results of the last step
      */
     static WorkLoops of(RowWork work, WorkPlan.Called called, @Nullable ColumnCode given) {
         return TemplateClass.instance(
@@ -35,7 +36,7 @@ public abstract class WorkLoops {
 
     /** Returns the loop that only applies steps and passes the remaining rows to a sink. */
     static WorkLoops ofSteps(List<RowWork.Step> steps, @Nullable ColumnCode given) {
-        RowWork work = new RowWork(steps, row -> row, row -> row, List.of(), RowWork.NO_COMPONENT);
+        RowWork work = new RowWork(steps, row -> row, row -> row, List.of());
         return of(work, new WorkPlan.Called(false, false, List.of(), true), given);
     }
 
@@ -56,7 +57,10 @@ public abstract class WorkLoops {
     abstract int loop(Vector[] columns, int from, int to, @Nullable RowValues into, @Nullable Sink<? super Object> sink)
             throws FailedRowException;
 
-    /** What each class of loops is a copy of. It names each function, since elements of lists are no constants. */
+    /**
+     * The template of which each loop class is a copy. Each function has a field, since list elements are not
+     * constants.
+     */
     @SuppressWarnings("NullAway") // rows may be null; functions are not, where there are so many
     static final class Template extends WorkLoops {
 
@@ -71,7 +75,7 @@ public abstract class WorkLoops {
         private static final int STEPS = STEP.count();
         private static final int INPUTS = WORK.inputs().size();
         private static final boolean PUSHES = CALLED.pushes();
-        private static final int KEY_COMPONENT = WORK.keyComponent();
+
         private static final SerializableFunction<Object, Object> KEY = WORK.key();
         private static final SerializableFunction<Object, Object> VALUE = WORK.value();
         private static final boolean HAS_KEY = CALLED.key();
@@ -146,10 +150,7 @@ public abstract class WorkLoops {
             double[] doubles4 = doubles(into, 4);
             long[] longs5 = longs(into, 5);
             double[] doubles5 = doubles(into, 5);
-            Vector keys = KEY_COMPONENT < 0 ? null : columns[KEY_COMPONENT];
-            if (keys != null) {
-                into.dictionary = keys.dictionary();
-            }
+
             int count = 0;
             int at = from;
             try {
@@ -214,13 +215,7 @@ public abstract class WorkLoops {
                     }
                     into.places[count] = at;
                     if (HAS_KEY) {
-                        Object key = KEY.apply(row);
-                        if (KEY_COMPONENT >= 0 && !into.dictionary.isFlat() && key == keys.value(at)) {
-                            putNumber(keys.get(at), RowValues.CODE, into, count);
-                            into.codedKeys++;
-                        } else {
-                            putKey(key, into, count);
-                        }
+                        putKey(KEY.apply(row), into, count);
                     }
                     Object value = HAS_VALUE ? VALUE.apply(row) : row;
                     if (HAS_INPUT0) {
@@ -252,7 +247,7 @@ public abstract class WorkLoops {
             return to;
         }
 
-        /** Takes the number out of its object first: as long as nothing else asks for the object, it is not made. */
+        /** Unboxes an integer key at once, so that the JIT can eliminate its box. */
         private static void putKey(@Nullable Object key, RowValues into, int row) {
             if (key instanceof Integer integer) {
                 putNumber(integer, RowValues.INTEGER, into, row);

@@ -13,12 +13,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How {@link RowWork} is done on records of one class: some parts are components as they are, and copied; for the rest there is
- * a loop that calls the functions. Immutable.
+ * How a {@link RowWork} is evaluated on rows of one form. Plain columns are copied, and a generated loop calls the
+ * remaining functions. Immutable.
  *
- * @param loops null if nothing has to be called
- * @param further inputs that have no place in these loops
- * @param late the inputs that are left to who combines them, by their places
+ * @param loops null if no function has to be called
+ * @param further the inputs that this loop cannot hold
+ * @param late the inputs that are left to their accumulators, by index
  */
 public record WorkPlan(
         @Nullable WorkLoops loops, CopiedParts copied, List<Further> further, Map<Integer, LateValues> late) {
@@ -27,18 +27,18 @@ public record WorkPlan(
     public record Further(int input, Kind kind, InputLoops loops) {}
 
     /**
-     * What the loop has to give, beside telling which rows are left.
+     * The functions that the loop calls after the steps.
      *
-     * @param inputs by their places
+     * @param inputs by index
      * @param pushes whether the remaining rows go to a sink instead
      */
     record Called(boolean key, boolean value, List<Boolean> inputs, boolean pushes) {}
 
     /**
-     * The way to do it; empty if a function is not pure, or if there is more than the loops can hold.
+     * Returns the plan; empty if a function is impure, or there are more than the loops can hold.
      *
-     * @param isMapped whether the rows are what the last step gave, and not in the columns
-     * @param areKeysNumbered whether keys are told apart without being made
+     * @param isMapped whether the rows are the results of the last step, and are not stored in the columns
+     * @param areKeysNumbered whether the loop need not compute the keys
      */
     public static Optional<WorkPlan> of(RecordLoops records, RowWork work, boolean isMapped, boolean areKeysNumbered) {
         if (!work.isPure(isMapped ? null : records.form())) {
@@ -88,7 +88,7 @@ public record WorkPlan(
                 Map.copyOf(late)));
     }
 
-    /** Whether all that leads from a row to an input only computes. */
+    /** Returns whether all functions from a row to an input are pure. */
     private static boolean isPure(Input input, Reads values, Reads read) {
         if (input.function() == null || input.function() instanceof SomeParts) {
             return values.isPure() || values.isPart();
@@ -102,7 +102,7 @@ public record WorkPlan(
         return isNumber && reads.copied() >= 0 ? reads.copied() : CopiedParts.NONE;
     }
 
-    /** Makes the rows, with what is read of them by what is called. */
+    /** Returns the code that creates rows from the columns that the called functions read. */
     private static ColumnCode maker(RecordLoops records, RowWork work, Called called, Reads values) {
         ComponentReads reads = records.reads();
         BitSet all = new BitSet();

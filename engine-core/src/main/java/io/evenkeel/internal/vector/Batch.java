@@ -11,14 +11,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values of one codec as the columns of its {@link RowType}. They come from encodings, and become these again, without any
- * object being made. Filled again and again. Confined to the task's thread.
+ * Rows of one {@link RowType}, with one {@link Vector} per column. All operators that hold or move data work on
+ * batches. Rows convert from and to the encoding of the type's codec. A batch is reused for the next rows. Confined to
+ * the task's thread.
  */
 public final class Batch {
-    /** So many rows are worked on at a time at most. */
+    /** The number of rows that a batch between two operators has at most. */
     public static final int MOST_ROWS = 1 << 12;
 
-    /** Rows that are worked on at a time are fewer where their encoded values would take more. */
+    /** A batch has fewer rows if their encoded values would be longer than this. */
     public static final int MOST_BYTES = 1 << 22;
 
     private final RowType rowType;
@@ -26,10 +27,10 @@ public final class Batch {
     private int size;
 
     /**
-     * A column, and what is in it.
+     * A column and its type.
      *
-     * @param kind null for encoded values
-     * @param below how many columns behind it have no value where it has 0
+     * @param kind null for dictionary ids
+     * @param below for a null flag, the number of following columns that have no value where it is 0
      * @param logical the value that starts at this column, whose type is then {@code part}; otherwise null
      */
     private record Leaf(
@@ -50,7 +51,7 @@ public final class Batch {
         this.leaves = leaves;
     }
 
-    /** Pairs of keys and values. */
+    /** Returns an empty batch of key-value pairs. */
     public static Batch ofPairs(Codec<Object> keys, Codec<Object> values) {
         return new Batch(RowType.pair(RowType.of(keys), RowType.of(values)));
     }
@@ -88,7 +89,7 @@ public final class Batch {
         return next;
     }
 
-    /** A part of the rows, in the same columns. How many rows there are is not shared from then on. */
+    /** Returns a view of one part of the rows. It shares the vectors, but has its own row count. */
     public Batch part(int number) {
         int first = rowType.kind() == RowType.Kind.NULLABLE ? 1 : 0;
         for (int i = 0; i < number; i++) {
@@ -100,12 +101,12 @@ public final class Batch {
         return rows;
     }
 
-    /** The first {@link #part} of pairs. */
+    /** Returns the first {@link #part} of pairs. */
     public Batch keys() {
         return part(0);
     }
 
-    /** The second {@link #part} of pairs. */
+    /** Returns the second {@link #part} of pairs. */
     public Batch values() {
         return part(1);
     }
@@ -126,7 +127,7 @@ public final class Batch {
         return leaves[number].column();
     }
 
-    /** What the words of a column are; null for numbers of encoded values. */
+    /** Returns the type of a column's words, or null for dictionary ids. */
     @Nullable
     PrimitiveKind kind(int column) {
         return leaves[column].kind();
@@ -150,12 +151,12 @@ public final class Batch {
         return size;
     }
 
-    /** Says how many rows the columns have. */
+    /** Sets the number of rows. */
     public void size(int rows) {
         size = rows;
     }
 
-    /** No row has any value. */
+    /** Makes all rows null or 0. */
     public void blank() {
         for (Leaf leaf : leaves) {
             leaf.column().fill(0);
@@ -164,9 +165,9 @@ public final class Batch {
     }
 
     /**
-     * Takes an object that the codec accepts as the next row.
+     * Adds an object that the codec accepts.
      *
-     * @param scratch has its encoding afterwards
+     * @param scratch holds its encoding afterwards
      */
     @SuppressWarnings("NullAway") // a codec that accepts null writes null
     public void add(@Nullable Object value, ByteWriter scratch) {
@@ -175,7 +176,7 @@ public final class Batch {
         read(new ByteReader(scratch.array()));
     }
 
-    /** Takes rows of a narrower codec in place of its own. */
+    /** Replaces the rows with those of a batch of a narrower type. */
     public void recode(Batch narrower) {
         ByteWriter scratch = new ByteWriter(0);
         size = 0;
@@ -184,12 +185,12 @@ public final class Batch {
         }
     }
 
-    /** The next row has no value at all. */
+    /** Adds a row without any value. */
     public void addBlank() {
         read(new ByteReader(), leaves.length);
     }
 
-    /** Takes the encoding that a reader stands before as the next row. */
+    /** Adds the next encoded row of a reader. */
     public void read(ByteReader in) {
         read(in, 0);
     }
@@ -228,7 +229,7 @@ public final class Batch {
         return leaf.column().ownDictionary(leaf.part().ownCodec(), row).add(in.array(), start, in.position() - start);
     }
 
-    /** Takes so many encodings in place of its rows. */
+    /** Replaces the rows with the next {@code count} encoded rows of a reader. */
     public void readAll(ByteReader in, int count) {
         int width = 0;
         for (Leaf leaf : leaves) {
@@ -249,7 +250,7 @@ public final class Batch {
         settle();
     }
 
-    /** Finds the columns that are the same in all rows. */
+    /** Marks the vectors as constant whose rows are all equal. */
     public void settle() {
         for (Leaf leaf : leaves) {
             leaf.column().settle(size);
@@ -276,7 +277,9 @@ public final class Batch {
         }
     }
 
-    /** Makes the object of a row, by way of its encoding. */
+    /**
+     * Creates the object of a row. This is slow for many rows, which {@code BatchReader} creates with generated code.
+     */
     public Object value(int row) {
         if (rowType.kind() == RowType.Kind.LOGICAL) {
             return logical().get(row);
@@ -313,7 +316,7 @@ public final class Batch {
         }
     }
 
-    /** Puts other rows of the same codec behind its own. */
+    /** Adds the rows of another batch of the same type. */
     public void append(Batch more) {
         for (int i = 0; i < leaves.length && more.size > 0; i++) {
             column(i).append(size, more.column(i), more.size);
@@ -321,7 +324,7 @@ public final class Batch {
         size += more.size;
     }
 
-    /** Takes the rows that others have at the places between two. */
+    /** Replaces the rows with those of another batch at {@code places[from..to)}. Dictionaries are shared. */
     public void pick(Batch source, int[] places, int from, int to) {
         for (int i = 0; i < leaves.length; i++) {
             column(i).pick(source.column(i), places, from, to);
@@ -329,7 +332,7 @@ public final class Batch {
         size = to - from;
     }
 
-    /** Takes so many values of others, and null for each place below 0; it has a column more than these, for that. */
+    /** Does the same as {@link #pick} into the nullable type of {@code values}. A negative position yields null. */
     public void pickPresent(Batch values, int[] places, int count) {
         Vector there = new Vector();
         there.fill(1);
@@ -364,7 +367,7 @@ public final class Batch {
         return bytes;
     }
 
-    /** What the rows take, without room for more. */
+    /** Returns the memory that the rows take, without unused capacity or shared dictionaries. */
     public long bytes() {
         long bytes = 0;
         for (Leaf leaf : leaves) {

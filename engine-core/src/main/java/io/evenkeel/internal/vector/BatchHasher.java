@@ -5,14 +5,14 @@ import io.evenkeel.internal.codec.StructuralHash;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link StructuralHash} of flat rows, column by column. Confined to the task's thread. */
+/** Computes the {@link StructuralHash} of the rows of a batch, column by column. Confined to the task's thread. */
 public final class BatchHasher {
     private final Vector hashes = new Vector();
 
-    /** Has those of the components while a record is hashed. */
+    /** Holds the hashes of a component while a record is hashed. */
     private @Nullable BatchHasher ofParts;
 
-    /** The hashes that the rows have as objects; good until the next call. */
+    /** Returns the hashes that the rows have as objects. The array is valid until the next call. */
     public long[] of(Batch rows) {
         return of(rows, null);
     }
@@ -76,7 +76,7 @@ public final class BatchHasher {
         finish(rows.size(), into);
     }
 
-    /** Numbers that are equal for equal components. */
+    /** Returns words that are equal for equal primitive components. */
     private long[] ofPrimitives(Batch part) {
         long[] words = part.column(0).words(part.size());
         PrimitiveKind kind = PrimitiveKind.of(part.rowType().type());

@@ -4,9 +4,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Flat rows, some at a time. Confined to the task's thread; whoever opened it closes it, which may be done twice. */
+/** A stream of batches. Confined to the task's thread. The caller that opened it closes it, and may do so twice. */
 public interface BatchSource extends Closeable {
-    /** The next rows, from 1 to {@value Batch#MOST_ROWS}, which are good until the next call; null from the end on. */
+    /** Returns the next 1 to {@value Batch#MOST_ROWS} rows, which are valid until the next call, or null at the end. */
     @Nullable
     Batch next() throws IOException;
 

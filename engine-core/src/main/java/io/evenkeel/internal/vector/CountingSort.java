@@ -1,14 +1,14 @@
 package io.evenkeel.internal.vector;
 
-/** Puts rows in the order of small numbers that they have; those of one number keep theirs. Stateless. */
+/** A stable counting sort of rows by small integers. Stateless. */
 public final class CountingSort {
     private CountingSort() {}
 
     /**
-     * Puts the places of so many rows into an array.
+     * Stores the positions of the rows in sorted order.
      *
-     * @param numbers of the rows, from -1 to below a bound
-     * @return where those of each number from 0 on begin there, and where the last ones end
+     * @param numbers the sort key of each row, from -1 to {@code bound - 1}
+     * @return the offset of the rows of each key from 0 on, followed by the end of the last ones
      */
     public static int[] order(int[] numbers, int count, int bound, int[] into) {
         int[] starts = new int[bound + 2];

@@ -6,21 +6,21 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A dictionary in which equal bytes have one number. A value of another dictionary is looked up once, however many rows have it. Confined
- * to the task's thread.
+ * A {@link Dictionary} with a hash index, in which equal bytes have one id. An entry of another dictionary is looked up
+ * once, however many rows have it. Confined to the task's thread.
  */
 public final class DistinctValues {
-    /** The number of what is not there. */
+    /** The id of a value that is not present. */
     private static final int MISSING = -1;
 
-    /** Known numbers are kept as so much more: 0 says that one is not known. */
+    /** The offset of the ids in {@link #known}, where 0 means that an entry has not been looked up. */
     private static final int KNOWN = 2;
 
     private final Dictionary dictionary;
     private final Vector numbers = new Vector();
     private long[] slots = {};
 
-    /** The dictionary whose values came last, and their numbers here. */
+    /** The dictionary of the previous vector, whose entries {@link #known} maps to the ids here. */
     private @Nullable Dictionary source;
 
     private int[] known = {};
@@ -44,15 +44,15 @@ public final class DistinctValues {
         this.slots = shared.slots;
     }
 
-    /** The values that have come. */
+    /** Returns the distinct values. */
     public Dictionary dictionary() {
         return dictionary;
     }
 
     /**
-     * The numbers here of the values of a column; good until the next call.
+     * Returns the ids here of the values in a vector. They are valid until the next call.
      *
-     * @param adds whether new values are added, else they have a number below 0
+     * @param adds whether new values are added; otherwise their id is negative
      */
     public Vector ids(Vector values, int rows, boolean adds) {
         Dictionary from = values.dictionary();
@@ -83,7 +83,7 @@ public final class DistinctValues {
         return numbers;
     }
 
-    /** False if some are not known. */
+    /** Translates the ids. Returns false if some have not been looked up. */
     private boolean translate(long[] words, int rows, long[] into) {
         int[] all = known;
         int unknown = 0;
@@ -95,7 +95,7 @@ public final class DistinctValues {
         return unknown >= 0;
     }
 
-    /** Hashes the values that are not known; gives how many they are. */
+    /** Hashes the entries that have not been looked up, and returns their number. */
     private int ask(Dictionary from, long[] words, int rows) {
         int count = 0;
         for (int row = 0; row < rows; row++) {
@@ -109,7 +109,7 @@ public final class DistinctValues {
         return count;
     }
 
-    /** Reads the values that those are compared with which are asked for, as {@link HashSlots#fetch} does. */
+    /** Prefetches the entries with which the hashed ones will be compared, as {@link HashSlots#fetch} does. */
     private int fetch(int first, int end) {
         int shift = HashSlots.shift(slots);
         for (int i = first; i < end; i++) {

@@ -1,23 +1,23 @@
 package io.evenkeel.internal.vector;
 
 /**
- * The slots of a table with open addressing, half of which are used at most. An entry is looked for from the place that the
- * highest bits of its hash name, so that growing goes through both arrays from front to back. Stateless.
+ * The slots of an open-addressing table that is at most half full. The highest bits of a hash select its first slot, so
+ * growing reads and writes both arrays sequentially. Stateless.
  *
  * <pre>
  * slot:  63 hash 32 | 31 number of the entry, from 1 0        0 where there is none
  * </pre>
  */
 public final class HashSlots {
-    /** So many entries are fetched, and then looked up, at a time. */
+    /** The number of entries that are prefetched and then looked up together. */
     public static final int MOST_FETCHED = 1 << 8;
 
-    /** Fewer are near the processor anyway. */
+    /** A smaller table is in the CPU cache anyway. */
     private static final int FEWEST_TO_FETCH = 1 << 15;
 
     private HashSlots() {}
 
-    /** By how many bits a hash is shifted to name a place. */
+    /** Returns the shift that turns a hash into its first slot. */
     public static int shift(long[] slots) {
         return Integer.numberOfLeadingZeros(slots.length) + 1;
     }
@@ -30,12 +30,12 @@ public final class HashSlots {
         return (int) (slot >>> Integer.SIZE);
     }
 
-    /** The least power of two that is no less. */
+    /** Returns the next power of two, at least 16. */
     public static int roundedUp(int entries) {
         return Integer.highestOneBit(Math.max(8, entries - 1)) << 1;
     }
 
-    /** These slots, or more with the same entries, so that there is room for so many. */
+    /** Returns these slots, or a larger table with the same entries, that has room for a number of entries. */
     public static long[] withRoom(long[] slots, int entries) {
         if (slots.length >= 2 * roundedUp(entries)) {
             return slots;
@@ -54,7 +54,7 @@ public final class HashSlots {
         return larger;
     }
 
-    /** Reads the places of some hashes: the processor waits for all at a time, where lookups would one after the other. */
+    /** Prefetches the first slots of some hashes, so that the cache misses overlap. The result is meaningless. */
     public static long fetch(long[] slots, int[] hashes, int from, int to) {
         long all = 0;
         if (slots.length >= FEWEST_TO_FETCH) {

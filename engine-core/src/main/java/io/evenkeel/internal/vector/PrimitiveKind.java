@@ -4,7 +4,7 @@ import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Primitives;
 
-/** What the words of a column are, and how one stands in an encoded row. */
+/** The primitive type of the words in a vector, and its encoding in a row. */
 public enum PrimitiveKind {
     BOOLEAN(boolean.class, 1),
     BYTE(byte.class, 1),
@@ -23,7 +23,7 @@ public enum PrimitiveKind {
         this.width = width;
     }
 
-    /** That of a primitive type. */
+    /** Returns the kind of a primitive type. */
     public static PrimitiveKind of(Class<?> type) {
         for (PrimitiveKind kind : values()) {
             if (kind.type == type) {
@@ -63,7 +63,7 @@ public enum PrimitiveKind {
         }
     }
 
-    /** A word that compares, unsigned, as the boxed value does. */
+    /** Returns a word whose unsigned order is the natural order of the boxed values. */
     public long ordered(long word) {
         long bits = switch (this) {
             case BOOLEAN, BYTE, SHORT, CHAR, INT, LONG -> word;
@@ -74,7 +74,7 @@ public enum PrimitiveKind {
         return isTurned ? ~bits : bits ^ Long.MIN_VALUE;
     }
 
-    /** The value of a word as an object. */
+    /** Returns the boxed value of a word. */
     public Object boxed(long word) {
         return switch (this) {
             case BOOLEAN -> word != 0;

@@ -4,13 +4,13 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** Eight bytes of an array at a time, the first one lowest. Stateless. */
+/** Reads and writes eight bytes of an array at a time, little-endian. Stateless. */
 public final class Words {
 
     /** A 1 in each byte. */
     public static final long ONES = 0x0101010101010101L;
 
-    /** The bit of each byte that ASCII does not have. */
+    /** The high bit of each byte, which ASCII does not use. */
     public static final long HIGH_BITS = 0x8080808080808080L;
 
     private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -25,12 +25,12 @@ public final class Words {
         WORD.set(bytes, at, word);
     }
 
-    /** The high bit of each byte that is 0. */
+    /** Returns the high bit of each byte that is 0. */
     public static long zeros(long word) {
         return ~((word & ~HIGH_BITS) + ~HIGH_BITS | word) & HIGH_BITS;
     }
 
-    /** Whether some bytes are ASCII, behind which the array has eight more. */
+    /** Returns whether a range of bytes is ASCII. Eight more bytes must be readable. */
     public static boolean isAscii(byte[] bytes, int start, int end) {
         long all = 0;
         int at = start;

@@ -58,7 +58,7 @@ class AggregationInput implements ColumnSink {
         this.keyOf = keyOf;
         this.valueOf = valueOf;
         this.inputs = CombinerInputs.of(combiner).orElse(List.of());
-        RowWork work = new RowWork(List.of(), keyOf, valueOf, inputs, RowWork.NO_COMPONENT);
+        RowWork work = new RowWork(List.of(), keyOf, valueOf, inputs);
         this.keys = BatchBuilder.ofKeys(codecs);
         this.values = new RowValues(work, BATCH_ROWS);
         this.columnKeys = new ColumnKeys(work, keys, codecs);

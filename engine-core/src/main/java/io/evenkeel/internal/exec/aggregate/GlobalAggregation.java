@@ -88,7 +88,7 @@ public final class GlobalAggregation implements ColumnSink {
         if (inputs.isEmpty()) {
             return null;
         }
-        RowWork described = new RowWork(rows.steps(), new NoKey(), valueOf, inputs, RowWork.NO_COMPONENT);
+        RowWork described = new RowWork(rows.steps(), new NoKey(), valueOf, inputs);
         return ColumnWork.withoutKeys(rows, described)
                 .map(work -> new Columns(work, new RowValues(described, BATCH_ROWS), new int[BATCH_ROWS]))
                 .orElse(null);

@@ -4,9 +4,7 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
-import io.evenkeel.record.Pair;
 import java.io.IOException;
-import java.util.NoSuchElementException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -66,14 +64,6 @@ public final class BatchReader implements Records<Object> {
             }
         }
         return true;
-    }
-
-    /** Returns the next pair, which must exist. */
-    public Pair<?, ?> nextPair() throws IOException {
-        if (!hasRow()) {
-            throw new NoSuchElementException("there are no more pairs");
-        }
-        return (Pair<?, ?>) nextRow();
     }
 
     private Object nextRow() {

@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the rows in columns that meet all conditions. Confined to the task's thread. */
+/**
+ * Evaluates the pending filters of a batch, and returns the positions of the rows that pass. Confined to the task's
+ * thread.
+ */
 public final class ChosenPlaces {
 
-    /** Nobody asks for keys. */
+    /** A key function that is never called. */
     private record NoKey() implements SerializableFunction<Object, Object> {
         @Override
         @SuppressWarnings("NullAway") // as it says
@@ -29,22 +32,18 @@ public final class ChosenPlaces {
         this.chosen = chosen;
     }
 
-    /** Goes by the conditions that such rows have to meet; nothing where one of them holds something that may change. */
+    /** Returns the filter for rows like these; empty if a step is impure or captures mutable state. */
     public static Optional<ChosenPlaces> of(ColumnRows rows, int mostRows) {
         if (rows.steps().isEmpty()) {
             return Optional.of(new ChosenPlaces(null, null));
         }
         RowWork conditions = new RowWork(
-                rows.steps(),
-                new NoKey(),
-                new NoKey(),
-                List.of(new RowWork.Input(null, RowWork.Kind.CALLED)),
-                RowWork.NO_COMPONENT);
+                rows.steps(), new NoKey(), new NoKey(), List.of(new RowWork.Input(null, RowWork.Kind.CALLED)));
         return ColumnWork.withoutKeys(rows, conditions)
                 .map(work -> new ChosenPlaces(work, new RowValues(conditions, mostRows)));
     }
 
-    /** Puts the places of the rows that are left into an array; gives how many they are. */
+    /** Stores the positions of the rows in a range that pass, and returns their number. */
     public int find(ColumnRows rows, int start, int count, int[] into) throws FailedRowException {
         if (work == null || chosen == null) {
             GroupByHash.ascend(rows.place(start), count, into);

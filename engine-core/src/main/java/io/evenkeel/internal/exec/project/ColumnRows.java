@@ -30,8 +30,6 @@ public final class ColumnRows {
     /** Generated loops do not pay for fewer rows. */
     public static final int FEWEST_ROWS = 1 << 9;
 
-    private static final int LOOKED_AT = 64;
-
     /** Creates the rows as their source has them. */
     private final RecordLoops source;
 
@@ -251,23 +249,5 @@ public final class ColumnRows {
     /** Returns the position in the vectors of the row with an index. */
     public int place(int index) {
         return from + index;
-    }
-
-    /** Returns the column whose dictionary holds this object for one of the first rows, or -1. */
-    public int componentOf(Object value) {
-        for (int column = 0; column < columns.length; column++) {
-            Vector values = columns[column];
-            if (values != null
-                    && values.isLoaded()
-                    && values.dictionary().size() > 1
-                    && !values.dictionary().isFlat()) {
-                for (int at = from; at < Math.min(end, from + LOOKED_AT); at++) {
-                    if (values.value(at) == value) {
-                        return column;
-                    }
-                }
-            }
-        }
-        return -1;
     }
 }

@@ -7,29 +7,28 @@ import io.evenkeel.internal.record.Sink;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/** A sink that may take many rows at once, as they lie in columns. Confined to the task's thread. */
+/** A sink that also accepts whole batches. Confined to the task's thread. */
 public interface ColumnSink extends Sink<Object> {
 
     /**
-     * Takes rows, from the first one on.
+     * Consumes a prefix of the rows. The caller passes the rest to {@link #accept}.
      *
-     * @return how many it took; it wants the next one, and may want others, by {@link #accept}. The complement of that number if
-     *     it wants no more
+     * @return the number of rows consumed, or its complement if the sink wants no more
      * @throws FailedRowException if a function failed at one of them
      */
     int acceptAll(ColumnRows rows) throws Exception;
 
     /**
-     * The components of records that it looks at, whichever way they come to it; null if it may be all of them. Readers leave out
-     * the others.
+     * Returns the columns that it reads, whether rows arrive in batches or singly; null for all. Readers skip the
+     * others.
      *
-     * @param reads tells what functions read of these records
+     * @param reads the analysis of functions on the source's rows
      */
     default @Nullable BitSet componentsRead(ComponentReads reads) {
         return null;
     }
 
-    /** What it looks at of the rows that come to it, whatever they are. */
+    /** Returns the parts that it reads of rows of any class. */
     default PartsRead partsRead() {
         return PartsRead.ALL;
     }

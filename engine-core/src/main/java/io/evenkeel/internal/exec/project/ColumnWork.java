@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does {@link RowWork} on a batch, one function at a time. All its functions are pure, so the order of calls is not
- * observable, and a key can be computed once per combination of its inputs. Confined to the task's thread.
+ * Evaluates a {@link RowWork} on a batch, one function at a time. All its functions are pure, so the order of calls is
+ * not observable, and a key can be computed once per combination of its inputs. Confined to the task's thread.
  */
 public final class ColumnWork {
 
@@ -26,7 +26,7 @@ public final class ColumnWork {
     /** Creates rows with the components that the key function reads; null until a key is needed. */
     private @Nullable ColumnCode keyInput;
 
-    /** What tells keys apart that are not made; null where all are made. */
+    /** Identifies the keys that are not computed; null if all are. */
     private @Nullable KeyNumbers numbers;
 
     private ColumnWork(RecordLoops records, RowWork work, WorkPlan plan, @Nullable KeyNumbers numbers) {
@@ -37,9 +37,9 @@ public final class ColumnWork {
     }
 
     /**
-     * Work on rows such as these, with their steps. Empty unless all functions are pure and hold only constants.
+     * Returns the evaluator for rows like these; empty unless all functions are pure and capture only constants.
      *
-     * @param wantsNumbers whether keys may be told apart by numbers, which pays if they come again
+     * @param wantsNumbers whether keys may be memoised by {@link KeyNumbers}, which pays if they repeat
      */
     public static Optional<ColumnWork> of(ColumnRows rows, RowWork work, boolean wantsNumbers) {
         RecordLoops records = rows.records();
@@ -48,7 +48,7 @@ public final class ColumnWork {
                 .map(plan -> new ColumnWork(records, work, plan, numbers));
     }
 
-    /** The same for who needs no keys, or takes them from the columns. */
+    /** Returns the evaluator for a caller that needs no keys, or projects them itself. */
     public static Optional<ColumnWork> withoutKeys(ColumnRows rows, RowWork work) {
         return rows.records()
                 .plan(work, rows.isMapped(), true)
@@ -71,7 +71,7 @@ public final class ColumnWork {
         return numbers != null;
     }
 
-    /** Whether it can be done on these rows. */
+    /** Returns whether it applies to these rows. */
     public boolean takes(ColumnRows rows) {
         if (rows.records() != records || rows.steps() != work.steps()) {
             return false;
@@ -83,7 +83,7 @@ public final class ColumnWork {
         return present == null || numbers != null;
     }
 
-    /** Does it on some rows, and leaves what it got of them. */
+    /** Evaluates a range of rows. */
     public void run(ColumnRows rows, int start, int count, RowValues into) throws FailedRowException {
         Vector[] columns = rows.columns();
         int from = rows.place(start);

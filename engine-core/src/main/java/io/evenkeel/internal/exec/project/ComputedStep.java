@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does a step that only computes numbers, and the conditions before it, for all rows of a batch at once, so that what it gives lies
- * in columns. Which rows met the conditions is a column from then on. Confined to the task's thread.
+ * Evaluates a pure map step whose new values are stored as words, and the filters before it, for a whole batch. The
+ * results stay columnar, and the outcome of the filters becomes a column. Confined to the task's thread.
  */
 final class ComputedStep {
 
@@ -44,7 +44,7 @@ final class ComputedStep {
                 : List.of(new RowWork.Step(null, new IsTrue(), rows.records().on(met)));
     }
 
-    /** For rows such as these; nothing where anybody could tell that functions are called in another order. */
+    /** Returns the step for rows like these; empty if a different order of calls could be observed. */
     static Optional<ComputedStep> of(ColumnRows rows, SerializableFunction<Object, Object> function) {
         if (rows.isMapped() || !rows.steps().stream().allMatch(step -> step.of() != null && step.isPure())) {
             return Optional.empty();
@@ -56,7 +56,7 @@ final class ComputedStep {
                         .map(conditions -> new ComputedStep(rows, computed, conditions)));
     }
 
-    /** The rows behind the step, at the same places; null if a function failed, as it will again row by row. */
+    /** Returns the mapped rows at the same positions; null if a function failed, as it will again row by row. */
     @Nullable
     ColumnRows apply(ColumnRows rows) {
         if (rows.size() > Batch.MOST_ROWS) {

@@ -2,7 +2,10 @@ package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.internal.record.Sink;
 
-/** Gives rows that came in columns to a sink that takes one at a time. Confined to the task's thread. */
+/**
+ * Adapts a sink that takes one row at a time, applying pending steps in a generated loop. Confined to the task's
+ * thread.
+ */
 public final class PlainSink implements ColumnSink {
 
     private final Sink<Object> sink;
@@ -11,7 +14,7 @@ public final class PlainSink implements ColumnSink {
         this.sink = sink;
     }
 
-    /** The sink itself if it takes columns. */
+    /** Returns the sink itself if it accepts batches, and otherwise an adapter. */
     @SuppressWarnings("unchecked") // what flows is what the user's types say
     public static ColumnSink of(Sink<?> sink) {
         return sink instanceof ColumnSink columns ? columns : new PlainSink((Sink<Object>) sink);

@@ -22,11 +22,20 @@ import org.jspecify.annotations.Nullable;
 public final class RowDecoder {
 
     private final RowType rowType;
-    private @Nullable FlatObjects generated;
+    private final boolean isImmutable;
+    private @Nullable BatchView view;
     private long rows;
 
     public RowDecoder(RowType rowType) {
         this.rowType = rowType;
+        this.isImmutable = isImmutable(rowType);
+    }
+
+    /** Returns whether the values in the columns can be shared by the rows that are created from them. */
+    private static boolean isImmutable(RowType part) {
+        return part.kind() == RowType.Kind.ENCODED
+                ? part.isImmutable()
+                : !part.isBean() && part.parts().stream().allMatch(RowDecoder::isImmutable);
     }
 
     public RowType rowType() {
@@ -35,12 +44,14 @@ public final class RowDecoder {
 
     /** Returns a function from positions to rows, which stays valid when the batch is reused. */
     public IntFunction<@Nullable Object> of(Batch batch) {
-        if (generated == null) {
-            rows += batch.size();
-            generated = FlatObjects.of(rowType, (int) Math.min(rows, Integer.MAX_VALUE))
-                    .orElse(null);
+        rows += batch.size();
+        if (!isImmutable || rows < ColumnRows.FEWEST_ROWS) {
+            return byCodec(batch);
         }
-        return generated != null ? generated.of(batch) : byCodec(batch);
+        view = view == null ? new BatchView(rowType, false) : view;
+        Batch copy = new Batch(rowType);
+        copy.append(batch);
+        return view.of(copy)::row;
     }
 
     /** Returns an iterator over a source that has {@code count} rows. It throws read errors as {@link UncheckedIOException}. */

@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a function gives that only takes rows in columns apart, computes, and puts parts together: it is had without objects.
- * Confined to the task's thread.
+ * Evaluates a pure key or value function into a {@link Batch}. The parts that it copies from its input are gathered
+ * from their vectors without creating objects. Confined to the task's thread.
  */
 public final class RowPart {
     private final RecordLoops records;
@@ -36,7 +36,7 @@ public final class RowPart {
         this.form = form;
     }
 
-    /** That of rows such as these; nothing if the function does more. */
+    /** Returns the projection for rows like these; empty if the function is impure or computes mutable values. */
     public static Optional<RowPart> of(ColumnRows rows, SerializableFunction<Object, Object> function) {
         RecordLoops records = rows.records();
         return rows.isMapped()
@@ -47,12 +47,12 @@ public final class RowPart {
                                 .map(more -> new RowPart(records, more.rows().form(), function, more)));
     }
 
-    /** Whether objects are computed for each row, such as texts. */
+    /** Returns whether it computes an object such as a string for each row. */
     public boolean makesObjects() {
         return computed != null && !computed.areNumbers();
     }
 
-    /** Makes the part of the row at a place of the columns. */
+    /** Returns the function's result for the row at a position. */
     public Object make(ColumnRows rows, int place) throws Exception {
         maker = maker == null ? (computed == null ? records.on(form) : records).maker() : maker;
         maker.preload(rows.columns());
@@ -60,7 +60,9 @@ public final class RowPart {
         return computed == null ? made : function.apply(made);
     }
 
-    /** Makes flat rows of those at some places, one at least; false if they have to be made one by one. */
+    /**
+     * Projects the rows at one or more positions into a batch. Returns false if they have to be added one at a time.
+     */
     public boolean flatten(ColumnRows rows, int[] places, int count, Batch into) {
         if (projection == null || into != target) {
             projection = new BatchProjection(records, form, into);

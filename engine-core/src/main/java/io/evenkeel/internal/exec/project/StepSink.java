@@ -15,18 +15,21 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Does a step with rows on their way to a sink, or lets the sink do it where they come in columns. Confined to the task's thread. */
+/**
+ * A filter or map in front of a sink. A single row is processed at once. For a batch the step is added to the pending
+ * ones, and the operator at the end of the pipeline runs them all in one loop. Confined to the task's thread.
+ */
 public abstract sealed class StepSink implements ColumnSink {
 
     private final RowWork.Step step;
     final ColumnSink next;
 
-    /** The rows that came last, and how the step is done for all of such at once, if it can be. */
+    /** The previous batch, for whose form the fields below were computed. */
     private @Nullable ColumnRows last;
 
     private @Nullable ComputedStep computing;
 
-    /** What their steps are with this step. */
+    /** The pending steps including this one. */
     private List<RowWork.Step> after = List.of();
 
     private @Nullable RecordLoops given;
@@ -36,7 +39,7 @@ public abstract sealed class StepSink implements ColumnSink {
         this.next = next;
     }
 
-    /** The same sink for rows of another type. */
+    /** Returns the sink with another row type. */
     @SuppressWarnings("unchecked") // what flows is what the user's types say
     public static <T> Sink<T> typed(StepSink sink) {
         return (Sink<T>) (Sink<?>) sink;
@@ -53,7 +56,7 @@ public abstract sealed class StepSink implements ColumnSink {
         return next.acceptAll(computed != null ? computed : columns.with(columns.columns(), after, given));
     }
 
-    /** A function that only takes rows apart needs not be called: the rows are made otherwise from then on. */
+    /** Plans the step. A function that only rearranges columns is not called, but changes the form of the rows. */
     private void add(ColumnRows columns) {
         RecordLoops rows = columns.rows();
         SerializableFunction<Object, Object> function = step.function();
@@ -92,7 +95,7 @@ public abstract sealed class StepSink implements ColumnSink {
         return next instanceof PlainSink || (next instanceof StepSink further && further.endsInSingleRows());
     }
 
-    /** Hands on what a function makes of each row. */
+    /** Passes on the result of a function for each row. */
     public static final class Mapping extends StepSink {
 
         private final SerializableFunction<Object, Object> function;
@@ -109,7 +112,7 @@ public abstract sealed class StepSink implements ColumnSink {
         }
     }
 
-    /** Hands on the rows that meet a condition. */
+    /** Passes on the rows that satisfy a predicate. */
     public static final class Filtering extends StepSink {
 
         private final SerializablePredicate<Object> condition;

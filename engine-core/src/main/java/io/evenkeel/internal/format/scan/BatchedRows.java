@@ -7,12 +7,12 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows that a reader puts into columns, on their way to a sink. Rows come before the failure that the reader met behind them,
- * and what a sink did not want any more is there for the next one. Confined to the task's thread.
+ * Passes the batches that a reader fills to a sink. If the reader fails, the rows before the failure are delivered
+ * first. Rows that one sink did not want remain for the next. Confined to the task's thread.
  */
 public final class BatchedRows {
 
-    /** A sink that takes no rows so often, one time after the other, gets them one by one from then on. */
+    /** A sink that declines this many batches in a row gets single rows from then on. */
     private static final int MOST_REFUSALS = 2;
 
     private final OpenRecords open;
@@ -21,29 +21,28 @@ public final class BatchedRows {
     private @Nullable Exception failure;
     private int refusals;
 
-    /** For whom only some components are read. */
+    /** The sink for which columns are pruned. */
     private @Nullable ColumnSink readFor;
 
-    /** How many rows there were in the batches before. */
+    /** The number of rows in earlier batches. */
     private long before;
 
     public BatchedRows(OpenRecords open) {
         this.open = open;
     }
 
-    /** Reads rows into columns. */
+    /** Fills vectors with rows. */
     @FunctionalInterface
     public interface Reader {
 
-        /** Puts as many rows there as there is room for; false if these were the last ones. */
+        /** Adds as many rows as fit. Returns false at the end of the input. */
         boolean fill(OpenRecords rows) throws IOException;
     }
 
     /**
-     * Gives a sink the rows of a reader as long as it takes them in columns. Where it doesn't, or is no such sink, the reader goes
-     * on by itself behind those that were given.
+     * Passes a reader's rows to a sink for as long as that accepts batches. The caller then continues row by row.
      *
-     * @return false if the sink said "enough"
+     * @return false if the sink wants no more
      */
     public boolean push(Sink<? super Object> sink, Reader reader) throws Exception {
         if (!give(sink)) {
@@ -52,19 +51,19 @@ public final class BatchedRows {
         return !(sink instanceof ColumnSink) || push(sink, reader, MOST_REFUSALS);
     }
 
-    /** The same for a reader that has no other way: gives all its rows, to whatever sink. */
+    /** Passes all rows to any sink, for a reader that cannot continue row by row. */
     public boolean pushAll(Sink<? super Object> sink, Reader reader) throws Exception {
         return give(sink) && push(sink, reader, Integer.MAX_VALUE);
     }
 
-    /** Leaves out from the first row on what a sink does not look at, for a reader to which beginning a column costs much. */
+    /** Prunes columns from the first row on, for a reader to which opening a column is expensive. */
     public void beginFor(Sink<? super Object> sink) {
         if (given() == 0 && batch == null && sink instanceof ColumnSink columns) {
             open.readFor(columns);
         }
     }
 
-    /** How many rows were given. */
+    /** Returns the number of rows that were delivered. */
     public long given() {
         return before + next;
     }
@@ -75,7 +74,7 @@ public final class BatchedRows {
             try {
                 hasMore = reader.fill(open);
             } catch (IOException | RuntimeException e) {
-                failure = e; // it is thrown when all rows before it were given
+                failure = e; // thrown after the rows before it were delivered
             }
             if (!give(sink)) {
                 return false;
@@ -84,7 +83,7 @@ public final class BatchedRows {
         return true;
     }
 
-    /** Gives all that were read; false if the sink said "enough". */
+    /** Delivers all rows that were read. Returns false if the sink wants no more. */
     private boolean give(Sink<? super Object> sink) throws Exception {
         ColumnSink columns = sink instanceof ColumnSink known ? known : null;
         if (!giveOn(sink, null)) {
@@ -136,7 +135,7 @@ public final class BatchedRows {
         return reached >= 0;
     }
 
-    /** Somebody may ask at each row how many were given. */
+    /** Keeps {@link #given} exact at each row, because the sink may ask for it. */
     @SuppressWarnings("NullAway") // rows may be null
     private boolean giveEach(ColumnRows given, Sink<? super Object> sink) throws Exception {
         while (next < given.size()) {

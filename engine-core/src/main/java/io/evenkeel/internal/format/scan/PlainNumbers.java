@@ -3,21 +3,21 @@ package io.evenkeel.internal.format.scan;
 import io.evenkeel.internal.vector.Words;
 
 /**
- * Reads numbers from bytes where they are written as most are: digits, perhaps with a minus before them and a point among
- * them. What is written in any other way is left to those who know all ways. Stateless.
+ * Parses numbers in the common notation: digits with an optional minus sign and decimal point. Any other notation is
+ * left to the caller's general parser. Stateless.
  */
 public final class PlainNumbers {
 
-    /** Says that the bytes are no plain whole number; such a number itself is left to others too. */
+    /** Returned for bytes that are not a plain integer, and for this value itself. */
     public static final long NO_WHOLE = Long.MIN_VALUE;
 
-    /** So many digits are a long in any case. */
+    /** Any integer of this many digits fits a long. */
     private static final int MOST_DIGITS = 18;
 
-    /** Whole numbers up to here are doubles without loss. */
+    /** Integers up to this are exact as doubles. */
     private static final long MOST_EXACT = 1L << 53;
 
-    /** Powers of ten that are doubles without loss. */
+    /** The powers of ten that are exact as doubles. */
     private static final double[] TENS = {
         1e0, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17, 1e18, 1e19,
         1e20, 1e21, 1e22
@@ -25,19 +25,19 @@ public final class PlainNumbers {
 
     private static final long[] WHOLE_TENS = {1, 10, 100, 1_000, 10_000, 100_000, 1_000_000, 10_000_000, 100_000_000};
 
-    /** With eight digits more it is a double without loss. */
+    /** The largest integer that is still exact with eight more digits. */
     private static final long MOST_ABOVE = MOST_EXACT / 100_000_000;
 
-    /** Behind a smaller number another digit has room. */
+    /** A smaller number has room for another digit. */
     private static final long FULL = 100_000_000_000_000_000L;
 
-    /** Far more than the share by which a remainder is off. */
+    /** A generous bound for the relative error of a remainder. */
     private static final double DOUBT = 0x1p-40;
 
     private static final long ZEROS = 0x3030303030303030L;
     private static final long HIGH_BITS = 0x8080808080808080L;
 
-    /** Lifts all that is more than 9 to the high bit of its byte. */
+    /** Carries a digit value above 9 into the high bit of its byte. */
     private static final long ABOVE_NINE = 0x7676767676767676L;
 
     private static final long SECOND_BYTES = 0x000000FF000000FFL;
@@ -45,8 +45,8 @@ public final class PlainNumbers {
     private PlainNumbers() {}
 
     /**
-     * The number that up to eight digits are, all at a time: neighbours become one of two digits, these one of four, and these
-     * the number. Below 0 if there is anything else, or less than eight bytes are left.
+     * Parses up to eight digits in parallel, combining them in pairs, then fours, then all. Returns a negative number
+     * if there is another character, or fewer than eight bytes are readable.
      */
     private static long digits(byte[] bytes, int start, int count) {
         if (count == 0) {
@@ -64,7 +64,7 @@ public final class PlainNumbers {
                 >>> Integer.SIZE;
     }
 
-    /** Where the point stands, or the end. */
+    /** Returns the offset of the decimal point, or the end. */
     private static int point(byte[] bytes, int start, int end) {
         int at = start;
         while (at < end && bytes[at] != '.') {
@@ -73,7 +73,7 @@ public final class PlainNumbers {
         return at;
     }
 
-    /** The whole number, or {@link #NO_WHOLE}. */
+    /** Returns the integer, or {@link #NO_WHOLE}. */
     public static long whole(byte[] bytes, int start, int length) {
         boolean isNegative = length > 0 && bytes[start] == '-';
         int at = isNegative ? start + 1 : start;
@@ -97,9 +97,9 @@ public final class PlainNumbers {
     }
 
     /**
-     * The number nearest to what is written, or NaN. A quotient of two numbers without loss is rounded once, as it should be.
+     * Returns the nearest double, or NaN. The quotient of two exact numbers is rounded once, and so correctly.
      *
-     * @param mayHavePoint whether a point stands before the decimals here
+     * @param mayHavePoint whether the decimal separator is a point
      */
     public static double decimal(byte[] bytes, int start, int length, boolean mayHavePoint) {
         boolean isNegative = length > 0 && bytes[start] == '-';
@@ -137,8 +137,9 @@ public final class PlainNumbers {
     }
 
     /**
-     * Of a number that is no double without loss: the quotient of the nearest one, mended by the remainder, which a fused
-     * multiplication gives exactly. NaN where that is so near the middle of two doubles that its own rounding could decide.
+     * Divides an integer that is not exact as a double. It corrects the quotient of the nearest double by the
+     * remainder, which a fused multiply-add yields exactly. Returns NaN if the result is too close to the midpoint of
+     * two doubles to be sure.
      */
     private static double quotient(long number, double divisor) {
         double near = (double) number;

@@ -3,49 +3,49 @@ package io.evenkeel.internal.format.scan;
 import io.evenkeel.internal.vector.Words;
 
 /**
- * Reads those {@link PlainNumbers} that have few digits, many at a time and without a decision that depends on sign or length.
- * Each loop goes on as far as it can, and gives the first row that it has not read. Stateless.
+ * Parses many short {@link PlainNumbers} into words, without branches that depend on sign or length. Each loop returns
+ * the first row that it could not parse. Stateless.
  */
 final class ShortNumbers {
 
     private static final long ZEROS = '0' * Words.ONES;
 
-    /** Lifts all that is more than 9 to the high bit of its byte. */
+    /** Carries a digit value above 9 into the high bit of its byte. */
     private static final long ABOVE_NINE = 0x76 * Words.ONES;
 
     private static final long[] TENS = {1, 10, 100, 1_000, 10_000, 100_000, 1_000_000, 10_000_000, 100_000_000};
 
-    /** Powers of ten, each with either sign. */
+    /** The powers of ten, each with both signs. */
     private static final double[] DIVISORS = {
         1e0, -1e0, 1e1, -1e1, 1e2, -1e2, 1e3, -1e3, 1e4, -1e4, 1e5, -1e5, 1e6, -1e6, 1e7, -1e7, 1e8, -1e8
     };
 
     private ShortNumbers() {}
 
-    /** 1 for a minus, else 0. */
+    /** Returns 1 for a minus sign, and otherwise 0. */
     private static int minus(byte first) {
         return (((first & 0xFF) ^ '-') - 1) >>> 31;
     }
 
-    /** The values of 0 to 8 digits, with zeros before them. */
+    /** Returns the values of 0 to 8 digits, padded with leading zeros. */
     private static long digits(long word, int count) {
         int half = 32 - 4 * count;
         return (word ^ ZEROS) << half << half;
     }
 
-    /** Not 0 if any is no digit; the lowest bit is in the first such. */
+    /** Returns the high bit of each byte that is not a digit. The lowest one is exact. */
     private static long others(long digits) {
         return ((digits + ABOVE_NINE) | digits) & Words.HIGH_BITS;
     }
 
-    /** Neighbours become numbers of two digits, these of four, and these the number. */
+    /** Combines digits in pairs, then fours, then all eight. */
     private static long value(long digits) {
         long twos = (digits * (10 << 8 | 1)) >>> 8 & 0x00FF00FF00FF00FFL;
         long fours = (twos * (100 << 16 | 1)) >>> 16 & 0x0000FFFF0000FFFFL;
         return (fours * (10_000L << 32 | 1)) >>> 32;
     }
 
-    /** Up to eight digits. */
+    /** Parses integers of up to eight digits. */
     static int ints(Slices slices, int from, int to, long[] into, int at) {
         byte[] bytes = slices.bytes();
         int[] starts = slices.starts();
@@ -62,7 +62,7 @@ final class ShortNumbers {
         return to;
     }
 
-    /** Up to sixteen digits. */
+    /** Parses integers of up to sixteen digits. */
     static int longs(Slices slices, int from, int to, long[] into, int at) {
         byte[] bytes = slices.bytes();
         int[] starts = slices.starts();
@@ -81,7 +81,10 @@ final class ShortNumbers {
         return to;
     }
 
-    /** Up to eight bytes behind the sign, the last of which is a digit. Those before a point move up into its place. */
+    /**
+     * Parses doubles of up to eight bytes after the sign that end in a digit, by shifting the integer part over the
+     * point.
+     */
     static int doublesOfWords(Slices slices, int to, long[] into, int at) {
         byte[] bytes = slices.bytes();
         int[] starts = slices.starts();
@@ -103,7 +106,7 @@ final class ShortNumbers {
         return to;
     }
 
-    /** One to seven digits, and up to eight behind a point: together they are a double without loss. */
+    /** Parses doubles of one to seven integer and up to eight fraction digits, which together are exact. */
     static int doubles(Slices slices, int from, int to, long[] into, int at) {
         byte[] bytes = slices.bytes();
         int[] starts = slices.starts();
@@ -128,7 +131,7 @@ final class ShortNumbers {
         return to;
     }
 
-    /** Only looks at numbers of up to eight bytes behind the sign, the first of which is a digit. */
+    /** Validates numbers of up to eight bytes after the sign that start with a digit. */
     static int check(Slices slices, int from, int to, boolean mayHavePoint) {
         byte[] bytes = slices.bytes();
         int[] starts = slices.starts();

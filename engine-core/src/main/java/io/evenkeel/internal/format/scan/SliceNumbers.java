@@ -4,8 +4,8 @@ import io.evenkeel.internal.vector.Words;
 import java.util.Arrays;
 
 /**
- * Numbers from 1 on for sequences of bytes, in the order in which they are added. Many are looked for at a time, in loops that
- * decide nothing: so the processor waits for their memory side by side. Confined to one thread.
+ * A hash table that numbers byte sequences from 1, in the order of their addition. Many are looked up at a time in
+ * branch-free loops, so that cache misses overlap. Confined to one thread.
  *
  * <pre>
  * key of up to 15 bytes:  bytes 0 to 7                | length + 2 in the highest byte, bytes 8 to 14
@@ -18,13 +18,13 @@ final class SliceNumbers {
     private static final long LONG_KEY = -1L << Integer.SIZE;
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
-    /** What is this much crowded is not found, and gets another number. */
+    /** A key that needs more probes is not found, and gets another number. */
     private static final int MOST_PROBES = 64;
 
-    /** Up to so many slots it pays to leave nearly all of them empty. */
+    /** Up to this size it pays to leave nearly all slots empty. */
     private static final int FEW_SLOTS = 1 << 15;
 
-    /** By {@link #kind}: the bits of the first word that belong to the bytes, and those of the second. */
+    /** The bits of the first and second word that belong to the key, by {@link #kind}. */
     private static final long[] LOW_MASKS = masks(0);
 
     private static final long[] HIGH_MASKS = masks(Long.BYTES);
@@ -43,7 +43,7 @@ final class SliceNumbers {
         return masks;
     }
 
-    /** Never 0, and the same for all that are too long for a key. */
+    /** Returns a positive tag for a length, which is the same for all that are stored outside the key. */
     private static int kind(int length) {
         return Math.min(length, MOST_IN_KEY + 1) + 2;
     }
@@ -71,9 +71,9 @@ final class SliceNumbers {
     }
 
     /**
-     * The numbers of those slices that are found at the first look, and 0 for the others.
+     * Stores the number of each slice that is found in its first slot, and 0 for the others.
      *
-     * @param words room for two words a row
+     * @param words a buffer of two words per row
      */
     void glance(Slices slices, int count, long[] words, int[] numbers) {
         guess(slices.bytes(), slices.starts(), slices.lengths(), count, words, numbers);
@@ -101,7 +101,7 @@ final class SliceNumbers {
         }
     }
 
-    /** The number of some bytes; 0 if they have none. */
+    /** Returns the number of some bytes, or 0 if they have none. */
     int find(byte[] bytes, int start, int length) {
         boolean isLong = length > MOST_IN_KEY;
         long low = low(bytes, start, kind(length));
@@ -127,7 +127,7 @@ final class SliceNumbers {
                 && Arrays.equals(store, (int) place, (int) place + length, bytes, start, start + length);
     }
 
-    /** Gives the next number to bytes that were not found. */
+    /** Assigns the next number to bytes that were not found. */
     int add(byte[] bytes, int start, int length) {
         if (2 * size == keys.length) {
             grow();
@@ -167,12 +167,12 @@ final class SliceNumbers {
         }
     }
 
-    /** The next number. */
+    /** Returns the next number. */
     int size() {
         return size;
     }
 
-    /** How many bytes those have that are too long for a key. */
+    /** Returns the total length of the sequences that are stored outside their keys. */
     int storedBytes() {
         return stored;
     }

@@ -1,18 +1,18 @@
 package io.evenkeel.internal.format.scan;
 
 /**
- * Where the values that some rows have in one column lie in a reader's buffer, in their order. Used again for the next ones.
+ * The offsets and lengths of one column's values in a reader's buffer, for some rows. Reused for the next rows.
  * Confined to one thread.
  */
 public final class Slices {
 
-    /** So many bytes a buffer has behind its last value, so that values are read by whole words. */
+    /** A buffer has this many bytes after its last value, so that values can be read in whole words. */
     public static final int SLACK = 32;
 
-    /** The length for a row that has no bytes; it has a start all the same. */
+    /** The length of a row that has no bytes. It still has an offset. */
     public static final int ABSENT = -1;
 
-    /** So many rows are taken at a time: what is known of them stays near the processor. */
+    /** The number of rows that are processed at a time, which keeps them in the CPU cache. */
     public static final int MOST_ROWS = 1 << 10;
 
     private final int[] starts;
@@ -24,7 +24,7 @@ public final class Slices {
         this.lengths = new int[capacity];
     }
 
-    /** Says in which buffer they lie. */
+    /** Sets the buffer. */
     public void lieIn(byte[] buffer) {
         bytes = buffer;
     }
@@ -33,17 +33,17 @@ public final class Slices {
         return bytes;
     }
 
-    /** By row; the reader writes into it. */
+    /** Returns the offsets by row, which the reader fills. */
     public int[] starts() {
         return starts;
     }
 
-    /** By row; the reader writes into it. */
+    /** Returns the lengths by row, which the reader fills. */
     public int[] lengths() {
         return lengths;
     }
 
-    /** How many bytes some rows have together. */
+    /** Returns the total length of a range of rows. */
     public long length(int from, int to) {
         long all = 0;
         for (int row = from; row < to; row++) {

@@ -4,12 +4,12 @@ import io.evenkeel.internal.lambda.Primitives;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one component of many rows from values that are written as text. Plain numbers come straight from their bytes; for all else
- * the reader is asked, once for equal bytes. Confined to one thread.
+ * Parses one column of a text format into vectors. Plain numbers are parsed from their bytes. Other values go to the
+ * reader's general parser, once per distinct byte sequence. Confined to one thread.
  */
 public final class WrittenColumn {
 
-    /** Which numbers mean in a file what they mean in Java. */
+    /** The notations that mean the same in the file as in Java. */
     public enum Numbers {
         NONE,
         WHOLE,
@@ -24,7 +24,7 @@ public final class WrittenColumn {
     private final boolean mayHavePoint;
     private final SliceValues values;
 
-    /** Takes what {@link SliceValues} takes. */
+    /** Creates a parser; the arguments are as for {@link SliceValues}. */
     public WrittenColumn(Slices slices, ValueMaker maker, Class<?> type, int columns, Numbers numbers) {
         this.slices = slices;
         this.maker = maker;
@@ -36,8 +36,8 @@ public final class WrittenColumn {
     }
 
     /**
-     * Whether slices are to be the bare text of their values, or {@link Slices#ABSENT} where the reader has to be asked. If not,
-     * they have all that tells values apart, such as quotes.
+     * Returns whether slices must be unquoted values, or {@link Slices#ABSENT} where the general parser is needed.
+     * Otherwise they must include everything that distinguishes values, such as quotes.
      */
     public boolean wantsBare(ComponentWriter column) {
         return column.takesBytes() || parsesNumbers(column);

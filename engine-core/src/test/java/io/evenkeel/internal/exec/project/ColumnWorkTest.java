@@ -87,8 +87,7 @@ class ColumnWorkTest {
                         new RowWork.Input(ofNumber(number -> number / 2.0), RowWork.Kind.DOUBLE),
                         new RowWork.Input(
                                 ofNumber(number -> number % 5 == 0 ? null : (Object) (long) number),
-                                RowWork.Kind.LONG)),
-                RowWork.NO_COMPONENT);
+                                RowWork.Kind.LONG)));
     }
 
     private static SerializableFunction<Object, Object> ofNumber(
@@ -127,7 +126,7 @@ class ColumnWorkTest {
                     new RowWork.Input(of(row -> (long) row.number()), RowWork.Kind.LONG),
                     new RowWork.Input(of(row -> (double) row.number()), RowWork.Kind.DOUBLE),
                     new RowWork.Input(null, RowWork.Kind.CALLED));
-            RowWork work = new RowWork(List.of(), key, new SameValue(), inputs, RowWork.NO_COMPONENT);
+            RowWork work = new RowWork(List.of(), key, new SameValue(), inputs);
             assertThat(WorkPlan.of(rows.records(), work, false, false)
                             .orElseThrow()
                             .loops())
@@ -154,7 +153,7 @@ class ColumnWorkTest {
         }
         SerializablePredicate<Object> odd = row -> ((Row) row).number() % 2 == 1;
         ColumnRows stepped = where(rows, odd);
-        RowWork work = new RowWork(stepped.steps(), of(Row::word), new SameValue(), inputs, RowWork.NO_COMPONENT);
+        RowWork work = new RowWork(stepped.steps(), of(Row::word), new SameValue(), inputs);
         RowValues values = new RowValues(work, 100);
         ColumnWork.of(stepped, work, true).orElseThrow().run(stepped, 0, 100, values);
         for (int i = 0; i < 50; i++) {
@@ -179,8 +178,7 @@ class ColumnWorkTest {
                         stepped.steps(),
                         key,
                         new SameValue(),
-                        List.of(new RowWork.Input(of(row -> (long) row.number()), RowWork.Kind.LONG)),
-                        RowWork.NO_COMPONENT);
+                        List.of(new RowWork.Input(of(row -> (long) row.number()), RowWork.Kind.LONG)));
                 RowValues values = new RowValues(work, 200);
                 ColumnWork.of(stepped, work, true).orElseThrow().run(stepped, 900, 200, values);
                 assertThat(values.numbering()).isInstanceOf(KeyNumbers.class);
@@ -268,8 +266,7 @@ class ColumnWorkTest {
                 List.of(),
                 pair -> ((Pair<?, ?>) pair).key(),
                 pair -> ((Pair<?, ?>) pair).value(),
-                List.of(new RowWork.Input(of(row -> (long) row.number()), RowWork.Kind.LONG)),
-                RowWork.NO_COMPONENT);
+                List.of(new RowWork.Input(of(row -> (long) row.number()), RowWork.Kind.LONG)));
         ColumnRows keyed = mapped(rows, of(row -> new Pair<>(row.word(), row)));
         assertThat(WorkPlan.of(keyed.records(), work, false, false)
                         .orElseThrow()
@@ -360,24 +357,5 @@ class ColumnWorkTest {
                 .isPresent();
         Optional<RowWork> twice = Optional.of(work(rows, of(row -> row.word() + constant)));
         assertThat(twice.flatMap(RowWork::identity)).isPresent();
-    }
-
-    @Test
-    void keysThatAColumnHasAreItsNumbers() throws Exception {
-        ColumnRows rows = rows();
-        RowWork work = work(rows, of(row -> row.number() == 7 ? "other" : row.word()));
-        RowValues values = new RowValues(work, 100);
-        ColumnWork.of(rows, work, false).orElseThrow().run(rows, 0, 100, values);
-        assertThat(values.numbering()).isNull();
-        int component = rows.componentOf(values.key(3));
-        assertThat(component).isEqualTo(1);
-        RowWork coded = work.withKeyComponent(component);
-        ColumnWork.of(rows, coded, false).orElseThrow().run(rows, 0, 100, values);
-        assertThat(values.numbering()).as("one key is not in the column").isNull();
-        assertThat(List.of(values.key(7), values.key(8))).containsExactly("other", "w8");
-        ColumnWork.of(rows, coded, false).orElseThrow().run(rows, 100, 100, values);
-        assertThat(values.numbering()).isNotNull();
-        assertThat(values.keyNumbers()[5]).isEqualTo(values.keyNumbers()[15]);
-        assertThat(values.key(5)).isEqualTo("w5");
     }
 }
