@@ -60,7 +60,7 @@ public class AggregationBenchmark {
         Batch pairs = Batch.ofPairs(codecs.forValue(0L), codecs.forValue(0L));
         GroupTable table = new GroupTable(Combiners.untyped(Combiners.counting()), codecs);
         pairs.column(1).fill(1);
-        pairs.size(Batch.MOST_ROWS);
+        pairs.size(Batch.MAX_ROWS);
         for (int from = 0; from < ROWS; from += pairs.size()) {
             System.arraycopy(rows, from, pairs.column(0).open(pairs.size()), 0, pairs.size());
             table.merge(pairs, Integer.MAX_VALUE);

@@ -4,7 +4,7 @@ import io.evenkeel.internal.format.scan.ComponentWriter;
 import io.evenkeel.internal.format.scan.NumberedValues;
 import io.evenkeel.internal.format.scan.SliceValues;
 import io.evenkeel.internal.format.scan.Slices;
-import io.evenkeel.internal.format.scan.ValueMaker;
+import io.evenkeel.internal.format.scan.ValueParser;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.vector.Words;
 import java.io.IOException;
@@ -33,10 +33,10 @@ final class ColumnFiller {
     private @Nullable Object last;
 
     /** Buffers for the current batch: the non-null flags, and the values as dictionary ids or as bytes. */
-    private final int[] marks = new int[Slices.MOST_ROWS];
+    private final int[] marks = new int[Slices.MAX_ROWS];
 
-    private final int[] numbers = new int[Slices.MOST_ROWS];
-    private final Slices slices = new Slices(Slices.MOST_ROWS);
+    private final int[] numbers = new int[Slices.MAX_ROWS];
+    private final Slices slices = new Slices(Slices.MAX_ROWS);
     private final SliceValues plain;
 
     /** The dictionary, and the words of its entries: in an array if they are copied, and otherwise once converted. */
@@ -75,7 +75,7 @@ final class ColumnFiller {
     void fill(ComponentWriter into, int from, int count) throws IOException {
         at = from;
         while (at < from + count) {
-            int rows = pages.take(Math.min(from + count - at, Slices.MOST_ROWS));
+            int rows = pages.take(Math.min(from + count - at, Slices.MAX_ROWS));
             int present = pages.present(marks, rows);
             boolean isCut = present < rows && component.type().javaClass().isPrimitive();
             int valid = isCut ? beforeNull() : rows;
@@ -139,10 +139,10 @@ final class ColumnFiller {
             return true;
         }
         Object value = isNull ? null : value(dictionary, id);
-        if (value != ValueMaker.REFUSED) {
+        if (value != ValueParser.REFUSED) {
             into.set(position, value);
         }
-        return value != ValueMaker.REFUSED;
+        return value != ValueParser.REFUSED;
     }
 
     /** Reads {@code count} dictionary ids, or returns false if the page is not dictionary-encoded. */
@@ -211,7 +211,7 @@ final class ColumnFiller {
             return last;
         } catch (RuntimeException e) {
             refusal = e;
-            return ValueMaker.REFUSED;
+            return ValueParser.REFUSED;
         }
     }
 }

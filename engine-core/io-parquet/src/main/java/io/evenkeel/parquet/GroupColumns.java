@@ -2,7 +2,7 @@ package io.evenkeel.parquet;
 
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.format.scan.ComponentWriter;
-import io.evenkeel.internal.format.scan.OpenRecords;
+import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
 import java.io.Closeable;
@@ -95,7 +95,7 @@ final class GroupColumns implements Closeable {
     }
 
     /** Reads rows until the batch is full. Returns false at the end of the input. */
-    boolean fill(OpenRecords into) {
+    boolean fill(ScanBatch into) {
         while (into.room() > 0) {
             if (failure != null) {
                 throw failure;
@@ -120,7 +120,7 @@ final class GroupColumns implements Closeable {
     }
 
     /** Returns whether a component is used, or must be read to detect a null that rejects the row. */
-    private boolean isRead(int component, OpenRecords into) {
+    private boolean isRead(int component, ScanBatch into) {
         return into.isWanted(component) || mayBeRefused.get(component);
     }
 
@@ -155,7 +155,7 @@ final class GroupColumns implements Closeable {
     }
 
     /** Opens the required columns of the current row group. */
-    private void begin(OpenRecords into) {
+    private void begin(ScanBatch into) {
         before += group == part.first() ? 0 : footer.rowGroups().get(group - 1).getRowCount();
         done = 0;
         left = footer.rowGroups().get(group).getRowCount();
@@ -174,7 +174,7 @@ final class GroupColumns implements Closeable {
         }
     }
 
-    private void begin(int component, ScalarReading column, @Nullable ColumnChunkMetaData chunk, OpenRecords into) {
+    private void begin(int component, ScalarReading column, @Nullable ColumnChunkMetaData chunk, ScanBatch into) {
         if (chunk == null || left < 0) {
             throw new IllegalArgumentException("it has no rows of column " + column.place());
         }

@@ -3,7 +3,7 @@ package io.evenkeel.parquet;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.scan.BatchedRows;
-import io.evenkeel.internal.format.scan.OpenRecords;
+import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.Sink;
@@ -50,7 +50,7 @@ final class ParquetRecords<R> implements Records<R> {
         this.context = context;
         this.batches = shape instanceof RowShape.OfRecords<R> records
                         && RowClass.of(records.type()).isPlainRecord()
-                ? OpenRecords.of(records.type()).map(BatchedRows::new).orElse(null)
+                ? ScanBatch.of(records.type()).map(BatchedRows::new).orElse(null)
                 : null;
     }
 
@@ -84,7 +84,7 @@ final class ParquetRecords<R> implements Records<R> {
     }
 
     /** Reads rows until the batch is full. Returns false at the end of the input. */
-    private boolean fill(OpenRecords into) throws IOException {
+    private boolean fill(ScanBatch into) throws IOException {
         while (into.room() > 0) {
             GroupColumns current = columns;
             if (current == null && rows == null) {
@@ -117,7 +117,7 @@ final class ParquetRecords<R> implements Records<R> {
         rows = columns == null ? RowGroupRows.open(part, shape) : null;
     }
 
-    private static boolean filled(GroupColumns columns, OpenRecords into) {
+    private static boolean filled(GroupColumns columns, ScanBatch into) {
         try {
             return columns.fill(into);
         } catch (OutOfMemoryError e) {

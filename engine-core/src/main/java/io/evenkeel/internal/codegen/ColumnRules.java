@@ -27,11 +27,11 @@ public record ColumnRules(boolean vectorizes, boolean prunes, boolean eliminates
 
     /** Replaces the columns of a form that are not read with conspicuous ones, for tests. */
     public static void poison(RowForm form, BitSet read, Vector[] columns) {
-        if (form instanceof RowForm.Made record) {
+        if (form instanceof RowForm.Struct record) {
             record.parts().forEach(part -> poison(part, read, columns));
         } else if (form instanceof RowForm.Elements array) {
             array.parts().forEach(part -> poison(part, read, columns));
-        } else if (form instanceof RowForm.Perhaps nullable) {
+        } else if (form instanceof RowForm.OrNull nullable) {
             poison(new RowForm.Column(nullable.number(), boolean.class), read, columns);
             poison(nullable.form(), read, columns);
         } else if (form instanceof RowForm.Logical logical

@@ -2,7 +2,7 @@ package io.evenkeel.internal.codegen;
 
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RowForm.Column;
-import io.evenkeel.internal.codegen.RowForm.Made;
+import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.lambda.Analysis;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
@@ -53,7 +53,7 @@ public final class ComponentReads {
     }
 
     public ComponentReads(Class<?> record) {
-        this(Made.of(RecordShape.of(record)), ColumnRules.DEFAULT);
+        this(Struct.of(RecordShape.of(record)), ColumnRules.DEFAULT);
     }
 
     /** Returns the instance for a record class; empty if its constructor does more than assign the components. */

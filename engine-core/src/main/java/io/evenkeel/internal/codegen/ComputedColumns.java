@@ -5,7 +5,7 @@ import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.TemplateClass;
 import io.evenkeel.internal.codegen.RowForm.Column;
-import io.evenkeel.internal.codegen.RowForm.Made;
+import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.codegen.RowForm.Unread;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.vector.Vector;
@@ -48,7 +48,7 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
             Loops loops = TemplateClass.instance(
                     MethodHandles.lookup(),
                     Template.class,
-                    List.of(records.maker(used), function, ComponentStore.of(onlyNew(form, columns))));
+                    List.of(records.maker(used), function, RowShredder.of(onlyNew(form, columns))));
             return Optional.of(new ComputedColumns(records.on(form), List.copyOf(types), loops));
         });
     }
@@ -61,8 +61,8 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
             types.addAll(Arrays.asList(all).subList(first + types.size(), all.length));
             return stored;
         }
-        return form instanceof Made made
-                ? new Made(
+        return form instanceof Struct made
+                ? new Struct(
                         made.shape(),
                         made.parts().stream()
                                 .map(part -> numbered(part, first, types))
@@ -71,8 +71,8 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
     }
 
     private static RowForm onlyNew(RowForm form, int first) {
-        if (form instanceof Made made) {
-            return new Made(
+        if (form instanceof Struct made) {
+            return new Struct(
                     made.shape(),
                     made.parts().stream().map(part -> onlyNew(part, first)).toList());
         }
@@ -99,7 +99,7 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
      *
      * @return null if the function failed: it does so again when it is called row by row, which reports the row
      */
-    public Vector @Nullable [] compute(Vector[] columns, int rows, int[] places, int count, VectorWriter[] writers) {
+    public Vector @Nullable [] compute(Vector[] columns, int rows, int[] positions, int count, VectorWriter[] writers) {
         Vector[] all = Arrays.copyOf(columns, writers.length);
         for (int i = columns.length; i < all.length; i++) {
             writers[i].nextBatch(rows);
@@ -109,7 +109,7 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
             }
         }
         try {
-            loops.run(columns, places, count, writers);
+            loops.run(columns, positions, count, writers);
             return all;
         } catch (Exception e) {
             return null;
@@ -118,25 +118,24 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
 
     /** The loop. Each function gets a class of its own, as for {@link WorkLoops}. */
     abstract static class Loops {
-        abstract void run(Vector[] columns, int[] places, int count, VectorWriter[] writers) throws Exception;
+        abstract void run(Vector[] columns, int[] positions, int count, VectorWriter[] writers) throws Exception;
     }
 
     /** The template of which each loop class is a copy. */
     static final class Template extends Loops {
-        private static final ColumnCode MAKE = TemplateClass.constant(MethodHandles.lookup(), 0, ColumnCode.class);
+        private static final RowAssembler MAKE = TemplateClass.constant(MethodHandles.lookup(), 0, RowAssembler.class);
 
         @SuppressWarnings("unchecked") // as it was given
         private static final SerializableFunction<Object, Object> FUNCTION =
                 TemplateClass.constant(MethodHandles.lookup(), 1, SerializableFunction.class);
 
-        private static final ComponentStore STORE =
-                TemplateClass.constant(MethodHandles.lookup(), 2, ComponentStore.class);
+        private static final RowShredder STORE = TemplateClass.constant(MethodHandles.lookup(), 2, RowShredder.class);
 
         @Override
-        void run(Vector[] columns, int[] places, int count, VectorWriter[] writers) throws Exception {
+        void run(Vector[] columns, int[] positions, int count, VectorWriter[] writers) throws Exception {
             MAKE.preload(columns);
             for (int row = 0; row < count; row++) {
-                STORE.store(FUNCTION.apply(MAKE.make(columns, places[row])), writers, places[row]);
+                STORE.store(FUNCTION.apply(MAKE.make(columns, positions[row])), writers, positions[row]);
             }
         }
     }

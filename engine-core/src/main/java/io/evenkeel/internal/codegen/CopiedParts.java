@@ -29,27 +29,27 @@ public record CopiedParts(int key, Class<?> keyType, int[] inputs, Class<?>[] ty
         }
         for (int input = 0; input < inputs.length; input++) {
             if (inputs[input] != NONE && into.longs(input).length > 0) {
-                columns[inputs[input]].gather(into.places, 0, into.size, into.longs(input));
+                columns[inputs[input]].gather(into.positions, 0, into.size, into.longs(input));
             } else if (inputs[input] != NONE) {
-                columns[inputs[input]].gather(into.places, 0, into.size, into.scratch());
+                columns[inputs[input]].gather(into.positions, 0, into.size, into.scratch());
                 PrimitiveKind.of(types[inputs[input]]).toDoubles(into.scratch(), into.size, into.doubles(input));
             }
         }
     }
 
     private void copyKeys(Vector column, RowValues into) {
-        int[] places = into.places;
+        int[] positions = into.positions;
         byte kind = keyType == Integer.class
                 ? RowValues.INTEGER
                 : keyType == Long.class ? RowValues.LONG : RowValues.OBJECT;
         Arrays.fill(into.keyKinds, 0, into.size, kind);
         if (!types[key].isPrimitive()) {
             for (int row = 0; row < into.size; row++) {
-                into.keyObjects[row] = column.value(places[row]);
+                into.keyObjects[row] = column.value(positions[row]);
             }
             return;
         }
-        column.gather(places, 0, into.size, into.keyNumbers);
+        column.gather(positions, 0, into.size, into.keyNumbers);
         into.integerKeys = kind == RowValues.INTEGER ? into.size : 0;
         into.longKeys = kind == RowValues.LONG ? into.size : 0;
     }

@@ -16,7 +16,7 @@ public abstract class InputLoops {
     InputLoops() {}
 
     /** Returns the loop for a function, whose argument {@code maker} creates. */
-    static InputLoops of(ColumnCode maker, SerializableFunction<Object, Object> function) {
+    static InputLoops of(RowAssembler maker, SerializableFunction<Object, Object> function) {
         return TemplateClass.instance(MethodHandles.lookup(), Template.class, List.of(maker, function));
     }
 
@@ -26,7 +26,7 @@ public abstract class InputLoops {
     /** The template of which each loop class is a copy. */
     static final class Template extends InputLoops {
 
-        private static final ColumnCode MAKE = TemplateClass.constant(MethodHandles.lookup(), 0, ColumnCode.class);
+        private static final RowAssembler MAKE = TemplateClass.constant(MethodHandles.lookup(), 0, RowAssembler.class);
 
         @SuppressWarnings("unchecked") // a function on rows, as WorkPlan gives it
         private static final SerializableFunction<Object, Object> FUNCTION =
@@ -40,13 +40,13 @@ public abstract class InputLoops {
                 if (kind == RowWork.Kind.DOUBLE) {
                     double[] numbers = into.doubles(input);
                     for (; row < into.size; row++) {
-                        numbers[row] = (double) FUNCTION.apply(MAKE.make(columns, into.places[row]));
+                        numbers[row] = (double) FUNCTION.apply(MAKE.make(columns, into.positions[row]));
                     }
                     return;
                 }
                 long[] numbers = into.longs(input);
                 for (; row < into.size; row++) {
-                    @Nullable Object value = FUNCTION.apply(MAKE.make(columns, into.places[row]));
+                    @Nullable Object value = FUNCTION.apply(MAKE.make(columns, into.positions[row]));
                     if (kind == RowWork.Kind.LONG && value instanceof Long number) {
                         numbers[row] = number;
                     } else if (kind != RowWork.Kind.CALLED) {
@@ -54,7 +54,7 @@ public abstract class InputLoops {
                     }
                 }
             } catch (Throwable e) {
-                throw new FailedRowException(into.places[row], e);
+                throw new FailedRowException(into.positions[row], e);
             }
         }
     }

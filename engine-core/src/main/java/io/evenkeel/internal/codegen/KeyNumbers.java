@@ -100,18 +100,18 @@ public final class KeyNumbers {
     }
 
     /** Computes the numbers of the rows at some positions. */
-    public void number(Vector[] columns, int[] places, int count, long[] into) {
+    public void number(Vector[] columns, int[] positions, int count, long[] into) {
         Arrays.fill(into, 0, count, 0);
         for (Part part : parts) {
-            add(columns[part.component()], part, places, count, into);
+            add(columns[part.component()], part, positions, count, into);
         }
     }
 
-    private static void add(Vector column, Part part, int[] places, int count, long[] into) {
+    private static void add(Vector column, Part part, int[] positions, int count, long[] into) {
         int shift = part.shift();
         long mask = part.bits() == Long.SIZE ? -1 : (1L << part.bits()) - 1;
         for (int row = 0; row < count; row++) {
-            into[row] |= (column.get(places[row]) & mask) << shift;
+            into[row] |= (column.get(positions[row]) & mask) << shift;
         }
     }
 }

@@ -18,13 +18,13 @@ public final class LateValues {
     private static final ClassScopedCache<Object> LOOPS = new ClassScopedCache<>();
 
     private final RowForm form;
-    private final ColumnCode maker;
+    private final RowAssembler maker;
     private final SerializableFunction<Object, Object> value;
     private final @Nullable SerializableFunction<Object, Object> input;
 
     LateValues(
             RowForm form,
-            ColumnCode maker,
+            RowAssembler maker,
             SerializableFunction<Object, Object> value,
             @Nullable SerializableFunction<Object, Object> input) {
         this.form = form;
@@ -34,7 +34,7 @@ public final class LateValues {
     }
 
     /** Returns the code that creates the rows. */
-    public ColumnCode maker() {
+    public RowAssembler maker() {
         return maker;
     }
 

@@ -2,7 +2,7 @@ package io.evenkeel.internal.codegen;
 
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RowForm.Column;
-import io.evenkeel.internal.codegen.RowForm.Made;
+import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.codegen.RowForm.Unread;
 import io.evenkeel.internal.lambda.Analysis;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
@@ -79,7 +79,7 @@ final class Projection {
             for (Value part : struct.parts()) {
                 parts.add(layout(part, shape.components().get(parts.size()).type()));
             }
-            return new Made(shape, parts);
+            return new Struct(shape, parts);
         }
         RowForm copied = value instanceof Value.Input input ? find(input, rows) : null;
         if (copied != null && fits(copied, declared)) {

@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codec.TemplateClass;
-import io.evenkeel.internal.codegen.RowForm.Made;
+import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.lambda.ClassScopedCache;
 import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.lambda.LastUsed;
@@ -47,10 +47,10 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
 
     /** The code that creates rows from only some columns. */
     @GuardedBy("itself")
-    private final Map<BitSet, ColumnCode> makers = new LastUsed<>(MAX_MAKERS);
+    private final Map<BitSet, RowAssembler> makers = new LastUsed<>(MAX_MAKERS);
 
     /** Generated when the first row is stored. */
-    private volatile @Nullable ComponentStore store;
+    private volatile @Nullable RowShredder store;
 
     public RecordLoops() {}
 
@@ -64,20 +64,20 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
 
     /** Returns the loops for rows of a form. */
     public static RecordLoops of(RowForm form) {
-        return of(form instanceof Made made && made.valueType().isRecord() ? made.valueType() : Pair.class)
+        return of(form instanceof Struct made && made.valueType().isRecord() ? made.valueType() : Pair.class)
                 .orElseThrow()
                 .on(form);
     }
 
     private static Optional<RecordLoops> define(Class<?> type) {
         return RecordShape.isPlain(type) && !RecordShape.of(type).components().isEmpty()
-                ? Optional.of(define(Made.of(RecordShape.of(type)), ColumnRules.DEFAULT))
+                ? Optional.of(define(Struct.of(RecordShape.of(type)), ColumnRules.DEFAULT))
                 : Optional.empty();
     }
 
     private static RecordLoops define(RowForm form, ColumnRules rules) {
         return TemplateClass.instance(
-                MethodHandles.lookup(), Template.class, List.of(form, ColumnCode.of(form, null, rules), rules));
+                MethodHandles.lookup(), Template.class, List.of(form, RowAssembler.of(form, null, rules), rules));
     }
 
     /** Returns the loops for another form over the same or more columns. */
@@ -116,17 +116,17 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
      *
      * @param given creates the rows that are passed on, or is null if they are the results of the last step
      */
-    public Optional<WorkLoops> steps(List<RowWork.Step> wanted, @Nullable ColumnCode given) {
+    public Optional<WorkLoops> steps(List<RowWork.Step> wanted, @Nullable RowAssembler given) {
         return RowWork.identity(wanted)
                 .map(identity -> STEPS.get(
                         List.of(this, identity, Optional.ofNullable(given)), () -> WorkLoops.ofSteps(wanted, given)));
     }
 
     /** Returns the code that creates rows from some columns only. The other parts are null or 0. */
-    public ColumnCode maker(BitSet components) {
+    public RowAssembler maker(BitSet components) {
         BitSet wanted = (BitSet) components.clone();
         synchronized (makers) {
-            return makers.computeIfAbsent(wanted, unknown -> ColumnCode.of(form(), wanted, reads().rules()));
+            return makers.computeIfAbsent(wanted, unknown -> RowAssembler.of(form(), wanted, reads().rules()));
         }
     }
 
@@ -143,7 +143,7 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
     }
 
     /** Returns the code that creates whole rows. */
-    public abstract ColumnCode maker();
+    public abstract RowAssembler maker();
 
     /** Returns the analysis of functions on these rows. */
     public abstract ComponentReads reads();
@@ -153,14 +153,14 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
 
     /** Returns the record class of the rows, which must be records. */
     public RecordShape shape() {
-        return ((Made) form()).shape();
+        return ((Struct) form()).shape();
     }
 
     /** Returns the code that writes such rows into columns. */
-    public ComponentStore store() {
-        ComponentStore known = store;
+    public RowShredder store() {
+        RowShredder known = store;
         if (known == null) {
-            known = ComponentStore.of(form());
+            known = RowShredder.of(form());
             store = known;
         }
         return known;
@@ -176,7 +176,7 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
     static final class Template extends RecordLoops {
 
         private static final RowForm FORM = TemplateClass.constant(MethodHandles.lookup(), 0, RowForm.class);
-        private static final ColumnCode CODE = TemplateClass.constant(MethodHandles.lookup(), 1, ColumnCode.class);
+        private static final RowAssembler CODE = TemplateClass.constant(MethodHandles.lookup(), 1, RowAssembler.class);
 
         private static final ComponentReads READS =
                 new ComponentReads(FORM, TemplateClass.constant(MethodHandles.lookup(), 2, ColumnRules.class));
@@ -192,7 +192,7 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
         }
 
         @Override
-        public ColumnCode maker() {
+        public RowAssembler maker() {
             return CODE;
         }
 

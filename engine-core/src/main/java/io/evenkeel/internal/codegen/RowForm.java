@@ -37,9 +37,9 @@ public sealed interface RowForm extends InputShape {
         if (read.isAll() || this instanceof Column || this instanceof Logical) {
             addColumns(all);
             return;
-        } else if (this instanceof Perhaps perhaps) {
-            all.set(perhaps.number());
-            perhaps.form().addColumns(read, all);
+        } else if (this instanceof OrNull orNull) {
+            all.set(orNull.number());
+            orNull.form().addColumns(read, all);
             return;
         }
         read.parts().forEach((accessor, ofPart) -> {
@@ -114,11 +114,11 @@ public sealed interface RowForm extends InputShape {
         Optional<LogicalType> logical = LogicalType.of(type);
         if (logical.isPresent()) {
             Logical value = Logical.of(logical.get(), next);
-            return new Perhaps(next.getAsInt(), value);
+            return new OrNull(next.getAsInt(), value);
         }
         boolean isBox = unboxed != type && unboxed != void.class;
         Column value = new Column(next.getAsInt(), isBox ? unboxed : type);
-        return isBox ? new Perhaps(next.getAsInt(), value) : value;
+        return isBox ? new OrNull(next.getAsInt(), value) : value;
     }
 
     /** A value of a logical type. Its columns are the words, followed by the overflow column if the type has one. */
@@ -171,24 +171,24 @@ public sealed interface RowForm extends InputShape {
     }
 
     /** A record whose constructor only assigns its components. */
-    record Made(RecordShape shape, List<RowForm> parts) implements RowForm {
+    record Struct(RecordShape shape, List<RowForm> parts) implements RowForm {
 
         /** Copies the list. */
-        public Made {
+        public Struct {
             parts = List.copyOf(parts);
         }
 
         /** Returns the form that has one column per component, in their order. */
-        public static Made of(RecordShape shape) {
+        public static Struct of(RecordShape shape) {
             List<RowForm> columns = new ArrayList<>();
             for (int i = 0; i < shape.components().size(); i++) {
                 columns.add(new Column(i, shape.components().get(i).type()));
             }
-            return new Made(shape, columns);
+            return new Struct(shape, columns);
         }
 
-        public static Made pair(RowForm key, RowForm value) {
-            return new Made(RecordShape.of(Pair.class), List.of(key, value));
+        public static Struct pair(RowForm key, RowForm value) {
+            return new Struct(RecordShape.of(Pair.class), List.of(key, value));
         }
 
         @Override
@@ -207,8 +207,8 @@ public sealed interface RowForm extends InputShape {
         }
 
         @Override
-        public Made moved(int by) {
-            return new Made(shape, parts.stream().map(part -> part.moved(by)).toList());
+        public Struct moved(int by) {
+            return new Struct(shape, parts.stream().map(part -> part.moved(by)).toList());
         }
 
         @Override
@@ -267,7 +267,7 @@ public sealed interface RowForm extends InputShape {
     }
 
     /** A value that is null where the column {@code number} is 0. */
-    record Perhaps(int number, RowForm form) implements RowForm {
+    record OrNull(int number, RowForm form) implements RowForm {
 
         @Override
         public List<?> keyParts() {
@@ -302,8 +302,8 @@ public sealed interface RowForm extends InputShape {
         }
 
         @Override
-        public Perhaps moved(int by) {
-            return new Perhaps(number + by, form.moved(by));
+        public OrNull moved(int by) {
+            return new OrNull(number + by, form.moved(by));
         }
     }
 

@@ -29,7 +29,7 @@ public final class RowValues {
     private static final byte NUMBERED = 3;
 
     /** The positions of the rows in the vectors. */
-    public final int[] places;
+    public final int[] positions;
 
     final byte[] keyKinds;
     public final long[] keyNumbers;
@@ -58,7 +58,7 @@ public final class RowValues {
 
     public RowValues(RowWork work, int mostRows) {
         this.mostRows = mostRows;
-        this.places = new int[mostRows];
+        this.positions = new int[mostRows];
         this.keyKinds = new byte[mostRows];
         this.keyNumbers = new long[mostRows];
         this.keyObjects = new Object[mostRows];
@@ -90,7 +90,7 @@ public final class RowValues {
 
     /** Selects a range of rows. */
     public void takeAll(int from, int count) {
-        GroupByHash.ascend(from, count, places);
+        GroupByHash.ascend(from, count, positions);
         size = count;
     }
 
@@ -146,8 +146,8 @@ public final class RowValues {
     }
 
     /** Returns the positions of the rows in the vectors. */
-    public int[] places() {
-        return places;
+    public int[] positions() {
+        return positions;
     }
 
     /** Returns the number of rows that passed all filters. */
@@ -171,7 +171,7 @@ public final class RowValues {
     }
 
     /** Copies the keys into a batch. Returns false unless all are numbers of its type. */
-    public boolean flattenKeys(Batch into) {
+    public boolean copyKeysTo(Batch into) {
         Class<?> type = numberKeys();
         if (type == null || into.rowType().type() != Primitives.unbox(type)) {
             return false;
@@ -184,9 +184,9 @@ public final class RowValues {
     /** Calls the key function for a numbered key. */
     private Object madeKey(int row) {
         try {
-            return keyAt.apply(places[row]);
+            return keyAt.apply(positions[row]);
         } catch (Exception e) {
-            throw new KeyNotMadeException(places[row], e);
+            throw new KeyFunctionException(positions[row], e);
         }
     }
 
@@ -218,7 +218,7 @@ public final class RowValues {
 
     /** Returns the exception for a failure at the row that is being aggregated. */
     public FailedRowException failed(Throwable reason) {
-        return new FailedRowException(places[combined], reason);
+        return new FailedRowException(positions[combined], reason);
     }
 
     /** Returns whether some values of an input are not a {@code Long}. */

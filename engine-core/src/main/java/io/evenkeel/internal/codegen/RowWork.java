@@ -26,10 +26,10 @@ public record RowWork(
         List<Input> inputs) {
 
     /** The number of steps that a generated loop holds. With more, rows are processed one at a time. */
-    static final int MOST_STEPS = 4;
+    static final int MAX_STEPS = 4;
 
     /** The number of inputs that a generated loop holds. Further ones get loops of their own. */
-    static final int MOST_INPUTS = 6;
+    static final int MAX_INPUTS = 6;
 
     /**
      * A map or a filter: exactly one of {@code function} and {@code condition} is null.
@@ -58,7 +58,7 @@ public record RowWork(
          * result.
          */
         @Nullable
-        ColumnCode maker() {
+        RowAssembler maker() {
             BitSet read = of == null ? null : of.reads().components(code());
             return of == null ? null : read == null ? of.maker() : of.maker(read);
         }
@@ -169,7 +169,7 @@ public record RowWork(
 
     /** Returns the cache key of its loops; empty if a function captures mutable state, or there are too many steps. */
     public Optional<List<Object>> identity() {
-        if (steps.size() > MOST_STEPS) {
+        if (steps.size() > MAX_STEPS) {
             return Optional.empty();
         }
         List<Object> functions = new ArrayList<>();
@@ -189,7 +189,7 @@ public record RowWork(
 
     /** Returns such a key for steps alone. */
     public static Optional<List<Object>> identity(List<Step> steps) {
-        if (steps.size() > MOST_STEPS) {
+        if (steps.size() > MAX_STEPS) {
             return Optional.empty();
         }
         List<Object> functions = new ArrayList<>();

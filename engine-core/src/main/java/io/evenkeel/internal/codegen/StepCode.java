@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of a list of steps by index, from which a loop class initialises its constants. Immutable. */
-record StepCode(List<RowWork.Step> steps, List<Optional<ColumnCode>> makers) {
+record StepCode(List<RowWork.Step> steps, List<Optional<RowAssembler>> makers) {
 
     StepCode(List<RowWork.Step> steps) {
         this(
@@ -29,7 +29,7 @@ record StepCode(List<RowWork.Step> steps, List<Optional<ColumnCode>> makers) {
      * Returns the code that creates a step's argument; null if there is no such step or it takes the previous result.
      */
     @Nullable
-    ColumnCode maker(int step) {
+    RowAssembler maker(int step) {
         return step < count() ? makers.get(step).orElse(null) : null;
     }
 

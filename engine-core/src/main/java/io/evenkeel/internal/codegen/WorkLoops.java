@@ -27,7 +27,7 @@ public abstract class WorkLoops {
      * @param called the functions that the loop calls
      * @param given creates the rows after the steps; null if they are the results of the last step
      */
-    static WorkLoops of(RowWork work, WorkPlan.Called called, @Nullable ColumnCode given) {
+    static WorkLoops of(RowWork work, WorkPlan.Called called, @Nullable RowAssembler given) {
         return TemplateClass.instance(
                 MethodHandles.lookup(),
                 Template.class,
@@ -35,7 +35,7 @@ public abstract class WorkLoops {
     }
 
     /** Returns the loop that only applies steps and passes the remaining rows to a sink. */
-    static WorkLoops ofSteps(List<RowWork.Step> steps, @Nullable ColumnCode given) {
+    static WorkLoops ofSteps(List<RowWork.Step> steps, @Nullable RowAssembler given) {
         RowWork work = new RowWork(steps, row -> row, row -> row, List.of());
         return of(work, new WorkPlan.Called(false, false, List.of(), true), given);
     }
@@ -65,8 +65,9 @@ public abstract class WorkLoops {
     static final class Template extends WorkLoops {
 
         @SuppressWarnings("unchecked") // as it was given
-        private static final @Nullable ColumnCode GIVEN =
-                ((Optional<ColumnCode>) TemplateClass.constant(MethodHandles.lookup(), 0, Optional.class)).orElse(null);
+        private static final @Nullable RowAssembler GIVEN = ((Optional<RowAssembler>)
+                        TemplateClass.constant(MethodHandles.lookup(), 0, Optional.class))
+                .orElse(null);
 
         private static final RowWork WORK = TemplateClass.constant(MethodHandles.lookup(), 1, RowWork.class);
         private static final WorkPlan.Called CALLED =
@@ -82,16 +83,16 @@ public abstract class WorkLoops {
         private static final boolean HAS_VALUE = CALLED.value();
         private static final @Nullable SerializableFunction<Object, Object> FUNCTION0 = STEP.function(0);
         private static final @Nullable SerializablePredicate<Object> CONDITION0 = STEP.condition(0);
-        private static final @Nullable ColumnCode MAKE0 = STEP.maker(0);
+        private static final @Nullable RowAssembler MAKE0 = STEP.maker(0);
         private static final @Nullable SerializableFunction<Object, Object> FUNCTION1 = STEP.function(1);
         private static final @Nullable SerializablePredicate<Object> CONDITION1 = STEP.condition(1);
-        private static final @Nullable ColumnCode MAKE1 = STEP.maker(1);
+        private static final @Nullable RowAssembler MAKE1 = STEP.maker(1);
         private static final @Nullable SerializableFunction<Object, Object> FUNCTION2 = STEP.function(2);
         private static final @Nullable SerializablePredicate<Object> CONDITION2 = STEP.condition(2);
-        private static final @Nullable ColumnCode MAKE2 = STEP.maker(2);
+        private static final @Nullable RowAssembler MAKE2 = STEP.maker(2);
         private static final @Nullable SerializableFunction<Object, Object> FUNCTION3 = STEP.function(3);
         private static final @Nullable SerializablePredicate<Object> CONDITION3 = STEP.condition(3);
-        private static final @Nullable ColumnCode MAKE3 = STEP.maker(3);
+        private static final @Nullable RowAssembler MAKE3 = STEP.maker(3);
         private static final @Nullable SerializableFunction<Object, Object> INPUT0 = input(0);
         private static final RowWork.Kind KIND0 = kind(0);
         private static final boolean HAS_INPUT0 = isCalled(0);
@@ -213,7 +214,7 @@ public abstract class WorkLoops {
                         }
                         continue;
                     }
-                    into.places[count] = at;
+                    into.positions[count] = at;
                     if (HAS_KEY) {
                         putKey(KEY.apply(row), into, count);
                     }

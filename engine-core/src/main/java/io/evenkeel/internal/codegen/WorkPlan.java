@@ -61,17 +61,17 @@ public record WorkPlan(
             boolean isUnasked = input.kind() == Kind.CALLED && input.function() == null && values.isPart();
             if (input.kind() == Kind.LATE && isPure(input, values, read)) {
                 BitSet looked = (values.isPart() ? read : values).components();
-                ColumnCode maker = looked == null ? records.maker() : records.maker(looked);
+                RowAssembler maker = looked == null ? records.maker() : records.maker(looked);
                 late.put(i, new LateValues(records.form(), maker, work.value(), input.function()));
             }
             boolean isCalled = copied[i] == CopiedParts.NONE && !isUnasked && !late.containsKey(i);
-            called.add(isCalled && i < RowWork.MOST_INPUTS);
-            if (isCalled && i >= RowWork.MOST_INPUTS) {
+            called.add(isCalled && i < RowWork.MAX_INPUTS);
+            if (isCalled && i >= RowWork.MAX_INPUTS) {
                 RowForm value = values.part();
                 if (value == null || !read.isPure() || read.components() == null || input.function() == null) {
                     return Optional.empty();
                 }
-                ColumnCode maker = records.on(value).maker(read.components());
+                RowAssembler maker = records.on(value).maker(read.components());
                 further.add(new Further(i, input.kind(), InputLoops.of(maker, input.function())));
             }
         }
@@ -103,7 +103,7 @@ public record WorkPlan(
     }
 
     /** Returns the code that creates rows from the columns that the called functions read. */
-    private static ColumnCode maker(RecordLoops records, RowWork work, Called called, Reads values) {
+    private static RowAssembler maker(RecordLoops records, RowWork work, Called called, Reads values) {
         ComponentReads reads = records.reads();
         BitSet all = new BitSet();
         boolean isKnown = !called.key() || RowWork.add(reads.of(work.key()), all);

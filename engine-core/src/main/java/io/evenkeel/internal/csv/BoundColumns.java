@@ -2,10 +2,10 @@ package io.evenkeel.internal.csv;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.format.scan.ComponentWriter;
-import io.evenkeel.internal.format.scan.OpenRecords;
+import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.format.scan.Slices;
-import io.evenkeel.internal.format.scan.ValueMaker;
-import io.evenkeel.internal.format.scan.WrittenColumn;
+import io.evenkeel.internal.format.scan.TextColumnParser;
+import io.evenkeel.internal.format.scan.ValueParser;
 import io.evenkeel.internal.vector.Words;
 import java.io.IOException;
 import java.util.Arrays;
@@ -23,31 +23,31 @@ final class BoundColumns {
 
     private final HeaderLine headerLine;
 
-    private final Slices slices = new Slices(Slices.MOST_ROWS);
-    private final WrittenColumn[] columns;
+    private final Slices slices = new Slices(Slices.MAX_ROWS);
+    private final TextColumnParser[] columns;
 
     /** So many rows are looked for next: few where the work on many would be lost at the next unusual one. */
-    private int reach = Slices.MOST_ROWS;
+    private int reach = Slices.MAX_ROWS;
 
     BoundColumns(BoundRecord<?> fields, CsvParser parser, PlainRows rows, CsvHeader header) {
         this.fields = fields;
         this.parser = parser;
         this.rows = rows;
         this.headerLine = header.line();
-        this.columns = new WrittenColumn[fields.components()];
+        this.columns = new TextColumnParser[fields.components()];
         Arrays.setAll(columns, this::column);
     }
 
-    private WrittenColumn column(int component) {
-        WrittenColumn.Numbers numbers = parser.hasNumberForNothing()
-                ? WrittenColumn.Numbers.NONE
-                : fields.isUsual(component) ? WrittenColumn.Numbers.WITH_POINT : WrittenColumn.Numbers.WHOLE;
-        return new WrittenColumn(
+    private TextColumnParser column(int component) {
+        TextColumnParser.Numbers numbers = parser.hasNumberForNothing()
+                ? TextColumnParser.Numbers.NONE
+                : fields.isUsual(component) ? TextColumnParser.Numbers.WITH_POINT : TextColumnParser.Numbers.WHOLE;
+        return new TextColumnParser(
                 slices, row -> closer(component, row), fields.type(component), fields.components(), numbers);
     }
 
     /** Reads on, as far as rows are plain and there is room; gives how many were read. The parser stands behind them. */
-    int read(OpenRecords into) throws IOException {
+    int read(ScanBatch into) throws IOException {
         parser.find(rows, Math.min(reach, into.room()));
         int count = beforeHeader(rows.count());
         for (int component = 0; component < fields.components() && count > 0; component++) {
@@ -73,7 +73,7 @@ final class BoundColumns {
     private int checkTexts(int component, int place, int count) {
         for (int row = 0; row < count; row++) {
             if (!Words.isAscii(rows.bytes(), rows.start(place, row), rows.end(place, row))
-                    && closer(component, row) == ValueMaker.REFUSED) {
+                    && closer(component, row) == ValueParser.REFUSED) {
                 return row;
             }
         }
@@ -81,7 +81,7 @@ final class BoundColumns {
     }
 
     /** Reads one component of so many rows; gives of how many it could. */
-    private int read(int component, OpenRecords into, int count) {
+    private int read(int component, ScanBatch into, int count) {
         int place = fields.place(component);
         boolean isWanted = into.isWanted(component);
         boolean isText = fields.type(component) == String.class;
@@ -104,9 +104,9 @@ final class BoundColumns {
     }
 
     /** The same value for all rows: it comes from the path of the file, or there is none. */
-    private int fill(int component, OpenRecords into, int count) {
+    private int fill(int component, ScanBatch into, int count) {
         Object value = closer(component, 0);
-        if (value == ValueMaker.REFUSED) {
+        if (value == ValueParser.REFUSED) {
             return 0;
         } else if (into.isWanted(component)) {
             into.column(component).repeat(value, into.size(), count);
@@ -114,15 +114,15 @@ final class BoundColumns {
         return count;
     }
 
-    /** What {@link BoundRecord} reads a field as; {@link ValueMaker#REFUSED} if it does not, or has to say something about it. */
+    /** What {@link BoundRecord} reads a field as; {@link ValueParser#REFUSED} if it does not, or has to say something about it. */
     private @Nullable Object closer(int component, int row) {
         parser.standAt(rows, row, fields.place(component));
         long repaired = parser.repaired();
         try {
             Object value = fields.value(component, parser);
-            return parser.repaired() == repaired ? value : ValueMaker.REFUSED;
+            return parser.repaired() == repaired ? value : ValueParser.REFUSED;
         } catch (BadFieldException | EngineException e) {
-            return ValueMaker.REFUSED; // the row is read again, and that says why
+            return ValueParser.REFUSED; // the row is read again, and that says why
         }
     }
 }

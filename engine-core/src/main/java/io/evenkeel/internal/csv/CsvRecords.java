@@ -6,7 +6,7 @@ import io.evenkeel.file.BadRow;
 import io.evenkeel.internal.file.BadRows;
 import io.evenkeel.internal.file.FilePiece;
 import io.evenkeel.internal.format.scan.BatchedRows;
-import io.evenkeel.internal.format.scan.OpenRecords;
+import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.text.TextPiece;
@@ -62,7 +62,7 @@ final class CsvRecords<R> implements Records<R> {
         this.context = context;
         this.pieces = split.pieces().iterator();
         this.batches = maker instanceof RecordMaker<R> records
-                ? OpenRecords.of(records.type()).map(BatchedRows::new).orElse(null)
+                ? ScanBatch.of(records.type()).map(BatchedRows::new).orElse(null)
                 : null;
     }
 
@@ -120,7 +120,7 @@ final class CsvRecords<R> implements Records<R> {
     }
 
     /** Reads as many rows as there is room for; false at the end. */
-    private boolean fill(OpenRecords rows) throws IOException {
+    private boolean fill(ScanBatch rows) throws IOException {
         for (OpenPiece<R> open = current(); open != null; open = current()) {
             while (rows.room() > 0 && readOn(open, rows)) {}
             if (rows.room() == 0) {
@@ -132,7 +132,7 @@ final class CsvRecords<R> implements Records<R> {
     }
 
     /** Reads some rows of a piece; false at its end. */
-    private boolean readOn(OpenPiece<R> open, OpenRecords rows) throws IOException {
+    private boolean readOn(OpenPiece<R> open, ScanBatch rows) throws IOException {
         int plain = open.columns().isPresent() ? open.columns().get().read(rows) : 0;
         unreported += plain;
         if (unreported >= REPORT_EVERY) {

@@ -35,7 +35,7 @@ final class PlainRows {
         this.columns = columns;
         this.quote = quote;
         this.comment = comment;
-        this.mostRows = Math.min(Slices.MOST_ROWS, Math.max(FEWEST_ROWS, MOST_FIELDS / columns));
+        this.mostRows = Math.min(Slices.MAX_ROWS, Math.max(FEWEST_ROWS, MOST_FIELDS / columns));
         this.stops = new FieldStops(columns * mostRows, separator, quote, escape);
         this.places = stops.places();
     }

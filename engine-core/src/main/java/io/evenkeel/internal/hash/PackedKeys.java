@@ -150,7 +150,7 @@ final class PackedKeys {
         keys = new long[wanted.words()][capacity];
         array = new int[usesArray ? 1 << wanted.bits() : 0];
         slots = new long[usesArray ? 0 : 2 * capacity];
-        int[] ids = new int[Math.min(groups, Batch.MOST_ROWS)];
+        int[] ids = new int[Math.min(groups, Batch.MAX_ROWS)];
         Vector[] columns = new Vector[columnCount];
         Arrays.setAll(columns, column -> new Vector());
         for (size = 0; size < groups; ) {
@@ -211,8 +211,8 @@ final class PackedKeys {
                 hash(packed[word], count, word == 0 ? 0 : -1, hashes);
             }
         }
-        for (int from = 0; from < count; from += HashSlots.MOST_FETCHED) {
-            int to = Math.min(count, from + HashSlots.MOST_FETCHED);
+        for (int from = 0; from < count; from += HashSlots.MAX_FETCHED) {
+            int to = Math.min(count, from + HashSlots.MAX_FETCHED);
             touched = HashSlots.fetch(slots, hashes, from, to);
             if (!isShort) {
                 touched = fetchKeys(from, to);

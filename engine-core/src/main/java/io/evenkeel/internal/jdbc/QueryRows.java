@@ -2,7 +2,7 @@ package io.evenkeel.internal.jdbc;
 
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.format.scan.BatchedRows;
-import io.evenkeel.internal.format.scan.OpenRecords;
+import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.jdbc.Database.Trait;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
@@ -46,7 +46,7 @@ final class QueryRows<R> implements Records<R> {
         this.maker = maker;
         this.context = context;
         this.batches = maker instanceof ResultMaker.BoundRecords<R> records
-                ? OpenRecords.of(records.type()).map(BatchedRows::new).orElse(null)
+                ? ScanBatch.of(records.type()).map(BatchedRows::new).orElse(null)
                 : null;
     }
 
@@ -111,7 +111,7 @@ final class QueryRows<R> implements Records<R> {
     }
 
     /** Puts rows into columns, without making records; false if they were the last ones. */
-    private boolean fill(OpenRecords open) {
+    private boolean fill(ScanBatch open) {
         ResultMaker.Bound<@Nullable Object[]> components = ((ResultMaker.BoundRecords<R>) maker).components();
         int count = 0;
         try {
@@ -125,7 +125,7 @@ final class QueryRows<R> implements Records<R> {
     }
 
     /** Gives how long the texts and bytes among them are. */
-    private static long put(@Nullable Object[] components, OpenRecords open, int at) {
+    private static long put(@Nullable Object[] components, ScanBatch open, int at) {
         long length = 0;
         for (int i = 0; i < components.length; i++) {
             if (open.isWanted(i)) {

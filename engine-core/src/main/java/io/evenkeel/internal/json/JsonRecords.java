@@ -4,7 +4,7 @@ import io.evenkeel.file.BadRow;
 import io.evenkeel.internal.file.BadRows;
 import io.evenkeel.internal.file.PathColumn;
 import io.evenkeel.internal.format.scan.BatchedRows;
-import io.evenkeel.internal.format.scan.OpenRecords;
+import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.text.LinesOfSplit;
@@ -36,7 +36,7 @@ final class JsonRecords<R> implements Records<R> {
         this.badRows = badRows;
         this.context = context;
         this.batches = objects.flat()
-                .flatMap(flat -> OpenRecords.of(type))
+                .flatMap(flat -> ScanBatch.of(type))
                 .map(BatchedRows::new)
                 .orElse(null);
     }
@@ -70,7 +70,7 @@ final class JsonRecords<R> implements Records<R> {
     }
 
     /** Reads as many rows as there is room for; false at the end. A line that is read alone opens files and fills the buffer. */
-    private boolean fill(OpenRecords rows) throws IOException {
+    private boolean fill(ScanBatch rows) throws IOException {
         while (rows.room() > 0) {
             if (plain != null && lines.isBetweenLines() && plain.read(lines, rows) > 0) {
                 continue;

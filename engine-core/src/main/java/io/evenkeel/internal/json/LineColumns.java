@@ -1,10 +1,10 @@
 package io.evenkeel.internal.json;
 
 import io.evenkeel.internal.format.scan.ComponentWriter;
-import io.evenkeel.internal.format.scan.OpenRecords;
+import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.format.scan.Slices;
-import io.evenkeel.internal.format.scan.ValueMaker;
-import io.evenkeel.internal.format.scan.WrittenColumn;
+import io.evenkeel.internal.format.scan.TextColumnParser;
+import io.evenkeel.internal.format.scan.ValueParser;
 import io.evenkeel.internal.text.ByteSearch;
 import io.evenkeel.internal.text.LinesOfSplit;
 import java.util.Arrays;
@@ -22,7 +22,7 @@ final class LineColumns {
     private final RecordReader record;
     private final PlainLines found;
     private final Slices slices = new Slices(MOST_LINES);
-    private final WrittenColumn[] columns;
+    private final TextColumnParser[] columns;
 
     /** So many lines are looked for next: few where the work on many would be lost at the next unusual one. */
     private int reach = MOST_LINES;
@@ -30,19 +30,19 @@ final class LineColumns {
     LineColumns(RecordReader record) {
         this.record = record;
         this.found = new PlainLines(record, MOST_LINES);
-        this.columns = new WrittenColumn[record.components()];
+        this.columns = new TextColumnParser[record.components()];
         Arrays.setAll(
                 columns,
-                component -> new WrittenColumn(
+                component -> new TextColumnParser(
                         slices,
                         row -> value(component, row),
                         record.type(component),
                         columns.length,
-                        WrittenColumn.Numbers.WITH_POINT));
+                        TextColumnParser.Numbers.WITH_POINT));
     }
 
     /** Reads on, as far as lines are plain and there is room; gives how many were read and stepped over. */
-    int read(LinesOfSplit lines, OpenRecords into) {
+    int read(LinesOfSplit lines, ScanBatch into) {
         int count = found.find(lines.ahead(Slices.SLACK), Math.min(reach, into.room()));
         for (int component = 0; component < columns.length && count > 0; component++) {
             count = read(component, into, count);
@@ -53,7 +53,7 @@ final class LineColumns {
         return count;
     }
 
-    private int read(int component, OpenRecords into, int count) {
+    private int read(int component, ScanBatch into, int count) {
         Slices written = found.values(component);
         boolean isText = record.type(component) == String.class;
         if (isText && !into.isWanted(component)) {
@@ -103,7 +103,7 @@ final class LineColumns {
                 return record.value(component, null);
             }
             if (quote == 0 && record.type(component) == String.class) {
-                return ValueMaker.REFUSED;
+                return ValueParser.REFUSED;
             }
             String text = PlainValues.text(bytes, start + quote, length - 2 * quote);
             if (quote == 1) {
@@ -111,7 +111,7 @@ final class LineColumns {
             }
             return record.value(component, text);
         } catch (BadValueException e) {
-            return ValueMaker.REFUSED; // the line is read again, and that says why
+            return ValueParser.REFUSED; // the line is read again, and that says why
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.operator;
 
 import io.evenkeel.function.SerializablePredicate;
-import io.evenkeel.internal.exec.project.PlainSink;
+import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.exec.project.StepSink;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
@@ -66,7 +66,7 @@ public record FilterOperator<T>(SerializablePredicate<? super T> predicate) impl
 
         @Override
         public boolean forEachRemaining(Sink<? super T> sink) throws Exception {
-            return input.forEachRemaining(StepSink.typed(new StepSink.Filtering(predicate, PlainSink.of(sink))));
+            return input.forEachRemaining(StepSink.typed(new StepSink.Filtering(predicate, RowWiseSink.of(sink))));
         }
 
         @Override

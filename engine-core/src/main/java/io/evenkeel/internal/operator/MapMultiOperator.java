@@ -2,7 +2,7 @@ package io.evenkeel.internal.operator;
 
 import io.evenkeel.function.SerializableBiConsumer;
 import io.evenkeel.internal.exec.project.ColumnSink;
-import io.evenkeel.internal.exec.project.PlainSink;
+import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
@@ -108,7 +108,7 @@ public record MapMultiOperator<I, O>(SerializableBiConsumer<? super I, ? super C
                 pushing.rethrow();
                 return !pushing.enough;
             };
-            return columns == null ? input.forEachRemaining(each) : pushColumns(each, columns, PlainSink.of(sink));
+            return columns == null ? input.forEachRemaining(each) : pushColumns(each, columns, RowWiseSink.of(sink));
         }
 
         @SuppressWarnings("unchecked") // what flows is what the user's types say

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.operator;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.exec.project.PlainSink;
+import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.exec.project.StepSink;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
@@ -37,7 +37,7 @@ public record MapOperator<I, O>(String name, SerializableFunction<? super I, ? e
 
         @Override
         public boolean forEachRemaining(Sink<? super O> sink) throws Exception {
-            return input.forEachRemaining(StepSink.typed(new StepSink.Mapping(function, PlainSink.of(sink))));
+            return input.forEachRemaining(StepSink.typed(new StepSink.Mapping(function, RowWiseSink.of(sink))));
         }
 
         /** The function, which gives a row for each, is not called for these. */

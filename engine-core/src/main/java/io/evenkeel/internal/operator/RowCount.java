@@ -1,9 +1,9 @@
 package io.evenkeel.internal.operator;
 
 import io.evenkeel.internal.codegen.ComponentReads;
-import io.evenkeel.internal.exec.project.ChosenPlaces;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.exec.project.RowFilter;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Sink;
 import java.util.BitSet;
@@ -19,7 +19,7 @@ public final class RowCount implements ColumnSink {
     /** The rows with conditions that came last, and what finds those that meet them. */
     private @Nullable ColumnRows last;
 
-    private @Nullable ChosenPlaces conditions;
+    private @Nullable RowFilter conditions;
 
     /** How many came so far. */
     public long rows() {
@@ -60,11 +60,10 @@ public final class RowCount implements ColumnSink {
     private int countLeft(ColumnRows columns) throws Exception {
         if (!columns.isLike(last)) {
             last = columns;
-            conditions = columns.isMapped()
-                    ? null
-                    : ChosenPlaces.of(columns, MOST_ROWS).orElse(null);
+            conditions =
+                    columns.isMapped() ? null : RowFilter.of(columns, MOST_ROWS).orElse(null);
         }
-        ChosenPlaces known = conditions;
+        RowFilter known = conditions;
         if (known == null) {
             return columns.push(this);
         }

@@ -32,12 +32,12 @@ final class RunMerger implements BatchSource {
     private final Batch slice;
     private final Batch staged;
     private final Batch output;
-    private final int[] ascending = new int[Batch.MOST_ROWS];
+    private final int[] ascending = new int[Batch.MAX_ROWS];
 
     /** For each output row, its segment and its offset in that. */
-    private final int[] segments = new int[Batch.MOST_ROWS];
+    private final int[] segments = new int[Batch.MAX_ROWS];
 
-    private final int[] offsets = new int[Batch.MOST_ROWS];
+    private final int[] offsets = new int[Batch.MAX_ROWS];
 
     /** The position of each segment in {@link #staged}. */
     private final int[] segmentStarts;
@@ -52,7 +52,7 @@ final class RunMerger implements BatchSource {
         this.slice = new Batch(outputType);
         this.staged = new Batch(outputType);
         this.output = new Batch(outputType);
-        this.segmentStarts = new int[runs.length + Batch.MOST_ROWS];
+        this.segmentStarts = new int[runs.length + Batch.MAX_ROWS];
         Arrays.setAll(ascending, i -> i);
         Arrays.fill(tree, -1);
         for (int i = 0; i < runs.length; i++) {
@@ -136,7 +136,7 @@ final class RunMerger implements BatchSource {
             run.segment = nextSegment++;
         }
         int count = 0;
-        for (boolean isFull = false; !isFull && count < Batch.MOST_ROWS && runs[tree[0]].size > 0; count++) {
+        for (boolean isFull = false; !isFull && count < Batch.MAX_ROWS && runs[tree[0]].size > 0; count++) {
             Run run = runs[tree[0]];
             segments[count] = run.segment;
             offsets[count] = run.position - run.from;

@@ -28,7 +28,7 @@ public final class PartitionedSpill implements Closeable {
     private final int level;
     private final Spiller file;
     private final BatchHasher hasher = new BatchHasher();
-    private final int[] partitions = new int[Batch.MOST_ROWS];
+    private final int[] partitions = new int[Batch.MAX_ROWS];
     private @Nullable PartitionBuffer scatter;
     private int opened;
 

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Batch {
     /** The number of rows that a batch between two operators has at most. */
-    public static final int MOST_ROWS = 1 << 12;
+    public static final int MAX_ROWS = 1 << 12;
 
     /** A batch has fewer rows if their encoded values would be longer than this. */
-    public static final int MOST_BYTES = 1 << 22;
+    public static final int MAX_BYTES = 1 << 22;
 
     private final RowType rowType;
     private final Leaf[] leaves;
@@ -324,20 +324,20 @@ public final class Batch {
         size += more.size;
     }
 
-    /** Replaces the rows with those of another batch at {@code places[from..to)}. Dictionaries are shared. */
-    public void pick(Batch source, int[] places, int from, int to) {
+    /** Replaces the rows with those of another batch at {@code positions[from..to)}. Dictionaries are shared. */
+    public void pick(Batch source, int[] positions, int from, int to) {
         for (int i = 0; i < leaves.length; i++) {
-            column(i).pick(source.column(i), places, from, to);
+            column(i).pick(source.column(i), positions, from, to);
         }
         size = to - from;
     }
 
     /** Does the same as {@link #pick} into the nullable type of {@code values}. A negative position yields null. */
-    public void pickPresent(Batch values, int[] places, int count) {
+    public void pickPresent(Batch values, int[] positions, int count) {
         Vector there = new Vector();
         there.fill(1);
         for (int i = 0; i < leaves.length; i++) {
-            column(i).pickPresent(i == 0 ? there : values.column(i - 1), places, count);
+            column(i).pickPresent(i == 0 ? there : values.column(i - 1), positions, count);
         }
         size = count;
     }
@@ -410,6 +410,6 @@ public final class Batch {
     }
 
     public static int rowsAtATime(long longest) {
-        return (int) Math.max(1, Math.min(MOST_ROWS, MOST_BYTES / longest));
+        return (int) Math.max(1, Math.min(MAX_ROWS, MAX_BYTES / longest));
     }
 }

@@ -133,7 +133,7 @@ public final class BatchBuilder {
 
     /** Returns whether the caller should consume the batch before it adds more rows. */
     public boolean isFull() {
-        return size >= Batch.MOST_ROWS || bytes >= MAX_BYTES;
+        return size >= Batch.MAX_ROWS || bytes >= MAX_BYTES;
     }
 
     /** Returns the rows added since the last {@link #clear}. The batch is read-only, and valid until the builder changes. */

@@ -75,8 +75,8 @@ public final class BatchSerde {
             count = in.remaining() == 0 ? -1 : in.array()[in.position()]; // a small count is one byte
             if (count < 0
                     || count >= MIN_COLUMNAR_ROWS
-                    || into.size() + count > Batch.MOST_ROWS
-                    || in.position() - start > Batch.MOST_BYTES) {
+                    || into.size() + count > Batch.MAX_ROWS
+                    || in.position() - start > Batch.MAX_BYTES) {
                 into.settle();
                 return;
             }
@@ -84,10 +84,10 @@ public final class BatchSerde {
         }
     }
 
-    /** Writes the rows at the places between two. */
-    public void write(Batch rows, int[] places, int from, int to, ByteWriter out) {
+    /** Writes the rows at the positions between two. */
+    public void write(Batch rows, int[] positions, int from, int to, ByteWriter out) {
         for (int column = 0; column < rows.columns(); column++) {
-            picked.pick(rows.column(column), places, from, to);
+            picked.pick(rows.column(column), positions, from, to);
             int count = picked.isConstant() ? 1 : to - from;
             if (rows.isEncoded(column)) {
                 writeValues(picked.dictionary(), picked.words(count), count, out);

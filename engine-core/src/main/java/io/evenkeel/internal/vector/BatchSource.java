@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A stream of batches. Confined to the task's thread. The caller that opened it closes it, and may do so twice. */
 public interface BatchSource extends Closeable {
-    /** Returns the next 1 to {@value Batch#MOST_ROWS} rows, which are valid until the next call, or null at the end. */
+    /** Returns the next 1 to {@value Batch#MAX_ROWS} rows, which are valid until the next call, or null at the end. */
     @Nullable
     Batch next() throws IOException;
 

@@ -24,7 +24,7 @@ public final class BlockEncoder {
     private int[] lengths = {};
 
     public BlockEncoder(int maxRows, long maxBytes) {
-        this.maxRows = Math.min(maxRows, Batch.MOST_ROWS);
+        this.maxRows = Math.min(maxRows, Batch.MAX_ROWS);
         this.maxBytes = maxBytes;
     }
 

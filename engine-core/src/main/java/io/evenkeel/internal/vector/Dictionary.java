@@ -3,7 +3,7 @@ package io.evenkeel.internal.vector;
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
-import io.evenkeel.internal.codec.EncodedTexts;
+import io.evenkeel.internal.codec.EncodedStrings;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +68,7 @@ public final class Dictionary {
 
     private Dictionary(@Nullable Codec<Object> codec, byte[] bytes, int[] offsets, long objectLimit) {
         this.codec = codec;
-        this.isText = codec != null && EncodedTexts.isOf(codec);
+        this.isText = codec != null && EncodedStrings.isOf(codec);
         this.out = new ByteWriter(bytes);
         this.bytes = bytes;
         this.offsets = offsets;
@@ -140,9 +140,9 @@ public final class Dictionary {
      * @return its id, or -1 if the bytes are not ASCII
      */
     int addAscii(byte[] source, int offset, int length) {
-        int entry = reserve(length + EncodedTexts.MAX_HEADER_BYTES + Long.BYTES);
+        int entry = reserve(length + EncodedStrings.MAX_HEADER_BYTES + Long.BYTES);
         byte[] target = bytes;
-        int start = EncodedTexts.writeHeader(length, target, entry);
+        int start = EncodedStrings.writeHeader(length, target, entry);
         long all = 0;
         int done = 0;
         for (; done <= length - Long.BYTES; done += Long.BYTES) {
@@ -316,7 +316,7 @@ public final class Dictionary {
         if (offsets[id] + (long) OBJECT_BYTES * id < objectLimit && !hasUnencoded) {
             @Nullable Object[] known = objects;
             if (known.length <= id) {
-                known = Arrays.copyOf(known, Math.min(offsets.length, Math.max(2 * id, Batch.MOST_ROWS)));
+                known = Arrays.copyOf(known, Math.min(offsets.length, Math.max(2 * id, Batch.MAX_ROWS)));
                 objects = known;
             }
             known[id] = value;
@@ -330,7 +330,7 @@ public final class Dictionary {
             return null;
         }
         return isText
-                ? EncodedTexts.read(bytes, offsets[id], offsets[id + 1])
+                ? EncodedStrings.read(bytes, offsets[id], offsets[id + 1])
                 : Objects.requireNonNull(codec).read(open(id, new ByteReader()));
     }
 

@@ -26,7 +26,7 @@ public final class DistinctValues {
     private int[] known = {};
     private int[] asked = {};
     private int[] hashes = {};
-    private final int[] fetched = new int[HashSlots.MOST_FETCHED];
+    private final int[] fetched = new int[HashSlots.MAX_FETCHED];
 
     @SuppressWarnings("UnusedVariable") // it is written so that reads for the processor are not left out
     private long touched;

@@ -10,7 +10,7 @@ package io.evenkeel.internal.vector;
  */
 public final class HashSlots {
     /** The number of entries that are prefetched and then looked up together. */
-    public static final int MOST_FETCHED = 1 << 8;
+    public static final int MAX_FETCHED = 1 << 8;
 
     /** A smaller table is in the CPU cache anyway. */
     private static final int FEWEST_TO_FETCH = 1 << 15;

@@ -47,7 +47,7 @@ public final class PartitionBuffer {
         System.arraycopy(rowPartitions, 0, partitionsOfRows, buffered.size(), rows.size());
         buffered.append(rows);
         buffered.ownFlatDictionaries();
-        if (size >= (long) partitions * Batch.MOST_ROWS * 3 / 4 || bytes() >= maxBytes) {
+        if (size >= (long) partitions * Batch.MAX_ROWS * 3 / 4 || bytes() >= maxBytes) {
             flush();
         }
     }

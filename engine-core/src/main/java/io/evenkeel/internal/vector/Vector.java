@@ -281,7 +281,7 @@ public final class Vector {
 
     /** Empties the vector's own dictionary, which nothing else may refer to, and keeps it for {@link #append}. */
     void recycle() {
-        if (ownsDictionary && dictionary.longest() <= Batch.MOST_BYTES) {
+        if (ownsDictionary && dictionary.longest() <= Batch.MAX_BYTES) {
             spare = dictionary.recycle();
         }
         use(null);

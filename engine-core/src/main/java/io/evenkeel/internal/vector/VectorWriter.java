@@ -117,7 +117,7 @@ public final class VectorWriter {
     }
 
     private boolean hasRoom(int length) {
-        return length <= Batch.MOST_BYTES - (dictionary.length() - lengthBefore);
+        return length <= Batch.MAX_BYTES - (dictionary.length() - lengthBefore);
     }
 
     private int intern(int added) {
@@ -181,7 +181,7 @@ public final class VectorWriter {
             return 0;
         }
         long completed = usage == Usage.CACHE ? seal() : 0;
-        int length = wasShared ? 0 : Math.min(Batch.MOST_BYTES, dictionary.length());
+        int length = wasShared ? 0 : Math.min(Batch.MAX_BYTES, dictionary.length());
         renew(wasShared ? 2 : dictionary.size(), length + length / 8);
         return completed;
     }

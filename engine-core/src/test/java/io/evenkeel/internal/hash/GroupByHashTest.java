@@ -95,7 +95,7 @@ final class GroupByHashTest {
             Batch rows = new Batch(RowType.of(codecs.forValue(keys.get())));
             GroupByHash table = new GroupByHash(rows);
             Map<Key, Integer> expected = new LinkedHashMap<>();
-            int[] groups = new int[Batch.MOST_ROWS];
+            int[] groups = new int[Batch.MAX_ROWS];
             for (int round = 0; round < 25; round++) {
                 int[] wanted = fill(rows, random, keys).stream()
                         .mapToInt(key -> {

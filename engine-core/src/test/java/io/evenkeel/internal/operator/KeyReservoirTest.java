@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.format.scan.BatchedRows;
-import io.evenkeel.internal.format.scan.OpenRecords;
+import io.evenkeel.internal.format.scan.ScanBatch;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
@@ -63,7 +63,7 @@ final class KeyReservoirTest {
 
     /** Records in columns, in batches that end somewhere. */
     private static Records<Object> inColumns(int rows) {
-        BatchedRows batches = new BatchedRows(OpenRecords.of(Row.class).orElseThrow());
+        BatchedRows batches = new BatchedRows(ScanBatch.of(Row.class).orElseThrow());
         int[] next = {0};
         return new Records<>() {
             @Override

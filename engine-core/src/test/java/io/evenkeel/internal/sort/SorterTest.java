@@ -160,7 +160,7 @@ final class SorterTest {
                 .toList();
         try (SpillScene scene = new SpillScene(temp, 64 << 20, SpillScene.small(4));
                 Sorter sorter = new Sorter(scene.context(), BY_STRING, INTS)) {
-            add(sorter, STRINGS, keys, Batch.MOST_ROWS, () -> {});
+            add(sorter, STRINGS, keys, Batch.MAX_ROWS, () -> {});
             assertThat(TestBatches.drain(sorter.sortedValues())).isEqualTo(expected(keys, String::compareTo));
         }
     }

@@ -37,7 +37,7 @@ public final class TestBatches {
 
     /** Returns the rows in batches of random sizes. */
     public static BatchSource source(RowType type, List<? extends @Nullable Object> rows, Random random) {
-        int maxRows = 1 + random.nextInt(random.nextBoolean() ? 200 : Batch.MOST_ROWS);
+        int maxRows = 1 + random.nextInt(random.nextBoolean() ? 200 : Batch.MAX_ROWS);
         int[] next = {0};
         return () -> {
             int from = next[0];

@@ -138,10 +138,10 @@ final class BatchBuilderTest {
         while (!small.isFull()) {
             small.add(1L);
         }
-        assertThat(small.size()).isEqualTo(Batch.MOST_ROWS);
+        assertThat(small.size()).isEqualTo(Batch.MAX_ROWS);
 
         BatchBuilder large = BatchBuilder.ofValues(codecs);
-        large.add(Pair.of(1, new byte[Batch.MOST_BYTES]));
+        large.add(Pair.of(1, new byte[Batch.MAX_BYTES]));
         assertThat(large.isFull()).isTrue();
     }
 

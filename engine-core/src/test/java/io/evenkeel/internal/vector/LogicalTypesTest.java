@@ -12,7 +12,7 @@ import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.exec.project.CachedBatch;
 import io.evenkeel.internal.exec.project.CachedBatches;
 import io.evenkeel.internal.exec.project.ColumnRows;
-import io.evenkeel.internal.exec.project.RowPart;
+import io.evenkeel.internal.exec.project.RowProjection;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.testing.Seeds;
@@ -147,9 +147,9 @@ final class LogicalTypesTest {
                 ColumnRows columns = new CachedBatch.Reader().open(cached);
                 Batch some = new Batch(all.rowType());
                 int[] positions = IntStream.range(0, cached.size()).toArray();
-                assertThat(RowPart.of(columns, row -> row)
+                assertThat(RowProjection.of(columns, row -> row)
                                 .orElseThrow()
-                                .flatten(columns, positions, positions.length, some))
+                                .project(columns, positions, positions.length, some))
                         .isTrue();
                 all.append(some);
             }

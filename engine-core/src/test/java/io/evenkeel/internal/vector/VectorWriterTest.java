@@ -38,7 +38,7 @@ final class VectorWriterTest {
             VectorWriter writer = new VectorWriter(String.class, usage, new ObjectSizes());
             int distinct = 1 << random.nextInt(25);
             for (int batch = 0; batch < 4; batch++) {
-                @Nullable String[] strings = new String[1 + random.nextInt(Batch.MOST_ROWS)];
+                @Nullable String[] strings = new String[1 + random.nextInt(Batch.MAX_ROWS)];
                 for (int row = 0; row < strings.length; row++) {
                     strings[row] = string(random, distinct);
                     write(writer, row, strings[row], random.nextBoolean());
@@ -106,7 +106,7 @@ final class VectorWriterTest {
         VectorWriter decimals = new VectorWriter(BigDecimal.class, Usage.CACHE, new ObjectSizes());
         decimals.set(0, BigDecimal.ONE);
         decimals.set(1, subclass);
-        String huge = "x".repeat(Batch.MOST_BYTES + 1);
+        String huge = "x".repeat(Batch.MAX_BYTES + 1);
         VectorWriter strings = new VectorWriter(String.class, Usage.CACHE, new ObjectSizes());
         strings.set(0, huge);
 

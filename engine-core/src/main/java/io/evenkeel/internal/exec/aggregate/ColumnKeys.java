@@ -3,12 +3,12 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.codegen.KeyNotMadeException;
+import io.evenkeel.internal.codegen.KeyFunctionException;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnWork;
-import io.evenkeel.internal.exec.project.RowPart;
+import io.evenkeel.internal.exec.project.RowProjection;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
@@ -37,7 +37,7 @@ final class ColumnKeys {
     private @Nullable ColumnRows last;
 
     private @Nullable ColumnWork work;
-    private @Nullable RowPart part;
+    private @Nullable RowProjection part;
     private boolean memoizes = true;
     private @Nullable Memo memo;
     private @Nullable Batch gathered;
@@ -78,7 +78,7 @@ final class ColumnKeys {
     private void plan(ColumnRows rows) {
         last = rows;
         RowWork all = described.behind(rows.steps());
-        part = RowPart.of(rows, described.key()).orElse(null);
+        part = RowProjection.of(rows, described.key()).orElse(null);
         work = part != null && !part.makesObjects()
                 ? null
                 : ColumnWork.of(rows, all, memoizes).orElse(null);
@@ -96,7 +96,7 @@ final class ColumnKeys {
      */
     @Nullable
     Batch evaluate(ColumnRows rows, int start, int count, RowValues values) throws Exception {
-        if (memo != null && (memo.keys.size() > MAX_MEMOIZED_KEYS || memo.keys.bytes() > Batch.MOST_BYTES)) {
+        if (memo != null && (memo.keys.size() > MAX_MEMOIZED_KEYS || memo.keys.bytes() > Batch.MAX_BYTES)) {
             memo = null;
             memoizes = false;
             plan(rows);
@@ -109,10 +109,10 @@ final class ColumnKeys {
         try {
             Object numbering = values.numbering();
             return numbering == null ? gather(rows, values) : lookUp(numbering, values);
-        } catch (KeyNotMadeException e) {
+        } catch (KeyFunctionException e) {
             throw e.atRow();
         } catch (Exception e) {
-            throw rows.failedAt(values.places()[position], e);
+            throw rows.failedAt(values.positions()[position], e);
         }
     }
 
@@ -121,7 +121,7 @@ final class ColumnKeys {
             builder.widen(key(rows, values));
         }
         Batch keys = gathered();
-        if (part == null ? values.flattenKeys(keys) : part.flatten(rows, values.places(), values.size(), keys)) {
+        if (part == null ? values.copyKeysTo(keys) : part.project(rows, values.positions(), values.size(), keys)) {
             return keys;
         }
         for (; position < values.size(); position++) {
@@ -131,7 +131,7 @@ final class ColumnKeys {
     }
 
     private @Nullable Object key(ColumnRows rows, RowValues values) throws Exception {
-        return part == null ? values.key(position) : part.make(rows, values.places()[position]);
+        return part == null ? values.key(position) : part.make(rows, values.positions()[position]);
     }
 
     /** Returns a reused batch of the current key type. */

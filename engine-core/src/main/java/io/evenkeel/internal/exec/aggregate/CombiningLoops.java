@@ -2,8 +2,8 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.TemplateClass;
-import io.evenkeel.internal.codegen.ColumnCode;
 import io.evenkeel.internal.codegen.LateValues;
+import io.evenkeel.internal.codegen.RowAssembler;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.vector.Vector;
@@ -59,7 +59,7 @@ abstract class CombiningLoops {
     /** Makes one value, outside all loops. */
     static Object value(LateValues late, RowValues rows, int row) throws Exception {
         rows.combining(row);
-        Object value = late.value().apply(late.maker().make(rows.columns(), rows.places()[row]));
+        Object value = late.value().apply(late.maker().make(rows.columns(), rows.positions()[row]));
         SerializableFunction<Object, Object> input = late.input();
         return input == null ? value : input.apply(value);
     }
@@ -78,7 +78,7 @@ abstract class CombiningLoops {
     @SuppressWarnings({"NullAway", "unchecked"}) // values may be null; constants are as they were given
     static final class Template extends CombiningLoops {
         private static final LateValues LATE = TemplateClass.constant(MethodHandles.lookup(), 0, LateValues.class);
-        private static final ColumnCode MAKE = LATE.maker();
+        private static final RowAssembler MAKE = LATE.maker();
         private static final SerializableFunction<Object, Object> VALUE = LATE.value();
         private static final @Nullable SerializableFunction<Object, Object> INPUT = LATE.input();
         private static final Combiner<Object, Object> COMBINER =
@@ -112,7 +112,7 @@ abstract class CombiningLoops {
         @Override
         int combine(RowValues rows, int from, int[] groups, ObjectSlots slots) throws Exception {
             Vector[] columns = rows.columns();
-            int[] places = rows.places();
+            int[] places = rows.positions();
             long[] words = slots.words();
             int row = from;
             try {
@@ -139,7 +139,7 @@ abstract class CombiningLoops {
         @Override
         int keepTop(RowValues rows, int from, int[] groups, ObjectSlots slots, byte[] sizes) throws Exception {
             Vector[] columns = rows.columns();
-            int[] places = rows.places();
+            int[] places = rows.positions();
             long[] words = slots.words();
             int row = from;
             try {

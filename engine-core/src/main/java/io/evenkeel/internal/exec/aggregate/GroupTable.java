@@ -29,7 +29,7 @@ public final class GroupTable {
     private final StateEncoder encoder;
     private final RowTypeMatcher stateTypeMatcher = new RowTypeMatcher();
     private final RowTypeMatcher keyTypeMatcher = new RowTypeMatcher();
-    private final int[] groups = new int[Batch.MOST_ROWS];
+    private final int[] groups = new int[Batch.MAX_ROWS];
     private int[] lengths = {};
 
     /** Null until the first key arrives. */

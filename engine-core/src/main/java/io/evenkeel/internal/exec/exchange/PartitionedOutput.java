@@ -4,10 +4,10 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.SomeComponents;
-import io.evenkeel.internal.exec.project.ChosenPlaces;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
-import io.evenkeel.internal.exec.project.RowPart;
+import io.evenkeel.internal.exec.project.RowFilter;
+import io.evenkeel.internal.exec.project.RowProjection;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Detachable;
@@ -41,7 +41,7 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
 
     /** @param key null in a keyless exchange */
     @SuppressWarnings("ArrayRecordComponent") // a reused buffer
-    private record Projection(ChosenPlaces filter, @Nullable RowPart key, RowPart value, int[] positions) {
+    private record Projection(RowFilter filter, @Nullable RowProjection key, RowProjection value, int[] positions) {
 
         @Nullable
         Object key(ColumnRows rows, int position) throws Exception {
@@ -66,7 +66,7 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
         Object key = keyFunction.apply(row);
         if (projection != null
                 && valueFunction instanceof SomeComponents some
-                && ++rowsAfterColumns <= Batch.MOST_ROWS) {
+                && ++rowsAfterColumns <= Batch.MAX_ROWS) {
             // One unpruned record would make the reducer store all columns for all rows.
             writer.write(key, some.emptied(row));
         } else {
@@ -101,8 +101,8 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
         if (columnar == null) {
             return acceptEach(rows);
         }
-        for (int start = 0; start < rows.size(); start += Batch.MOST_ROWS) {
-            int length = Math.min(Batch.MOST_ROWS, rows.size() - start);
+        for (int start = 0; start < rows.size(); start += Batch.MAX_ROWS) {
+            int length = Math.min(Batch.MAX_ROWS, rows.size() - start);
             int count = columnar.filter().find(rows, start, length, columnar.positions());
             if (count > 0 && !writeBatch(rows, columnar, count)) {
                 writeEach(rows, columnar, count);
@@ -116,13 +116,14 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
             return null; // the partitioner needs each key as an object
         }
         boolean isKeyless = writer.function().isKeyless();
-        RowPart key = isKeyless ? null : RowPart.of(rows, keyFunction).orElse(null);
+        RowProjection key =
+                isKeyless ? null : RowProjection.of(rows, keyFunction).orElse(null);
         if (key == null && !isKeyless) {
             return null;
         }
-        return RowPart.of(rows, valueFunction)
-                .flatMap(value -> ChosenPlaces.of(rows, Batch.MOST_ROWS)
-                        .map(filter -> new Projection(filter, key, value, new int[Batch.MOST_ROWS])))
+        return RowProjection.of(rows, valueFunction)
+                .flatMap(value -> RowFilter.of(rows, Batch.MAX_ROWS)
+                        .map(filter -> new Projection(filter, key, value, new int[Batch.MAX_ROWS])))
                 .orElse(null);
     }
 
@@ -165,9 +166,9 @@ public final class PartitionedOutput implements RowOutput, ColumnSink {
             into = new Pairs(both, both.keys(), both.values());
             pairs = into;
         }
-        RowPart key = columnar.key();
-        if ((key != null && !key.flatten(rows, positions, count, into.keys()))
-                || !columnar.value().flatten(rows, positions, count, into.values())) {
+        RowProjection key = columnar.key();
+        if ((key != null && !key.project(rows, positions, count, into.keys()))
+                || !columnar.value().project(rows, positions, count, into.values())) {
             return false;
         }
         into.both().size(count);

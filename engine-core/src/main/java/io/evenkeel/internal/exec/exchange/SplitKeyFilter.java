@@ -24,7 +24,7 @@ final class SplitKeyFilter implements BatchSource {
     private final boolean selectsKeys;
     private final BatchHasher hasher = new BatchHasher();
     private final Batch selected;
-    private final int[] positions = new int[Batch.MOST_ROWS];
+    private final int[] positions = new int[Batch.MAX_ROWS];
 
     /** Per key: the encoding of the last row that equalled it, which saves decoding the rows that follow. */
     private final byte[][] encodings;

@@ -33,8 +33,8 @@ final class Grouping implements Closeable {
 
     private final SortedSides sorted;
     private final HotKeyLists hotKeys;
-    private final int[] coldRows = new int[Batch.MOST_ROWS];
-    private final long[] labels = new long[Batch.MOST_ROWS];
+    private final int[] coldRows = new int[Batch.MAX_ROWS];
+    private final long[] labels = new long[Batch.MAX_ROWS];
 
     private @Nullable GroupCursor groups;
 

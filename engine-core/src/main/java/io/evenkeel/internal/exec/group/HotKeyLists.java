@@ -51,7 +51,7 @@ final class HotKeyLists implements Closeable {
     private final GroupSchema schema;
     private final List<HotKey> hotKeys = new ArrayList<>();
     private final ByteWriter encoded = new ByteWriter(0);
-    private final int[] hotRows = new int[Batch.MOST_ROWS];
+    private final int[] hotRows = new int[Batch.MAX_ROWS];
 
     private final long[] sample = new long[SAMPLE_SIZE];
     private int sampled;

@@ -42,10 +42,10 @@ final class SortedGroups implements GroupCursor {
 
     private @Nullable GroupCursor current;
 
-    private final int[] groups = new int[Batch.MOST_ROWS];
-    private final int[] firstKeyRows = new int[Batch.MOST_ROWS];
-    private final int[] otherRows = new int[Batch.MOST_ROWS];
-    private final long[] labels = new long[Batch.MOST_ROWS];
+    private final int[] groups = new int[Batch.MAX_ROWS];
+    private final int[] firstKeyRows = new int[Batch.MAX_ROWS];
+    private final int[] otherRows = new int[Batch.MAX_ROWS];
+    private final long[] labels = new long[Batch.MAX_ROWS];
 
     /**
      * @param pairs finished; closed with this cursor

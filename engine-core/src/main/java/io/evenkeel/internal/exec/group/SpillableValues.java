@@ -17,7 +17,7 @@ final class SpillableValues implements ValueList, Closeable {
     private final BatchList list;
     private final RowDecoder decoder;
     private final Batch picked;
-    private int rowsAtATime = Batch.MOST_ROWS;
+    private int rowsAtATime = Batch.MAX_ROWS;
 
     SpillableValues(SpillContext context, RowDecoder decoder) {
         this.list = new BatchList(context, decoder.rowType());

@@ -3,12 +3,12 @@ package io.evenkeel.internal.exec.join;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.FailedRowException;
-import io.evenkeel.internal.codegen.RowForm.Made;
+import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.exec.join.Matches.Emit;
-import io.evenkeel.internal.exec.project.ChosenPlaces;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
-import io.evenkeel.internal.exec.project.RowPart;
+import io.evenkeel.internal.exec.project.RowFilter;
+import io.evenkeel.internal.exec.project.RowProjection;
 import io.evenkeel.internal.hash.KeyKind;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Sink;
@@ -34,7 +34,7 @@ final class ColumnProbe implements ColumnSink {
     }
 
     /** How batches of one form are joined. */
-    private record Plan(ChosenPlaces filters, RowPart key, JoinedColumns output) {}
+    private record Plan(RowFilter filters, RowProjection key, JoinedColumns output) {}
 
     private final JoinSpec spec;
     private final Lookup lookup;
@@ -45,12 +45,12 @@ final class ColumnProbe implements ColumnSink {
     private final Matches matches;
 
     /** The positions of the probe rows that pass the filters, and their groups. */
-    private final int[] selected = new int[Batch.MOST_ROWS];
+    private final int[] selected = new int[Batch.MAX_ROWS];
 
-    private final int[] groups = new int[Batch.MOST_ROWS];
+    private final int[] groups = new int[Batch.MAX_ROWS];
 
     /** The probe position of each output row. */
-    private final int[] positions = new int[Batch.MOST_ROWS];
+    private final int[] positions = new int[Batch.MAX_ROWS];
 
     private @Nullable ColumnRows planned;
     private @Nullable Plan plan;
@@ -70,7 +70,7 @@ final class ColumnProbe implements ColumnSink {
         this.rowByRow = rowByRow;
         this.next = next;
         this.surplus = surplus;
-        this.matches = new Matches(lookup.rows().starts(), Batch.MOST_ROWS);
+        this.matches = new Matches(lookup.rows().starts(), Batch.MAX_ROWS);
         if (spec.type().givesPairs()) {
             this.emit = spec.preservesProbe() ? Emit.PAIRS_OR_UNMATCHED : Emit.PAIRS;
         } else {
@@ -103,7 +103,7 @@ final class ColumnProbe implements ColumnSink {
             return rows.push(this);
         }
         for (int done = 0; done < rows.size(); ) {
-            int size = Math.min(Batch.MOST_ROWS, rows.size() - done);
+            int size = Math.min(Batch.MAX_ROWS, rows.size() - done);
             int count = current.filters().find(rows, done, size, selected);
             done += size;
             if (count > 0 && !join(rows, current, count)) {
@@ -115,12 +115,12 @@ final class ColumnProbe implements ColumnSink {
 
     private Optional<Plan> plan(ColumnRows rows) {
         if (rows.isMapped()
-                || !(rows.records().form() instanceof Made pair)
+                || !(rows.records().form() instanceof Struct pair)
                 || pair.shape().type() != Pair.class) {
             return Optional.empty();
         }
-        return ChosenPlaces.of(rows, Batch.MOST_ROWS)
-                .flatMap(filters -> RowPart.of(rows, new KeyOfPair())
+        return RowFilter.of(rows, Batch.MAX_ROWS)
+                .flatMap(filters -> RowProjection.of(rows, new KeyOfPair())
                         .map(key -> new Plan(filters, key, new JoinedColumns(spec, rows, pair, lookup.rows(), next))));
     }
 
@@ -129,7 +129,7 @@ final class ColumnProbe implements ColumnSink {
         findGroups(rows, current.key(), count);
         matches.start(groups, count, emit);
         boolean wantsMore = true;
-        for (int size = matches.next(Batch.MOST_ROWS); size > 0; size = matches.next(Batch.MOST_ROWS)) {
+        for (int size = matches.next(Batch.MAX_ROWS); size > 0; size = matches.next(Batch.MAX_ROWS)) {
             int[] indexes = matches.probePositions();
             for (int row = 0; row < size; row++) {
                 positions[row] = selected[indexes[row]];
@@ -142,13 +142,13 @@ final class ColumnProbe implements ColumnSink {
     }
 
     /** Object keys are looked up as objects, which is cheaper than encoding them. So are keys that do not fit the key type. */
-    private void findGroups(ColumnRows rows, RowPart key, int count) throws Exception {
+    private void findGroups(ColumnRows rows, RowProjection key, int count) throws Exception {
         Batch batch = keys;
         if (batch == null) {
             RowType type = lookup.keyType(key.make(rows, selected[0]));
             batch = KeyKind.of(type) == KeyKind.OBJECT ? null : new Batch(type);
         }
-        if (batch != null && key.flatten(rows, selected, count, batch)) {
+        if (batch != null && key.project(rows, selected, count, batch)) {
             keys = batch;
             lookup.find(batch, groups);
             return;

@@ -12,7 +12,7 @@ import io.evenkeel.internal.vector.Batch;
 final class JoinOutput {
     private final boolean emitsPairs;
     private final Batch output;
-    private final int[] allPositions = new int[Batch.MOST_ROWS];
+    private final int[] allPositions = new int[Batch.MAX_ROWS];
 
     JoinOutput(JoinType type, RowType left, RowType right) {
         this.emitsPairs = type.givesPairs();

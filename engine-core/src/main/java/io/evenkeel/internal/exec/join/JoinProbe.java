@@ -44,7 +44,7 @@ final class JoinProbe implements BatchSource {
         this.input = input;
         this.output = output;
         this.history = history;
-        this.matches = new Matches(table.starts(), Batch.MOST_ROWS);
+        this.matches = new Matches(table.starts(), Batch.MAX_ROWS);
         this.nullGroup = spec.type().matchesNull() ? NONE : table.keys().find(null);
         this.marks = spec.marksBuild() ? new boolean[table.keys().size() + 1] : null;
         this.emits = emits(spec);

@@ -2,8 +2,8 @@ package io.evenkeel.internal.exec.join;
 
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
-import io.evenkeel.internal.codegen.RowForm.Made;
-import io.evenkeel.internal.codegen.RowForm.Perhaps;
+import io.evenkeel.internal.codegen.RowForm.OrNull;
+import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.vector.Vector;
@@ -28,7 +28,7 @@ final class JoinedColumns {
     private final Vector[] gathered;
 
     /** @param pair the form of the probe rows */
-    JoinedColumns(JoinSpec spec, ColumnRows probe, Made pair, Lookup.Rows buildRows, ColumnSink next) {
+    JoinedColumns(JoinSpec spec, ColumnRows probe, Struct pair, Lookup.Rows buildRows, ColumnSink next) {
         this.probeColumns = probe.columns().length;
         this.build = buildRows.columns();
         this.isOuter = spec.type().givesPairs() && spec.preservesProbe();
@@ -37,10 +37,10 @@ final class JoinedColumns {
         RowForm value = pair.parts().get(1);
         if (spec.type().givesPairs()) {
             RowForm match = buildRows.form().moved(probeColumns);
-            match = isOuter ? new Perhaps(gathered.length - 1, match) : match;
-            value = spec.buildsLeft() ? Made.pair(match, value) : Made.pair(value, match);
+            match = isOuter ? new OrNull(gathered.length - 1, match) : match;
+            value = spec.buildsLeft() ? Struct.pair(match, value) : Struct.pair(value, match);
         }
-        this.loops = probe.records().on(Made.pair(pair.parts().get(0), value));
+        this.loops = probe.records().on(Struct.pair(pair.parts().get(0), value));
         this.read = Objects.requireNonNullElse(
                 next.componentsRead(loops.reads()), loops.form().columns());
     }

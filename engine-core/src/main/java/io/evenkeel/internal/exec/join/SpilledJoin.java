@@ -54,7 +54,7 @@ final class SpilledJoin implements Closeable {
         boolean isPreserved = isLeft ? type.keepsLeft() : type.keepsRight();
         int nulls = !isPreserved ? PartitionBuffer.NOWHERE : isLeft ? LEFT_NULLS : RIGHT_NULLS;
         BatchHasher hasher = new BatchHasher();
-        int[] partitions = new int[Batch.MOST_ROWS];
+        int[] partitions = new int[Batch.MAX_ROWS];
         for (Batch pairs = input.next(); pairs != null; pairs = input.next()) {
             Batch keys = pairs.keys();
             long[] hashes = hasher.of(keys);

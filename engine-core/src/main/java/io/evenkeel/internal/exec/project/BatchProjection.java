@@ -2,12 +2,12 @@ package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.codegen.ColumnCode;
 import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowAssembler;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowForm.Column;
-import io.evenkeel.internal.codegen.RowForm.Made;
-import io.evenkeel.internal.codegen.RowForm.Perhaps;
+import io.evenkeel.internal.codegen.RowForm.OrNull;
+import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.codegen.RowForm.Unread;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
@@ -35,11 +35,11 @@ final class BatchProjection {
         this.form = form;
         this.into = into;
         RowType rowType = into.rowType();
-        if (form instanceof Perhaps perhaps) {
-            parts.add(new BatchProjection(records, perhaps.form(), isNullable() ? into.part(0) : into));
-        } else if (isNullable() && (form instanceof Made || form instanceof RowForm.Logical || isNumber(form))) {
+        if (form instanceof OrNull orNull) {
+            parts.add(new BatchProjection(records, orNull.form(), isNullable() ? into.part(0) : into));
+        } else if (isNullable() && (form instanceof Struct || form instanceof RowForm.Logical || isNumber(form))) {
             parts.add(new BatchProjection(records, form, into.part(0)));
-        } else if (form instanceof Made made
+        } else if (form instanceof Struct made
                 && rowType.kind() == RowType.Kind.PARTS
                 && rowType.type() == made.shape().type()) {
             for (int i = 0; i < made.parts().size(); i++) {
@@ -60,8 +60,8 @@ final class BatchProjection {
     boolean take(Vector[] columns, int[] positions, int count) {
         into.size(count);
         boolean isPrimitive = into.rowType().codec() == null;
-        if (form instanceof Perhaps perhaps) {
-            return takePresent(columns[perhaps.number()], columns, positions, count);
+        if (form instanceof OrNull orNull) {
+            return takePresent(columns[orNull.number()], columns, positions, count);
         } else if (!parts.isEmpty()) {
             return takeParts(columns, positions, count);
         } else if (form instanceof Unread) {
@@ -108,7 +108,7 @@ final class BatchProjection {
         return true;
     }
 
-    /** Projects the rows that are not null, and then spreads them to their places. */
+    /** Projects the rows that are not null, and then spreads them to their positions. */
     private boolean takePresent(Vector isPresent, Vector[] columns, int[] positions, int count) {
         if (isPresent.isConstant() && isPresent.get(0) != 0) {
             return takeParts(columns, positions, count);
@@ -172,13 +172,13 @@ final class BatchProjection {
     }
 
     private boolean encode(Vector[] columns, int[] positions, int count) {
-        ColumnCode maker = records.on(form).maker();
+        RowAssembler maker = records.on(form).maker();
         maker.preload(columns);
         long bytes = 0;
         into.size(0);
         for (int row = 0; row < count; row++) {
             Object value = maker.make(columns, positions[row]);
-            if (bytes > Batch.MOST_BYTES || !into.codec().accepts(value)) {
+            if (bytes > Batch.MAX_BYTES || !into.codec().accepts(value)) {
                 return false;
             }
             into.add(value, scratch);

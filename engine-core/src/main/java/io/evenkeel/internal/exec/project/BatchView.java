@@ -3,13 +3,13 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.codegen.ColumnCode;
 import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowAssembler;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Elements;
-import io.evenkeel.internal.codegen.RowForm.Made;
-import io.evenkeel.internal.codegen.RowForm.Perhaps;
+import io.evenkeel.internal.codegen.RowForm.OrNull;
+import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.RowSizes;
 import io.evenkeel.internal.vector.Batch;
@@ -44,7 +44,7 @@ public final class BatchView {
     private final BitSet mutable = new BitSet();
 
     /** Creates the beans of such a column from their fields. Other mutable values are decoded. */
-    private final Map<Integer, ColumnCode> beans = new HashMap<>();
+    private final Map<Integer, RowAssembler> beans = new HashMap<>();
 
     private RecordLoops loops;
 
@@ -67,7 +67,7 @@ public final class BatchView {
         adapt(batch);
         Vector[] stored = mutable.isEmpty() ? columns : columns.clone();
         mutable.stream().forEach(column -> {
-            ColumnCode bean = beans.get(column);
+            RowAssembler bean = beans.get(column);
             Vector ids = stored[column];
             IntFunction<@Nullable Object> create = bean != null
                     ? row -> bean.make(stored, row)
@@ -137,7 +137,7 @@ public final class BatchView {
             mutable.set(fields);
             beans.put(
                     fields,
-                    RecordLoops.of(part.isBean() ? bean : new Perhaps(first, bean))
+                    RecordLoops.of(part.isBean() ? bean : new OrNull(first, bean))
                             .maker());
             return new Column(fields, present.type());
         } else if (part.parts().isEmpty()) {
@@ -149,7 +149,7 @@ public final class BatchView {
         } else if (part.kind() == RowType.Kind.NULLABLE) {
             RowForm value = form(part.withoutNull(), first + 1);
             assumedPresent.set(first, !hasNulls.get(first) && part.withoutNull().kind() != RowType.Kind.ENCODED);
-            return hasNulls.get(first) ? new Perhaps(first, value) : value;
+            return hasNulls.get(first) ? new OrNull(first, value) : value;
         }
         return partsOf(part, first);
     }
@@ -161,6 +161,8 @@ public final class BatchView {
             forms.add(form(inner, next));
             next += inner.columns();
         }
-        return part.type().isArray() ? new Elements(part.type(), forms) : new Made(RecordShape.of(part.type()), forms);
+        return part.type().isArray()
+                ? new Elements(part.type(), forms)
+                : new Struct(RecordShape.of(part.type()), forms);
     }
 }

@@ -1,8 +1,8 @@
 package io.evenkeel.internal.exec.project;
 
+import io.evenkeel.internal.codegen.FormInference;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
-import io.evenkeel.internal.codegen.SeenForm;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.RowSizes;
 import io.evenkeel.internal.vector.Batch;
@@ -57,12 +57,12 @@ public final class CachedBatches {
             sample.add(row);
             sampleSizes.add(row);
             if (sample.size() == SAMPLE_ROWS) {
-                storeSample(SeenForm.of(sample));
+                storeSample(FormInference.of(sample));
             }
             return;
         }
         if (!current.store().takes(row)) {
-            begin(SeenForm.with((RowForm.Made) current.form(), row));
+            begin(FormInference.with((RowForm.Struct) current.form(), row));
         }
         store(row);
     }
@@ -79,7 +79,7 @@ public final class CachedBatches {
     @SuppressWarnings("NullAway") // the form takes the row, also if that is null
     private void store(@Nullable Object row) {
         loops.store().store(row, writers, size++);
-        if (size == Batch.MOST_ROWS) {
+        if (size == Batch.MAX_ROWS) {
             pack();
         }
     }
@@ -95,7 +95,7 @@ public final class CachedBatches {
             isInferred = false;
         }
         for (int done = 0; done < rows.size(); ) {
-            int count = Math.min(rows.size() - done, Batch.MOST_ROWS - size);
+            int count = Math.min(rows.size() - done, Batch.MAX_ROWS - size);
             for (int column = 0; column < writers.length; column++) {
                 if (writers[column] != null) {
                     writers[column].copy(rows.columns()[column], rows.place(done), count, size);
@@ -103,7 +103,7 @@ public final class CachedBatches {
             }
             done += count;
             size += count;
-            if (size == Batch.MOST_ROWS) {
+            if (size == Batch.MAX_ROWS) {
                 pack();
             }
         }

@@ -1,12 +1,12 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.internal.codec.RecordShape;
-import io.evenkeel.internal.codegen.ColumnCode;
 import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RecordLoops;
-import io.evenkeel.internal.codegen.RowForm.Made;
+import io.evenkeel.internal.codegen.RowAssembler;
+import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.codegen.WorkLoops;
 import io.evenkeel.internal.record.Sink;
@@ -45,7 +45,7 @@ public final class ColumnRows {
     private final @Nullable RecordLoops rows;
 
     /** Creates the rows after the steps with the components that the sink reads; null if they are mapped. */
-    private final @Nullable ColumnCode maker;
+    private final @Nullable RowAssembler maker;
 
     /** Is told how many rows {@link #push} passed on one at a time. */
     private final IntConsumer pushed;
@@ -67,7 +67,7 @@ public final class ColumnRows {
             int end,
             List<RowWork.Step> steps,
             @Nullable RecordLoops rows,
-            @Nullable ColumnCode maker,
+            @Nullable RowAssembler maker,
             IntConsumer pushed) {
         this.maker = maker;
         this.source = source;
@@ -209,10 +209,10 @@ public final class ColumnRows {
     /** Returns the source row at which a function failed, or the components of it that were read, for messages. */
     public Object row(FailedRowException failure) {
         Object row = source.row(columns, failure.at());
-        return known != null && source.form() instanceof Made record ? new PartialRow(record, row, known) : row;
+        return known != null && source.form() instanceof Struct record ? new PartialRow(record, row, known) : row;
     }
 
-    private record PartialRow(Made form, Object row, BitSet known) {
+    private record PartialRow(Struct form, Object row, BitSet known) {
 
         @Override
         public String toString() {

@@ -1,10 +1,10 @@
 package io.evenkeel.internal.exec.project;
 
-import io.evenkeel.internal.codegen.ColumnCode;
 import io.evenkeel.internal.codegen.ComponentReads.Reads;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.KeyNumbers;
 import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowAssembler;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.codegen.WorkPlan;
@@ -24,7 +24,7 @@ public final class ColumnWork {
     private final WorkPlan plan;
 
     /** Creates rows with the components that the key function reads; null until a key is needed. */
-    private @Nullable ColumnCode keyInput;
+    private @Nullable RowAssembler keyInput;
 
     /** Identifies the keys that are not computed; null if all are. */
     private @Nullable KeyNumbers numbers;
@@ -100,8 +100,8 @@ public final class ColumnWork {
         }
         KeyNumbers present = numbers;
         if (present != null) {
-            present.number(columns, into.places, into.size, into.keyNumbers);
-            ColumnCode maker = keyInput != null
+            present.number(columns, into.positions, into.size, into.keyNumbers);
+            RowAssembler maker = keyInput != null
                     ? keyInput
                     : records.maker(Objects.requireNonNull(records.reads().components(work.key())));
             keyInput = maker;

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class ComputedStep {
 
     private final ComputedColumns computed;
-    private final ChosenPlaces conditions;
+    private final RowFilter conditions;
     private final List<RowWork.Step> steps;
-    private final int[] places = new int[Batch.MOST_ROWS];
+    private final int[] positions = new int[Batch.MAX_ROWS];
     private final VectorWriter[] writers;
     private final Vector passed = new Vector();
 
@@ -34,7 +34,7 @@ final class ComputedStep {
         }
     }
 
-    private ComputedStep(ColumnRows rows, ComputedColumns computed, ChosenPlaces conditions) {
+    private ComputedStep(ColumnRows rows, ComputedColumns computed, RowFilter conditions) {
         this.computed = computed;
         this.conditions = conditions;
         this.writers = computed.newWriters(rows.columns().length);
@@ -52,23 +52,23 @@ final class ComputedStep {
         return rows.records()
                 .computed(function, rows.columns().length)
                 .filter(ComputedColumns::areNumbers)
-                .flatMap(computed -> ChosenPlaces.of(rows, Batch.MOST_ROWS)
+                .flatMap(computed -> RowFilter.of(rows, Batch.MAX_ROWS)
                         .map(conditions -> new ComputedStep(rows, computed, conditions)));
     }
 
     /** Returns the mapped rows at the same positions; null if a function failed, as it will again row by row. */
     @Nullable
     ColumnRows apply(ColumnRows rows) {
-        if (rows.size() > Batch.MOST_ROWS) {
+        if (rows.size() > Batch.MAX_ROWS) {
             return null;
         }
         int count;
         try {
-            count = conditions.find(rows, 0, rows.size(), places);
+            count = conditions.find(rows, 0, rows.size(), positions);
         } catch (FailedRowException e) {
             return null;
         }
-        Vector[] columns = computed.compute(rows.columns(), rows.end(), places, count, writers);
+        Vector[] columns = computed.compute(rows.columns(), rows.end(), positions, count, writers);
         if (columns == null) {
             return null;
         }
@@ -76,7 +76,7 @@ final class ComputedStep {
             long[] met = passed.open(rows.end());
             Arrays.fill(met, 0, rows.end(), 0);
             for (int row = 0; row < count; row++) {
-                met[places[row]] = 1;
+                met[positions[row]] = 1;
             }
             columns = Arrays.copyOf(columns, columns.length + 1);
             columns[columns.length - 1] = passed;

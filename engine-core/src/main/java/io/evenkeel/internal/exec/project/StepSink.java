@@ -3,9 +3,9 @@ package io.evenkeel.internal.exec.project;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codegen.ComponentReads;
-import io.evenkeel.internal.codegen.JoinedSteps;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.codegen.StepFusion;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.record.Sink;
@@ -71,7 +71,7 @@ public abstract sealed class StepSink implements ColumnSink {
         }
         List<RowWork.Step> all = new ArrayList<>(columns.steps());
         all.add(step.on(rows));
-        after = JoinedSteps.fitting(all);
+        after = StepFusion.fitting(all);
         given = function == null ? rows : null;
     }
 
@@ -92,7 +92,7 @@ public abstract sealed class StepSink implements ColumnSink {
     }
 
     private boolean endsInSingleRows() {
-        return next instanceof PlainSink || (next instanceof StepSink further && further.endsInSingleRows());
+        return next instanceof RowWiseSink || (next instanceof StepSink further && further.endsInSingleRows());
     }
 
     /** Passes on the result of a function for each row. */

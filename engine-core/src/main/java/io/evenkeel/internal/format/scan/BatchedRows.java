@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 public final class BatchedRows {
 
     /** A sink that declines this many batches in a row gets single rows from then on. */
-    private static final int MOST_REFUSALS = 2;
+    private static final int MAX_REFUSALS = 2;
 
-    private final OpenRecords open;
+    private final ScanBatch open;
     private @Nullable ColumnRows batch;
     private int next;
     private @Nullable Exception failure;
@@ -27,7 +27,7 @@ public final class BatchedRows {
     /** The number of rows in earlier batches. */
     private long before;
 
-    public BatchedRows(OpenRecords open) {
+    public BatchedRows(ScanBatch open) {
         this.open = open;
     }
 
@@ -36,7 +36,7 @@ public final class BatchedRows {
     public interface Reader {
 
         /** Adds as many rows as fit. Returns false at the end of the input. */
-        boolean fill(OpenRecords rows) throws IOException;
+        boolean fill(ScanBatch rows) throws IOException;
     }
 
     /**
@@ -48,7 +48,7 @@ public final class BatchedRows {
         if (!give(sink)) {
             return false;
         }
-        return !(sink instanceof ColumnSink) || push(sink, reader, MOST_REFUSALS);
+        return !(sink instanceof ColumnSink) || push(sink, reader, MAX_REFUSALS);
     }
 
     /** Passes all rows to any sink, for a reader that cannot continue row by row. */

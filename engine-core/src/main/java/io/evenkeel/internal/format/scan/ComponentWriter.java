@@ -1,7 +1,7 @@
 package io.evenkeel.internal.format.scan;
 
-import io.evenkeel.internal.codegen.ComponentStore;
 import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.codegen.RowShredder;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.internal.vector.Vector;
@@ -31,14 +31,14 @@ public final class ComponentWriter {
     private final Vector[] vectors;
 
     ComponentWriter(RowForm form, VectorWriter[] writers) {
-        RowForm present = form instanceof RowForm.Perhaps nullable ? nullable.form() : form;
+        RowForm present = form instanceof RowForm.OrNull nullable ? nullable.form() : form;
         this.writers = writers;
         this.logical = present instanceof RowForm.Logical words ? words : null;
         RowForm.Column column = logical == null
                 ? (RowForm.Column) present
                 : logical.parts().get(logical.parts().size() - 1);
         this.value = writers[column.number()];
-        this.isPresent = form instanceof RowForm.Perhaps nullable ? writers[nullable.number()] : null;
+        this.isPresent = form instanceof RowForm.OrNull nullable ? writers[nullable.number()] : null;
         this.kind = logical == null && column.type().isPrimitive() ? PrimitiveKind.of(column.type()) : null;
         this.isString = column.type() == String.class;
         this.vectors = form.columns().stream()
@@ -71,7 +71,7 @@ public final class ComponentWriter {
         } else if (logical == null) {
             value.set(row, object);
         } else if (object != null) {
-            ComponentStore.store(
+            RowShredder.store(
                     logical.type(), object, writers, logical.first(), logical.second(), logical.overflow(), row);
         } else {
             logical.parts().forEach(part -> writers[part.number()].setWord(row, 0));

@@ -12,10 +12,10 @@ public final class PlainNumbers {
     public static final long NO_WHOLE = Long.MIN_VALUE;
 
     /** Any integer of this many digits fits a long. */
-    private static final int MOST_DIGITS = 18;
+    private static final int MAX_DIGITS = 18;
 
     /** Integers up to this are exact as doubles. */
-    private static final long MOST_EXACT = 1L << 53;
+    private static final long MAX_EXACT = 1L << 53;
 
     /** The powers of ten that are exact as doubles. */
     private static final double[] TENS = {
@@ -26,7 +26,7 @@ public final class PlainNumbers {
     private static final long[] WHOLE_TENS = {1, 10, 100, 1_000, 10_000, 100_000, 1_000_000, 10_000_000, 100_000_000};
 
     /** The largest integer that is still exact with eight more digits. */
-    private static final long MOST_ABOVE = MOST_EXACT / 100_000_000;
+    private static final long MAX_ABOVE = MAX_EXACT / 100_000_000;
 
     /** A smaller number has room for another digit. */
     private static final long FULL = 100_000_000_000_000_000L;
@@ -78,7 +78,7 @@ public final class PlainNumbers {
         boolean isNegative = length > 0 && bytes[start] == '-';
         int at = isNegative ? start + 1 : start;
         int end = start + length;
-        if (at == end || end - at > MOST_DIGITS) {
+        if (at == end || end - at > MAX_DIGITS) {
             return NO_WHOLE;
         }
         long few = end - at <= Long.BYTES ? digits(bytes, at, end - at) : -1;
@@ -110,7 +110,7 @@ public final class PlainNumbers {
             int behind = Math.max(0, end - split - 1);
             long above = digits(bytes, first, split - first);
             long below = digits(bytes, split + 1, behind);
-            if (above >= 0 && below >= 0 && above <= MOST_ABOVE) {
+            if (above >= 0 && below >= 0 && above <= MAX_ABOVE) {
                 double quotient = (above * WHOLE_TENS[behind] + below) / TENS[behind];
                 return isNegative ? -quotient : quotient;
             }
@@ -132,7 +132,7 @@ public final class PlainNumbers {
         if (digits == 0 || behind >= TENS.length) {
             return Double.NaN;
         }
-        double quotient = number <= MOST_EXACT ? number / TENS[behind] : quotient(number, TENS[behind]);
+        double quotient = number <= MAX_EXACT ? number / TENS[behind] : quotient(number, TENS[behind]);
         return isNegative ? -quotient : quotient;
     }
 

@@ -136,12 +136,12 @@ final class ShortNumbers {
         byte[] bytes = slices.bytes();
         int[] starts = slices.starts();
         int[] lengths = slices.lengths();
-        long places = mayHavePoint ? -1L << Byte.SIZE : 0;
+        long allowed = mayHavePoint ? -1L << Byte.SIZE : 0;
         for (int row = from; row < to; row++) {
             int minus = minus(bytes[starts[row]]);
             int count = lengths[row] - minus;
             long word = Words.get(bytes, starts[row] + minus);
-            long points = Words.zeros(word ^ '.' * Words.ONES) & places;
+            long points = Words.zeros(word ^ '.' * Words.ONES) & allowed;
             long wrong = (others(word ^ ZEROS) & ~Long.lowestOneBit(points)) << (-Byte.SIZE * count);
             if ((wrong | (count - 1) >>> 3) != 0) {
                 return row;

@@ -14,12 +14,12 @@ import java.util.Arrays;
  */
 final class SliceNumbers {
 
-    private static final int MOST_IN_KEY = 15;
+    private static final int MAX_IN_KEY = 15;
     private static final long LONG_KEY = -1L << Integer.SIZE;
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
     /** A key that needs more probes is not found, and gets another number. */
-    private static final int MOST_PROBES = 64;
+    private static final int MAX_PROBES = 64;
 
     /** Up to this size it pays to leave nearly all slots empty. */
     private static final int FEW_SLOTS = 1 << 15;
@@ -37,7 +37,7 @@ final class SliceNumbers {
 
     private static long[] masks(int before) {
         long[] masks = new long[kind(Integer.MAX_VALUE) + 1];
-        for (int length = before; length <= MOST_IN_KEY; length++) {
+        for (int length = before; length <= MAX_IN_KEY; length++) {
             masks[kind(length)] = length - before >= Long.BYTES ? -1 : ~(-1L << (Byte.SIZE * (length - before)));
         }
         return masks;
@@ -45,7 +45,7 @@ final class SliceNumbers {
 
     /** Returns a positive tag for a length, which is the same for all that are stored outside the key. */
     private static int kind(int length) {
-        return Math.min(length, MOST_IN_KEY + 1) + 2;
+        return Math.min(length, MAX_IN_KEY + 1) + 2;
     }
 
     private static long low(byte[] bytes, int start, int kind) {
@@ -103,11 +103,11 @@ final class SliceNumbers {
 
     /** Returns the number of some bytes, or 0 if they have none. */
     int find(byte[] bytes, int start, int length) {
-        boolean isLong = length > MOST_IN_KEY;
+        boolean isLong = length > MAX_IN_KEY;
         long low = low(bytes, start, kind(length));
         long high = isLong ? LONG_KEY | hash(bytes, start, length) : high(bytes, start, kind(length));
         int home = home(low, high);
-        for (int probes = 0; probes < MOST_PROBES; probes++) {
+        for (int probes = 0; probes < MAX_PROBES; probes++) {
             int number = slots[home + probes & slots.length - 1];
             if (number == 0
                     || (keys[2 * number + 1] == high
@@ -132,7 +132,7 @@ final class SliceNumbers {
         if (2 * size == keys.length) {
             grow();
         }
-        if (length > MOST_IN_KEY) {
+        if (length > MAX_IN_KEY) {
             if (length > store.length - stored) {
                 store = Arrays.copyOf(store, 2 * (stored + length));
             }
@@ -150,7 +150,7 @@ final class SliceNumbers {
 
     private void place(int number) {
         int home = home(keys[2 * number], keys[2 * number + 1]);
-        for (int probes = 0; probes < MOST_PROBES; probes++) {
+        for (int probes = 0; probes < MAX_PROBES; probes++) {
             int slot = home + probes & slots.length - 1;
             if (slots[slot] == 0) {
                 slots[slot] = number;

@@ -26,7 +26,7 @@ public final class SliceValues {
     private static final int MAX_CALL_BYTES = 1 << 18;
 
     private final Slices slices;
-    private final ValueMaker maker;
+    private final ValueParser maker;
     private final int maxOthers;
     private final NumberedValues values = new NumberedValues(this::convert);
     private long[] words = {};
@@ -45,7 +45,7 @@ public final class SliceValues {
      * @param maker creates the value of a row of the slices
      * @param columns the number of columns that share the memory
      */
-    public SliceValues(Slices slices, ValueMaker maker, int columns) {
+    public SliceValues(Slices slices, ValueParser maker, int columns) {
         this.slices = slices;
         this.maker = maker;
         this.maxOthers = Math.max(MIN_OTHERS, MAX_OTHERS / columns);
@@ -78,7 +78,7 @@ public final class SliceValues {
             return number(count, true);
         }
         int row = 0;
-        while (row < count && maker.make(row) != ValueMaker.REFUSED) {
+        while (row < count && maker.make(row) != ValueParser.REFUSED) {
             row++;
         }
         return row;
@@ -86,10 +86,10 @@ public final class SliceValues {
 
     private boolean convert(int row, ComponentWriter into, int position) {
         Object value = maker.make(row);
-        if (value != ValueMaker.REFUSED) {
+        if (value != ValueParser.REFUSED) {
             into.set(position, value);
         }
-        return value != ValueMaker.REFUSED;
+        return value != ValueParser.REFUSED;
     }
 
     private void use(@Nullable Dictionary current) {
@@ -149,7 +149,7 @@ public final class SliceValues {
         int length = slices.lengths()[row];
         int number = known.find(slices.bytes(), start, length);
         if (number == 0) {
-            if (validates && maker.make(row) == ValueMaker.REFUSED) {
+            if (validates && maker.make(row) == ValueParser.REFUSED) {
                 return false;
             }
             number = known.add(slices.bytes(), start, length);

@@ -13,7 +13,7 @@ public final class Slices {
     public static final int ABSENT = -1;
 
     /** The number of rows that are processed at a time, which keeps them in the CPU cache. */
-    public static final int MOST_ROWS = 1 << 10;
+    public static final int MAX_ROWS = 1 << 10;
 
     private final int[] starts;
     private final int[] lengths;

@@ -3,7 +3,7 @@ package io.evenkeel.internal.storage.block;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
-import io.evenkeel.internal.exec.project.RowPart;
+import io.evenkeel.internal.exec.project.RowProjection;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
@@ -35,7 +35,7 @@ public final class BatchSerializer {
     /** Creates a serializer whose batches take about {@code batchBytes} at most when they are deserialised. */
     public BatchSerializer(CodecRegistry codecs, int batchBytes, Runnable checkCancelled) {
         this.builder = BatchBuilder.ofValues(codecs);
-        this.encoder = new BlockEncoder(Batch.MOST_ROWS, batchBytes);
+        this.encoder = new BlockEncoder(Batch.MAX_ROWS, batchBytes);
         this.checkCancelled = checkCancelled;
     }
 
@@ -86,7 +86,7 @@ public final class BatchSerializer {
         /** The last columnar input, and the projection of input like it; null if it has none. */
         private @Nullable ColumnRows last;
 
-        private @Nullable RowPart projection;
+        private @Nullable RowProjection projection;
         private @Nullable Batch projected;
 
         @Override
@@ -112,17 +112,17 @@ public final class BatchSerializer {
             if (!rows.isLike(last)) {
                 last = rows;
                 builder.widen(rows.row(0));
-                projection = RowPart.of(rows, row -> row).orElse(null);
+                projection = RowProjection.of(rows, row -> row).orElse(null);
             }
             if (projected == null || projected.rowType() != builder.rowType()) {
                 projected = new Batch(builder.rowType());
             }
             int done = 0;
             while (done < rows.size() && projection != null) {
-                int[] positions = new int[Math.min(Batch.MOST_ROWS, rows.size() - done)];
+                int[] positions = new int[Math.min(Batch.MAX_ROWS, rows.size() - done)];
                 int first = rows.place(done);
                 Arrays.setAll(positions, row -> first + row);
-                if (!projection.flatten(rows, positions, positions.length, projected)) {
+                if (!projection.project(rows, positions, positions.length, projected)) {
                     break;
                 }
                 enqueue(projected);

@@ -258,7 +258,7 @@ final class ExchangeTest {
     private static List<Object> objects(BatchSource source) throws IOException {
         List<Object> rows = new ArrayList<>();
         for (Batch batch = source.next(); batch != null; batch = source.next()) {
-            assertThat(batch.size()).isBetween(1, Batch.MOST_ROWS);
+            assertThat(batch.size()).isBetween(1, Batch.MAX_ROWS);
             IntStream.range(0, batch.size()).mapToObj(batch::value).forEach(rows::add);
         }
         return rows;

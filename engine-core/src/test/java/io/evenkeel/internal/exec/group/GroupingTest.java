@@ -246,7 +246,7 @@ final class GroupingTest {
     @Test
     void onlyHotKeysAreDivertedAndNotOthersWithTheirHash() throws IOException {
         GroupSchema schema = schema(STRINGS, 1);
-        int[] rest = new int[Batch.MOST_ROWS];
+        int[] rest = new int[Batch.MAX_ROWS];
         long[] hashes = new long[1000];
         try (SpillScene scene = new SpillScene(temp, 1 << 20, SpillScene.small(8));
                 HotKeyLists hot = new HotKeyLists(scene.context(), schema)) {

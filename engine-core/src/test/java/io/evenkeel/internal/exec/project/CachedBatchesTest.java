@@ -215,7 +215,7 @@ class CachedBatchesTest {
         assertThat(few.bytes()).isBetween((long) rows, 2L * rows);
         assertThat(many.bytes()).as("bytes with offsets").isBetween(36L * rows, 42L * rows);
         assertThat(new CachedBatch.Reader().open(batches.get(5)).row(7))
-                .isEqualTo(new Word("a word that is rather long " + (5 * Batch.MOST_ROWS + 7) % 100));
+                .isEqualTo(new Word("a word that is rather long " + (5 * Batch.MAX_ROWS + 7) % 100));
     }
 
     record Numbered(int number, @Nullable String word) {}

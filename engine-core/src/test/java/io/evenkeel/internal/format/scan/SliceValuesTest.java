@@ -20,8 +20,8 @@ class SliceValuesTest {
 
     record Word(@Nullable String word) {}
 
-    private final Slices slices = new Slices(Slices.MOST_ROWS);
-    private final @Nullable String[] texts = new String[Slices.MOST_ROWS];
+    private final Slices slices = new Slices(Slices.MAX_ROWS);
+    private final @Nullable String[] texts = new String[Slices.MAX_ROWS];
 
     private void draw(SplittableRandom random, int count) {
         int different = 1 << random.nextInt(20);
@@ -45,16 +45,16 @@ class SliceValuesTest {
     void columnsHaveTheTextsOfTheBytes() {
         Seeds.each("SliceValuesTest", 10, seed -> {
             SplittableRandom random = new SplittableRandom(seed);
-            OpenRecords open = OpenRecords.of(Word.class).orElseThrow();
+            ScanBatch open = ScanBatch.of(Word.class).orElseThrow();
             SliceValues values = new SliceValues(slices, row -> texts[row], 100);
             for (int batch = 0; batch < 10; batch++) {
                 List<Word> expected = new ArrayList<>();
                 ComponentWriter column = open.column(0);
                 while (open.room() > 0) {
-                    int count = Math.min(open.room(), 1 + random.nextInt(Slices.MOST_ROWS));
+                    int count = Math.min(open.room(), 1 + random.nextInt(Slices.MAX_ROWS));
                     draw(random, count);
                     if (batch >= 3 && batch <= 5) {
-                        int first = batch * Batch.MOST_ROWS + open.size();
+                        int first = batch * Batch.MAX_ROWS + open.size();
                         for (int row = 0; row < count; row++) {
                             texts[row] = "a long and distinct string " + (first + row);
                             column.set(open.size() + row, texts[row]);
@@ -73,7 +73,7 @@ class SliceValuesTest {
                         .isEqualTo(expected);
                 open.clear();
                 if (batch == 2) {
-                    open = OpenRecords.of(Word.class).orElseThrow();
+                    open = ScanBatch.of(Word.class).orElseThrow();
                 }
             }
         });

@@ -4,8 +4,8 @@ import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordCode;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Elements;
-import io.evenkeel.internal.codegen.RowForm.Made;
-import io.evenkeel.internal.codegen.RowForm.Perhaps;
+import io.evenkeel.internal.codegen.RowForm.OrNull;
+import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.codegen.RowForm.Unread;
 import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.vector.Vector;
@@ -18,7 +18,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /** Generated code that creates the row objects of one {@link RowForm} from vectors. Stateless. */
-public abstract class ColumnCode {
+public abstract class RowAssembler {
 
     private static final String VECTOR = Type.getInternalName(Vector.class);
 
@@ -27,7 +27,7 @@ public abstract class ColumnCode {
     /** The columns that it reads. */
     private int[] inputs = {};
 
-    protected ColumnCode() {}
+    protected RowAssembler() {}
 
     /** Creates the row at a position. */
     public abstract Object make(Vector[] columns, int at);
@@ -45,13 +45,13 @@ public abstract class ColumnCode {
     }
 
     /** Generates the code. Columns outside {@code wanted} read as null or 0; null stands for all columns. */
-    public static ColumnCode of(RowForm form, @Nullable BitSet wanted, ColumnRules rules) {
-        RecordCode made = new RecordCode(ColumnCode.class);
+    public static RowAssembler of(RowForm form, @Nullable BitSet wanted, ColumnRules rules) {
+        RecordCode made = new RecordCode(RowAssembler.class);
         made.method("make", MAKE, code -> {
             new Writing(made, code, wanted, rules.poisons()).load(form, Object.class);
             code.visitInsn(Opcodes.ARETURN);
         });
-        ColumnCode code = (ColumnCode) made.instance();
+        RowAssembler code = (RowAssembler) made.instance();
         code.inputs = form.columns().stream()
                 .filter(column -> wanted == null || wanted.get(column))
                 .toArray();
@@ -70,14 +70,14 @@ public abstract class ColumnCode {
             } else if (form instanceof Unread) {
                 nothing(argument);
                 return;
-            } else if (form instanceof Perhaps perhaps) {
-                load(perhaps);
+            } else if (form instanceof OrNull orNull) {
+                load(orNull);
             } else if (form instanceof RowForm.Logical logical) {
                 load(logical);
             } else if (form instanceof Elements array) {
                 load(array);
             } else {
-                Made record = (Made) form;
+                Struct record = (Struct) form;
                 made.makeRecord(
                         code, record.shape(), i -> load(record.parts().get(i), RecordCode.argument(record.shape(), i)));
             }
@@ -87,13 +87,13 @@ public abstract class ColumnCode {
         }
 
         /** Calls a method of its own, so that the JIT has a profile of the nulls in this part alone. */
-        private void load(Perhaps perhaps) {
+        private void load(OrNull orNull) {
             String name = made.helper(MAKE, helper -> {
                 Writing inner = new Writing(made, helper, wanted, poisons);
                 Label absent = new Label();
-                inner.load(new Column(perhaps.number(), boolean.class), boolean.class);
+                inner.load(new Column(orNull.number(), boolean.class), boolean.class);
                 helper.visitJumpInsn(Opcodes.IFEQ, absent);
-                inner.load(perhaps.form(), Object.class);
+                inner.load(orNull.form(), Object.class);
                 helper.visitInsn(Opcodes.ARETURN);
                 helper.visitLabel(absent);
                 helper.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
@@ -128,7 +128,7 @@ public abstract class ColumnCode {
                     MethodType.methodType(Object.class, LogicalType.class, long.class, long.class, Object.class);
             code.visitMethodInsn(
                     Opcodes.INVOKESTATIC,
-                    Type.getInternalName(ColumnCode.class),
+                    Type.getInternalName(RowAssembler.class),
                     "logical",
                     type.toMethodDescriptorString(),
                     false);

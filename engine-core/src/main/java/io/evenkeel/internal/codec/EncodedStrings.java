@@ -1,13 +1,13 @@
 package io.evenkeel.internal.codec;
 
 /** Direct access to the encoding of {@link StringCodec}, for code that holds strings as bytes. Stateless. */
-public final class EncodedTexts {
+public final class EncodedStrings {
 
     public static final int MAX_HEADER_BYTES = 5;
 
     private static final StringCodec CODEC = new StringCodec();
 
-    private EncodedTexts() {}
+    private EncodedStrings() {}
 
     /** Returns whether a codec is that of strings. */
     public static boolean isOf(Codec<?> codec) {

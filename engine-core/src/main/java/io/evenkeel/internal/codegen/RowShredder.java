@@ -4,8 +4,8 @@ import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordCode;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RowForm.Column;
-import io.evenkeel.internal.codegen.RowForm.Made;
-import io.evenkeel.internal.codegen.RowForm.Perhaps;
+import io.evenkeel.internal.codegen.RowForm.OrNull;
+import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.vector.VectorWriter;
 import java.lang.invoke.MethodType;
@@ -16,14 +16,14 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Generated code that writes row objects into the columns of one {@link RowForm}: the inverse of {@link ColumnCode}.
+ * Generated code that writes row objects into the columns of one {@link RowForm}: the inverse of {@link RowAssembler}.
  * Stateless.
  */
-public abstract class ComponentStore {
+public abstract class RowShredder {
 
     private static final String WRITER = Type.getInternalName(VectorWriter.class);
 
-    protected ComponentStore() {}
+    protected RowShredder() {}
 
     /** Returns whether a row has the form. */
     public abstract boolean takes(@Nullable Object row);
@@ -49,8 +49,8 @@ public abstract class ComponentStore {
         }
     }
 
-    static ComponentStore of(RowForm form) {
-        RecordCode made = new RecordCode(ComponentStore.class);
+    static RowShredder of(RowForm form) {
+        RecordCode made = new RecordCode(RowShredder.class);
         made.method("takes", MethodType.methodType(boolean.class, Object.class), code -> {
             Label other = new Label();
             new Writing(made, code).check(new Part(null, null, 0), form, Object.class, other);
@@ -64,7 +64,7 @@ public abstract class ComponentStore {
             new Writing(made, code).store(new Part(null, null, 0), form);
             code.visitInsn(Opcodes.RETURN);
         });
-        return (ComponentStore) made.instance();
+        return (RowShredder) made.instance();
     }
 
     /** Places a branch target, at which the stack is empty and the only local variables are the arguments. */
@@ -94,17 +94,17 @@ public abstract class ComponentStore {
 
         /** Jumps to {@code other} if a part does not have a form. */
         void check(Part part, RowForm form, Class<?> declared, Label other) {
-            if (form instanceof Made record) {
+            if (form instanceof Struct record) {
                 is(part, record.shape().type(), other);
                 for (int i = 0; i < record.parts().size(); i++) {
                     Class<?> type = record.shape().components().get(i).type();
                     check(new Part(part, record.shape(), i), record.parts().get(i), type, other);
                 }
-            } else if (form instanceof Perhaps perhaps) {
+            } else if (form instanceof OrNull orNull) {
                 Label end = new Label();
                 part.load(made, code);
                 code.visitJumpInsn(Opcodes.IFNULL, end);
-                check(part, perhaps.form(), declared, other);
+                check(part, orNull.form(), declared, other);
                 behind(code, end);
             } else if (form instanceof RowForm.Logical logical) {
                 made.load(code, logical.type(), LogicalType.class);
@@ -140,7 +140,7 @@ public abstract class ComponentStore {
             made.load(code, type, Class.class);
             code.visitMethodInsn(
                     Opcodes.INVOKESTATIC,
-                    Type.getInternalName(ComponentStore.class),
+                    Type.getInternalName(RowShredder.class),
                     "is",
                     "(Ljava/lang/Object;Ljava/lang/Class;)Z",
                     false);
@@ -148,20 +148,20 @@ public abstract class ComponentStore {
         }
 
         void store(Part part, RowForm form) {
-            if (form instanceof Made record) {
+            if (form instanceof Struct record) {
                 for (int i = 0; i < record.parts().size(); i++) {
                     store(new Part(part, record.shape(), i), record.parts().get(i));
                 }
-            } else if (form instanceof Perhaps perhaps) {
+            } else if (form instanceof OrNull orNull) {
                 Label nothing = new Label();
                 Label end = new Label();
                 part.load(made, code);
                 code.visitJumpInsn(Opcodes.IFNULL, nothing);
-                put(new Column(perhaps.number(), boolean.class), () -> code.visitInsn(Opcodes.ICONST_1));
-                store(part, perhaps.form());
+                put(new Column(orNull.number(), boolean.class), () -> code.visitInsn(Opcodes.ICONST_1));
+                store(part, orNull.form());
                 code.visitJumpInsn(Opcodes.GOTO, end);
                 behind(code, nothing);
-                putNothing(perhaps);
+                putNothing(orNull);
                 behind(code, end);
             } else if (form instanceof RowForm.Logical logical) {
                 put(part, logical);
@@ -200,7 +200,7 @@ public abstract class ComponentStore {
                     int.class);
             code.visitMethodInsn(
                     Opcodes.INVOKESTATIC,
-                    Type.getInternalName(ComponentStore.class),
+                    Type.getInternalName(RowShredder.class),
                     "store",
                     type.toMethodDescriptorString(),
                     false);

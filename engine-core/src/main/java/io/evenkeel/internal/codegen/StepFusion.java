@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Fuses adjacent steps when there are more than a generated loop can hold. Stateless. */
-public final class JoinedSteps {
+public final class StepFusion {
 
-    private JoinedSteps() {}
+    private StepFusion() {}
 
     private record Both(SerializablePredicate<Object> first, SerializablePredicate<Object> second)
             implements SerializablePredicate<Object> {
@@ -32,7 +32,7 @@ public final class JoinedSteps {
     public static List<Step> fitting(List<Step> steps) {
         List<Step> fitting = new ArrayList<>(steps);
         // The JIT limits recursive inlining, so single steps are fused first.
-        if (steps.size() == RowWork.MOST_STEPS + 1 && !join(fitting, 0)) {
+        if (steps.size() == RowWork.MAX_STEPS + 1 && !join(fitting, 0)) {
             join(fitting, 1);
         }
         return List.copyOf(fitting);

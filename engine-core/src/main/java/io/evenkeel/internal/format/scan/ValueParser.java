@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses a value with a reader's general parser. Confined to the reader's thread. */
 @FunctionalInterface
-public interface ValueMaker {
+public interface ValueParser {
 
     /** Returned for an invalid value. The rows before it are kept, and the reader reports the cause. */
     Object REFUSED = new Object();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The vectors that a reader fills with the components of its records, without creating the records. They are reused for
  * each batch. Confined to one thread.
  */
-public final class OpenRecords {
+public final class ScanBatch {
 
     /** The size of the first batch, which is read before it is known which columns are needed. */
     private static final int FIRST_ROWS = 1 << 10;
@@ -33,7 +33,7 @@ public final class OpenRecords {
     private static final int MAX_SHREDDED_COMPONENTS = 128;
 
     private final RecordLoops loops;
-    private final RowForm.Made form;
+    private final RowForm.Struct form;
     private final VectorWriter[] writers;
     private final Vector[] vectors;
     private final ComponentWriter[] components;
@@ -45,7 +45,7 @@ public final class OpenRecords {
     private int capacity = FIRST_ROWS;
     private int size;
 
-    private OpenRecords(RecordShape shape) {
+    private ScanBatch(RecordShape shape) {
         this.form = formOf(shape);
         this.loops = RecordLoops.of(form);
         ObjectSizes sizes = new ObjectSizes();
@@ -60,11 +60,11 @@ public final class OpenRecords {
     }
 
     /** Returns the vectors for a record class; empty if its constructor does more than assign the components. */
-    public static Optional<OpenRecords> of(Class<?> type) {
-        return RecordLoops.of(type).map(loops -> new OpenRecords(RecordShape.of(type)));
+    public static Optional<ScanBatch> of(Class<?> type) {
+        return RecordLoops.of(type).map(loops -> new ScanBatch(RecordShape.of(type)));
     }
 
-    private static RowForm.Made formOf(RecordShape shape) {
+    private static RowForm.Struct formOf(RecordShape shape) {
         List<RowForm> parts = new ArrayList<>();
         int[] next = {0};
         boolean shreds = shape.components().size() <= MAX_SHREDDED_COMPONENTS;
@@ -74,7 +74,7 @@ public final class OpenRecords {
                             ? RowForm.ofDeclared(component.type(), () -> next[0]++)
                             : new RowForm.Column(next[0]++, component.type()));
         }
-        return new RowForm.Made(shape, parts);
+        return new RowForm.Struct(shape, parts);
     }
 
     /** Leaves out the components that a sink does not read, from the next batch on. */
@@ -128,7 +128,7 @@ public final class OpenRecords {
             }
         }
         for (RowForm part : form.parts()) {
-            if (part instanceof RowForm.Perhaps nullable) {
+            if (part instanceof RowForm.OrNull nullable) {
                 columns[nullable.number()].settle(size);
             }
         }
@@ -148,6 +148,6 @@ public final class OpenRecords {
             largest.forget();
         }
         size = 0;
-        capacity = Batch.MOST_ROWS;
+        capacity = Batch.MAX_ROWS;
     }
 }

@@ -4,8 +4,8 @@ import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RowForm.Column;
-import io.evenkeel.internal.codegen.RowForm.Made;
-import io.evenkeel.internal.codegen.RowForm.Perhaps;
+import io.evenkeel.internal.codegen.RowForm.OrNull;
+import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.lambda.Primitives;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,26 +16,26 @@ import org.jspecify.annotations.Nullable;
  * Infers a {@link RowForm} from sample rows, because the declared types say little about the content of a pair: nested
  * records, unboxed numbers, logical types, and the parts that may be null. Stateless.
  */
-public final class SeenForm {
+public final class FormInference {
 
-    private static final int MOST_DEPTH = 8;
+    private static final int MAX_DEPTH = 8;
 
     /** Beyond this only the top-level record is split, because the JVM does not compile very long methods. */
-    private static final int MOST_COLUMNS = 128;
+    private static final int MAX_COLUMNS = 128;
 
     /** The form of a part that was null in all rows so far. */
     private static final Column NOTHING = new Column(0, Void.class);
 
-    private SeenForm() {}
+    private FormInference() {}
 
     /** Returns the form of some rows, or null if they are not records that can be split. */
-    public static @Nullable Made of(List<? extends @Nullable Object> rows) {
+    public static @Nullable Struct of(List<? extends @Nullable Object> rows) {
         RowForm form = NOTHING;
         // Two passes: a part that was null before its first value is found to be nullable only in the second.
         for (int i = 0; i < 2 * rows.size(); i++) {
             Object row = rows.get(i % rows.size());
             form = row == null ? null : with(form, row, Object.class, 0);
-            if (!(form instanceof Made)) {
+            if (!(form instanceof Struct)) {
                 return null;
             }
         }
@@ -43,8 +43,8 @@ public final class SeenForm {
     }
 
     /** Returns a form that is widened to take another row, or null if there is none. */
-    public static @Nullable Made with(Made form, @Nullable Object row) {
-        return row != null && with(form, row, Object.class, 0) instanceof Made both ? numbered(both) : null;
+    public static @Nullable Struct with(Struct form, @Nullable Object row) {
+        return row != null && with(form, row, Object.class, 0) instanceof Struct both ? numbered(both) : null;
     }
 
     private static RowForm with(RowForm form, @Nullable Object value, Class<?> declared, int depth) {
@@ -52,11 +52,11 @@ public final class SeenForm {
             return new Column(0, declared);
         } else if (form == NOTHING) {
             return value == null ? NOTHING : of(value, declared, depth);
-        } else if (form instanceof Perhaps perhaps) {
-            return value == null ? form : perhaps(with(perhaps.form(), value, declared, depth));
+        } else if (form instanceof OrNull orNull) {
+            return value == null ? form : orNull(with(orNull.form(), value, declared, depth));
         } else if (value == null) {
-            return perhaps(form);
-        } else if (form instanceof Made record) {
+            return orNull(form);
+        } else if (form instanceof Struct record) {
             return value.getClass() == record.shape().type()
                     ? parts(record.shape(), record.parts(), value, depth)
                     : new Column(0, declared);
@@ -69,13 +69,13 @@ public final class SeenForm {
     }
 
     /** Returns a form that also takes null, as a column of objects already does. */
-    private static RowForm perhaps(RowForm form) {
-        return form instanceof Column column && !column.type().isPrimitive() ? form : new Perhaps(0, form);
+    private static RowForm orNull(RowForm form) {
+        return form instanceof Column column && !column.type().isPrimitive() ? form : new OrNull(0, form);
     }
 
     private static RowForm of(Object value, Class<?> declared, int depth) {
         Class<?> type = value.getClass();
-        if (type.isRecord() && depth < MOST_DEPTH && RecordLoops.of(type).isPresent()) {
+        if (type.isRecord() && depth < MAX_DEPTH && RecordLoops.of(type).isPresent()) {
             RecordShape shape = RecordShape.of(type);
             List<RowForm> unknown =
                     shape.components().stream().<RowForm>map(any -> NOTHING).toList();
@@ -91,23 +91,23 @@ public final class SeenForm {
                 number.isPrimitive() ? number : CodecRegistry.forImmutable(type).isPresent() ? type : declared);
     }
 
-    private static Made parts(RecordShape shape, List<RowForm> forms, Object record, int depth) {
+    private static Struct parts(RecordShape shape, List<RowForm> forms, Object record, int depth) {
         List<RowForm> parts = new ArrayList<>();
         for (int i = 0; i < forms.size(); i++) {
             RecordShape.Component component = shape.components().get(i);
             Object value = component.type().isPrimitive() ? null : component.valueOf(record);
             parts.add(with(forms.get(i), value, component.type(), depth + 1));
         }
-        return new Made(shape, parts);
+        return new Struct(shape, parts);
     }
 
-    private static Made numbered(RowForm record) {
-        Made made = (Made) numbered(record, new int[1], Object.class);
-        return made.columns().cardinality() > MOST_COLUMNS ? Made.of(made.shape()) : made;
+    private static Struct numbered(RowForm record) {
+        Struct made = (Struct) numbered(record, new int[1], Object.class);
+        return made.columns().cardinality() > MAX_COLUMNS ? Struct.of(made.shape()) : made;
     }
 
     private static RowForm numbered(RowForm form, int[] next, Class<?> declared) {
-        if (form instanceof Made made) {
+        if (form instanceof Struct made) {
             List<RowForm> parts = new ArrayList<>();
             for (int i = 0; i < made.parts().size(); i++) {
                 parts.add(numbered(
@@ -115,9 +115,9 @@ public final class SeenForm {
                         next,
                         made.shape().components().get(i).type()));
             }
-            return new Made(made.shape(), parts);
-        } else if (form instanceof Perhaps perhaps) {
-            return new Perhaps(next[0]++, numbered(perhaps.form(), next, declared));
+            return new Struct(made.shape(), parts);
+        } else if (form instanceof OrNull orNull) {
+            return new OrNull(next[0]++, numbered(orNull.form(), next, declared));
         } else if (form instanceof RowForm.Logical logical) {
             return RowForm.Logical.of(logical.type(), () -> next[0]++);
         }

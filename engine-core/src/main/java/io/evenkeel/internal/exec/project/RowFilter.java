@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Evaluates the pending filters of a batch, and returns the positions of the rows that pass. Confined to the task's
  * thread.
  */
-public final class ChosenPlaces {
+public final class RowFilter {
 
     /** A key function that is never called. */
     private record NoKey() implements SerializableFunction<Object, Object> {
@@ -27,20 +27,20 @@ public final class ChosenPlaces {
     private final @Nullable ColumnWork work;
     private final @Nullable RowValues chosen;
 
-    private ChosenPlaces(@Nullable ColumnWork work, @Nullable RowValues chosen) {
+    private RowFilter(@Nullable ColumnWork work, @Nullable RowValues chosen) {
         this.work = work;
         this.chosen = chosen;
     }
 
     /** Returns the filter for rows like these; empty if a step is impure or captures mutable state. */
-    public static Optional<ChosenPlaces> of(ColumnRows rows, int mostRows) {
+    public static Optional<RowFilter> of(ColumnRows rows, int mostRows) {
         if (rows.steps().isEmpty()) {
-            return Optional.of(new ChosenPlaces(null, null));
+            return Optional.of(new RowFilter(null, null));
         }
         RowWork conditions = new RowWork(
                 rows.steps(), new NoKey(), new NoKey(), List.of(new RowWork.Input(null, RowWork.Kind.CALLED)));
         return ColumnWork.withoutKeys(rows, conditions)
-                .map(work -> new ChosenPlaces(work, new RowValues(conditions, mostRows)));
+                .map(work -> new RowFilter(work, new RowValues(conditions, mostRows)));
     }
 
     /** Stores the positions of the rows in a range that pass, and returns their number. */
@@ -50,7 +50,7 @@ public final class ChosenPlaces {
             return count;
         }
         work.run(rows, start, count, chosen);
-        System.arraycopy(chosen.places, 0, into, 0, chosen.size);
+        System.arraycopy(chosen.positions, 0, into, 0, chosen.size);
         return chosen.size;
     }
 }

@@ -1,9 +1,9 @@
 package io.evenkeel.internal.exec.project;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.codegen.ColumnCode;
 import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowAssembler;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Evaluates a pure key or value function into a {@link Batch}. The parts that it copies from its input are gathered
  * from their vectors without creating objects. Confined to the task's thread.
  */
-public final class RowPart {
+public final class RowProjection {
     private final RecordLoops records;
     private final RowForm form;
     private final SerializableFunction<Object, Object> function;
@@ -23,9 +23,9 @@ public final class RowPart {
     private VectorWriter @Nullable [] writers;
     private @Nullable BatchProjection projection;
     private @Nullable Batch target;
-    private @Nullable ColumnCode maker;
+    private @Nullable RowAssembler maker;
 
-    private RowPart(
+    private RowProjection(
             RecordLoops records,
             RowForm form,
             SerializableFunction<Object, Object> function,
@@ -37,14 +37,15 @@ public final class RowPart {
     }
 
     /** Returns the projection for rows like these; empty if the function is impure or computes mutable values. */
-    public static Optional<RowPart> of(ColumnRows rows, SerializableFunction<Object, Object> function) {
+    public static Optional<RowProjection> of(ColumnRows rows, SerializableFunction<Object, Object> function) {
         RecordLoops records = rows.records();
         return rows.isMapped()
                 ? Optional.empty()
                 : Optional.ofNullable(records.reads().of(function).part())
-                        .map(form -> new RowPart(records, form, function, null))
+                        .map(form -> new RowProjection(records, form, function, null))
                         .or(() -> records.computed(function, rows.columns().length)
-                                .map(more -> new RowPart(records, more.rows().form(), function, more)));
+                                .map(more ->
+                                        new RowProjection(records, more.rows().form(), function, more)));
     }
 
     /** Returns whether it computes an object such as a string for each row. */
@@ -63,7 +64,7 @@ public final class RowPart {
     /**
      * Projects the rows at one or more positions into a batch. Returns false if they have to be added one at a time.
      */
-    public boolean flatten(ColumnRows rows, int[] places, int count, Batch into) {
+    public boolean project(ColumnRows rows, int[] positions, int count, Batch into) {
         if (projection == null || into != target) {
             projection = new BatchProjection(records, form, into);
             target = into;
@@ -71,9 +72,9 @@ public final class RowPart {
         Vector[] columns = rows.columns();
         if (computed != null) {
             writers = writers == null ? computed.newWriters(columns.length) : writers;
-            columns = computed.compute(columns, rows.end(), places, count, writers);
+            columns = computed.compute(columns, rows.end(), positions, count, writers);
         }
-        boolean isTaken = columns != null && projection.take(columns, places, count);
+        boolean isTaken = columns != null && projection.take(columns, positions, count);
         into.size(isTaken ? count : 0);
         return isTaken;
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Parses one column of a text format into vectors. Plain numbers are parsed from their bytes. Other values go to the
  * reader's general parser, once per distinct byte sequence. Confined to one thread.
  */
-public final class WrittenColumn {
+public final class TextColumnParser {
 
     /** The notations that mean the same in the file as in Java. */
     public enum Numbers {
@@ -17,7 +17,7 @@ public final class WrittenColumn {
     }
 
     private final Slices slices;
-    private final ValueMaker maker;
+    private final ValueParser maker;
 
     private final Class<?> box;
     private final Numbers numbers;
@@ -25,7 +25,7 @@ public final class WrittenColumn {
     private final SliceValues values;
 
     /** Creates a parser; the arguments are as for {@link SliceValues}. */
-    public WrittenColumn(Slices slices, ValueMaker maker, Class<?> type, int columns, Numbers numbers) {
+    public TextColumnParser(Slices slices, ValueParser maker, Class<?> type, int columns, Numbers numbers) {
         this.slices = slices;
         this.maker = maker;
 
@@ -72,7 +72,7 @@ public final class WrittenColumn {
             row = readShort(words, at, row, count);
             if (row < count) {
                 Object value = boxed(row);
-                if (value == ValueMaker.REFUSED) {
+                if (value == ValueParser.REFUSED) {
                     break;
                 }
                 column.set(at + row++, value);
