@@ -1,5 +1,7 @@
 package io.evenkeel.internal.hash;
 
+import java.util.Objects;
+import io.evenkeel.internal.vector.SingleRow;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.vector.Batch;
@@ -28,9 +30,9 @@ final class BinaryKeyTable implements KeyTable {
     private final @Nullable Class<?> integerClass;
 
     private final Vector[] words;
-    private final ByteWriter encoded = new ByteWriter(0);
+    private final long[] tuple;
     private final int[] oneGroup = new int[1];
-    private @Nullable Batch oneKey;
+    private @Nullable SingleRow oneKey;
 
     /** @param normalises false to compare floating-point numbers by their bits */
     BinaryKeyTable(RowType type, boolean normalises) {
@@ -55,6 +57,7 @@ final class BinaryKeyTable implements KeyTable {
         this.values = new DistinctValues[type.columns()];
         this.floating = new FloatingColumn[type.columns()];
         this.words = new Vector[type.columns()];
+        this.tuple = new long[type.columns()];
     }
 
     private static void addLeaves(RowType type, List<RowType> leaves) {
@@ -117,7 +120,13 @@ final class BinaryKeyTable implements KeyTable {
     public void add(Batch keys, int[] groups) {
         int before = size();
         packed.add(words(keys, true), keys.size(), groups);
-        for (int column = 0; column < words.length && size() > before; column++) {
+        if (size() > before) {
+            keepOriginals(keys, groups);
+        }
+    }
+
+    private void keepOriginals(Batch keys, int[] groups) {
+        for (int column = 0; column < words.length; column++) {
             FloatingColumn numbers = floating[column];
             if (numbers != null) {
                 numbers.keepOriginals(keys.column(column), groups, keys.size(), capacity(0));
@@ -127,8 +136,19 @@ final class BinaryKeyTable implements KeyTable {
 
     @Override
     public int add(@Nullable Object key) {
-        add(batchOf(key), oneGroup);
-        return oneGroup[0];
+        Batch row = Objects.requireNonNull(batchOf(key), "the key type does not accept the key");
+        for (int column = 0; column < tuple.length; column++) {
+            DistinctValues distinct = values[column];
+            FloatingColumn numbers = floating[column];
+            Vector vector = numbers == null ? row.column(column) : numbers.normalise(row.column(column), 1);
+            tuple[column] = distinct == null ? vector.get(0) : distinct.add(vector.dictionary(), (int) vector.get(0));
+        }
+        int group = packed.add(tuple);
+        if (group < 0) {
+            oneGroup[0] = group;
+            keepOriginals(row, oneGroup);
+        }
+        return group;
     }
 
     @Override
@@ -145,10 +165,12 @@ final class BinaryKeyTable implements KeyTable {
     public int find(@Nullable Object key) {
         if (key != null && key.getClass() == integerClass) {
             return packed.findInteger(((Number) key).longValue());
-        } else if (!type.ownCodec().accepts(key)) {
+        }
+        Batch row = batchOf(key);
+        if (row == null) {
             return GroupByHash.NONE;
         }
-        find(batchOf(key), oneGroup);
+        find(row, oneGroup);
         return oneGroup[0];
     }
 
@@ -157,12 +179,11 @@ final class BinaryKeyTable implements KeyTable {
         return integerClass != null;
     }
 
-    private Batch batchOf(@Nullable Object key) {
-        Batch batch = oneKey == null ? new Batch(type) : oneKey;
-        oneKey = batch;
-        batch.size(0);
-        batch.add(key, encoded);
-        return batch;
+    private @Nullable Batch batchOf(@Nullable Object key) {
+        if (oneKey == null) {
+            oneKey = new SingleRow(type);
+        }
+        return oneKey.of(key);
     }
 
     private Vector[] words(Batch keys, boolean adds) {

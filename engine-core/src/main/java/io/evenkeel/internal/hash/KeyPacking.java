@@ -108,6 +108,20 @@ final class KeyPacking {
         return outside == 0;
     }
 
+    /** Packs one key into the first row of the arrays, and returns whether it fits. */
+    boolean pack(long[] key, long[][] into) {
+        for (int word = 0; word < words; word++) {
+            into[word][0] = 0;
+        }
+        long outside = 0;
+        for (int column = 0; column < key.length; column++) {
+            long distance = key[column] - bases[column];
+            outside |= distance & ~mask(column);
+            into[wordOf[column]][0] |= distance << shifts[column];
+        }
+        return outside == 0;
+    }
+
     private static long pack(long[] words, int rows, long base, int shift, long kept, long[] into) {
         long all = 0;
         for (int row = 0; row < rows; row++) {

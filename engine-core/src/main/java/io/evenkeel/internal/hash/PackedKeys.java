@@ -37,6 +37,7 @@ final class PackedKeys {
     private long[][] packed = {};
 
     private int[] hashes = {};
+    private final int[] oneGroup = new int[1];
 
     /** The packed key in {@link #findInteger}. */
     private final long[] single = new long[2];
@@ -79,6 +80,32 @@ final class PackedKeys {
             pack(columns, count);
         }
         addPacked(count, groups);
+    }
+
+    /** Adds one tuple, and returns its group id or the complement. */
+    int add(long[] tuple) {
+        if (size == keys[0].length || packed.length != packing.words() || !packing.pack(tuple, packed)) {
+            Vector[] columns = new Vector[columnCount];
+            for (int column = 0; column < columnCount; column++) {
+                columns[column] = new Vector();
+                columns[column].fill(tuple[column]);
+            }
+            add(columns, 1, oneGroup);
+        } else if (array.length > 0) {
+            int group = array[(int) packed[0][0]] - 1;
+            if (group >= 0) {
+                return group;
+            }
+            addToArray(1, oneGroup);
+        } else {
+            boolean isShort = packing.bits() <= Integer.SIZE;
+            int hash = isShort ? hashShort(packed[0][0]) : 0;
+            for (int word = 0; !isShort && word < packed.length; word++) {
+                hash = hash(hash, packed[word][0]);
+            }
+            return probe(hash, 0, isShort, true);
+        }
+        return oneGroup[0];
     }
 
     void find(Vector[] columns, int count, int[] groups) {
@@ -233,14 +260,14 @@ final class PackedKeys {
         return (hash ^ (hash >>> 15)) * 0x85EBCA6B;
     }
 
-    private static int hash(int previous, long word) {
-        return (int) StructuralHash.finish(StructuralHash.step(previous, word));
-    }
-
     private static void hash(long[] words, int count, int previousMask, int[] into) {
         for (int row = 0; row < count; row++) {
             into[row] = hash(into[row] & previousMask, words[row]);
         }
+    }
+
+    private static int hash(int previous, long word) {
+        return (int) StructuralHash.finish(StructuralHash.step(previous, word));
     }
 
     /** Prefetches the key that each row is compared with first. */
@@ -257,25 +284,28 @@ final class PackedKeys {
     }
 
     private void lookUp(int from, int to, int[] groups, boolean isShort, boolean adds) {
-        long[] table = slots;
-        int shift = HashSlots.shift(table);
         for (int row = from; row < to; row++) {
-            int hash = hashes[row];
-            int at = hash >>> shift;
-            long slot = table[at];
-            while (slot != 0 && !(HashSlots.hash(slot) == hash && (isShort || isKey((int) slot - 1, row)))) {
-                at = (at + 1) & (table.length - 1);
-                slot = table[at];
-            }
-            groups[row] = (int) slot - 1;
-            if (slot == 0 && adds) {
-                for (int word = 0; word < keys.length; word++) {
-                    keys[word][size] = packed[word][row];
-                }
-                groups[row] = ~size;
-                table[at] = HashSlots.slot(hash, ++size);
-            }
+            groups[row] = probe(hashes[row], row, isShort, adds);
         }
+    }
+
+    private int probe(int hash, int row, boolean isShort, boolean adds) {
+        long[] table = slots;
+        int at = hash >>> HashSlots.shift(table);
+        long slot = table[at];
+        while (slot != 0 && !(HashSlots.hash(slot) == hash && (isShort || isKey((int) slot - 1, row)))) {
+            at = (at + 1) & (table.length - 1);
+            slot = table[at];
+        }
+        return slot == 0 && adds ? insert(hash, row, at) : (int) slot - 1;
+    }
+
+    private int insert(int hash, int row, int at) {
+        for (int word = 0; word < keys.length; word++) {
+            keys[word][size] = packed[word][row];
+        }
+        slots[at] = HashSlots.slot(hash, size + 1);
+        return ~size++;
     }
 
     private boolean isKey(int group, int row) {

@@ -135,6 +135,23 @@ public final class DistinctValues {
         }
     }
 
+    /** Returns the id here of one entry of another dictionary, and adds the entry if it is new. */
+    public int add(Dictionary from, int id) {
+        if (id == 0) {
+            return 0;
+        }
+        int hash = (int) StructuralHash.hashBytes(from.array(), from.start(id), from.length(id));
+        if (slots.length < 2 * dictionary.size()) {
+            slots = HashSlots.withRoom(slots, dictionary.size());
+        }
+        int at = probe(hash, from, id);
+        if (slots[at] == 0) {
+            slots[at] = HashSlots.slot(hash, dictionary.add(from, id));
+            source = knowsMissing ? null : source;
+        }
+        return (int) slots[at];
+    }
+
     /** Returns the id of the entry that was just added to the dictionary. It is removed again if an equal one exists. */
     int internLast() {
         int last = dictionary.size() - 1;
