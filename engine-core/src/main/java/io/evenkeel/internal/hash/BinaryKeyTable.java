@@ -1,15 +1,14 @@
 package io.evenkeel.internal.hash;
 
-import java.util.Objects;
-import io.evenkeel.internal.vector.SingleRow;
-import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.DistinctValues;
+import io.evenkeel.internal.vector.SingleRow;
 import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

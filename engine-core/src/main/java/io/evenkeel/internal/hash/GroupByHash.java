@@ -46,9 +46,12 @@ public final class GroupByHash {
     }
 
     private static KeyTable newTable(RowType type, boolean comparesEncodings) {
-        return comparesEncodings || KeyKind.of(type) != KeyKind.OBJECT
-                ? new BinaryKeyTable(type, !comparesEncodings)
-                : new ObjectKeyTable(type.ownCodec());
+        if (comparesEncodings) {
+            return new BinaryKeyTable(type, false);
+        } else if (KeyKind.of(type) == KeyKind.OBJECT) {
+            return new ObjectKeyTable(type.ownCodec());
+        }
+        return type.kind() == RowType.Kind.ENCODED ? new DictionaryKeyTable(type) : new BinaryKeyTable(type, true);
     }
 
     /** Returns the type that all batches of keys must have. */

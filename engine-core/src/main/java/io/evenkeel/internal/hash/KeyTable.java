@@ -4,7 +4,7 @@ import io.evenkeel.internal.vector.Batch;
 import org.jspecify.annotations.Nullable;
 
 /** The storage of a {@link GroupByHash} for one key type. The methods have the contracts that are documented there. */
-sealed interface KeyTable permits BinaryKeyTable, ObjectKeyTable {
+sealed interface KeyTable permits BinaryKeyTable, DictionaryKeyTable, ObjectKeyTable {
     int size();
 
     int capacity(int more);

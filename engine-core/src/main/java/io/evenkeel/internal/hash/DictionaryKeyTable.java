@@ -1,0 +1,136 @@
+package io.evenkeel.internal.hash;
+
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.DistinctValues;
+import io.evenkeel.internal.vector.HashSlots;
+import io.evenkeel.internal.vector.SingleRow;
+import io.evenkeel.internal.vector.Vector;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table for {@link KeyKind#BINARY} keys that are one encoded column, such as strings. Dictionary ids are already dense and in
+ * order of appearance, so a group id is the key's dictionary id minus 1, and no second lookup is needed. Confined to one thread.
+ */
+final class DictionaryKeyTable implements KeyTable {
+
+    /** An upper bound for the index slots, the offset and the hash of one entry, relative to a power of two. */
+    private static final int GROUP_BYTES = 48;
+
+    private final RowType type;
+    private final DistinctValues values;
+    private final int[] oneGroup = new int[1];
+    private @Nullable SingleRow oneKey;
+
+    DictionaryKeyTable(RowType type) {
+        this(type, new DistinctValues(type.ownCodec()));
+    }
+
+    private DictionaryKeyTable(RowType type, DistinctValues values) {
+        this.type = type;
+        this.values = values;
+    }
+
+    @Override
+    public KeyTable view() {
+        return new DictionaryKeyTable(type, new DistinctValues(values));
+    }
+
+    @Override
+    public int size() {
+        return values.dictionary().size() - 1;
+    }
+
+    @Override
+    public int capacity(int more) {
+        return HashSlots.roundedUp(size() + more);
+    }
+
+    @Override
+    public long bytes(int more) {
+        return valueBytes() + (long) GROUP_BYTES * (capacity(more) - capacity(0));
+    }
+
+    @Override
+    public long valueBytes() {
+        return values.bytes();
+    }
+
+    @Override
+    public int rowsAtATime() {
+        return Batch.rowsAtATime(1L + values.dictionary().longest());
+    }
+
+    @Override
+    public void add(Batch keys, int[] groups) {
+        int count = keys.size();
+        int next = size();
+        int signs = 0;
+        long[] ids = values.ids(keys.column(0), count, true).words(count);
+        for (int row = 0; row < count; row++) {
+            int group = (int) ids[row] - 1;
+            int isNew = (next - 1 - group) >> (Integer.SIZE - 1); // a mask, because a branch would be unpredictable
+            groups[row] = group ^ isNew;
+            next -= isNew;
+            signs |= group;
+        }
+        if (signs < 0) {
+            throw new IllegalStateException("a key of " + type.ownCodec().descriptor() + " has no value");
+        }
+    }
+
+    @Override
+    public int add(@Nullable Object key) {
+        int next = size();
+        Vector column = Objects.requireNonNull(batchOf(key), "the key type does not accept the key")
+                .column(0);
+        int group = values.add(column.dictionary(), (int) column.get(0)) - 1;
+        return group == next ? ~group : group;
+    }
+
+    @Override
+    public void addDistinct(Batch keys) {
+        values.ids(keys.column(0), keys.size(), true);
+    }
+
+    @Override
+    public void find(Batch keys, int[] groups) {
+        long[] ids = values.ids(keys.column(0), keys.size(), false).words(keys.size());
+        for (int row = 0; row < keys.size(); row++) {
+            groups[row] = Math.max(GroupByHash.NONE, (int) ids[row] - 1);
+        }
+    }
+
+    @Override
+    public int find(@Nullable Object key) {
+        Batch row = batchOf(key);
+        if (row == null) {
+            return GroupByHash.NONE;
+        }
+        find(row, oneGroup);
+        return oneGroup[0];
+    }
+
+    private @Nullable Batch batchOf(@Nullable Object key) {
+        if (oneKey == null) {
+            oneKey = new SingleRow(type);
+        }
+        return oneKey.of(key);
+    }
+
+    @Override
+    public boolean findsSingleKeys() {
+        return false;
+    }
+
+    @Override
+    public void keys(int[] groups, int count, Batch into) {
+        long[] ids = into.column(0).open(count);
+        for (int row = 0; row < count; row++) {
+            ids[row] = groups[row] + 1L;
+        }
+        into.column(0).use(values.dictionary());
+        into.size(count);
+    }
+}

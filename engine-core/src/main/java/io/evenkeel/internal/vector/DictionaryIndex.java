@@ -1,0 +1,208 @@
+package io.evenkeel.internal.vector;
+
+import io.evenkeel.internal.codec.StructuralHash;
+import java.util.Arrays;
+
+/**
+ * A hash index over the entries of a dictionary, with linear probing. A short entry is stored in its slot, as in the strings of
+ * Umbra and DuckDB, so that finding it touches one cache line and takes no branch on its length. Confined to one thread, but see
+ * {@link #view}.
+ *
+ * <pre>
+ *               first word    second word
+ * short entry:  bytes 0-7     bytes 8-11 (32 bits) | length (4) | id (28)     bytes beyond the length are 0
+ * long entry:   hash          0 (32 bits)          | 15 (4)     | id (28)
+ * empty:                      0
+ * </pre>
+ */
+final class DictionaryIndex {
+
+    /** The id of an entry that is not in the dictionary. */
+    static final int MISSING = -1;
+
+    private static final int MAX_INLINE_BYTES = 12;
+    private static final int ID_BITS = 28;
+    private static final long ID_MASK = (1L << ID_BITS) - 1;
+    private static final long LONG_ENTRY = 15L << ID_BITS;
+    private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
+
+    /** A batch is looked up in chunks: first all slots are loaded, so that their cache misses overlap, and then probed. */
+    private static final int CHUNK = 1 << 8;
+
+    /** A smaller array stays in the CPU cache. */
+    private static final int MIN_PREFETCHED_WORDS = 1 << 15;
+
+    private final Dictionary dictionary;
+    private long[] slots = new long[2 * 8];
+
+    /** The two words of each entry of the current chunk, without the id. */
+    private long[] keys = new long[2];
+
+    @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
+    private long touched;
+
+    DictionaryIndex(Dictionary dictionary) {
+        this.dictionary = dictionary;
+    }
+
+    /** Returns an index for lookups on another thread. Nothing may be added to either afterwards. */
+    DictionaryIndex view() {
+        DictionaryIndex view = new DictionaryIndex(dictionary);
+        view.slots = slots;
+        return view;
+    }
+
+    long bytes() {
+        return (long) Long.BYTES * slots.length;
+    }
+
+    /** Translates ids of another dictionary into ids of this one. Absent entries are added, or else yield {@link #MISSING}. */
+    void lookUp(Dictionary from, long[] ids, int count, boolean adds, long[] into) {
+        if (keys.length < 2 * Math.min(CHUNK, count)) {
+            keys = new long[2 * CHUNK];
+        }
+        for (int first = 0; first < count; first += CHUNK) {
+            int size = Math.min(CHUNK, count - first);
+            reserve(adds ? size : 0);
+            boolean hasLongEntries = loadKeys(from, ids, first, size);
+            if (slots.length >= MIN_PREFETCHED_WORDS) {
+                touched = prefetchSlots(size) + (hasLongEntries ? prefetchEntries(size) : 0);
+            }
+            probeAll(from, ids, first, size, adds, into);
+        }
+    }
+
+    /** Returns the id here of one entry of another dictionary, and adds the entry if it is absent. */
+    int add(Dictionary from, int id) {
+        reserve(1);
+        loadKey(from, id, 0);
+        return lookUp(0, from, id, true);
+    }
+
+    /** Returns the id of the entry that was just appended to the dictionary, and removes that if an equal one exists. */
+    int internLast() {
+        int last = dictionary.size() - 1;
+        reserve(0);
+        loadKey(dictionary, last, 0);
+        int at = probe(keys[0], keys[1], dictionary, last);
+        if (slots[at + 1] == 0) {
+            fill(at, 0, last);
+        } else {
+            dictionary.removeLast();
+        }
+        return (int) (slots[at + 1] & ID_MASK);
+    }
+
+    private boolean loadKeys(Dictionary from, long[] ids, int first, int size) {
+        int longEntries = 0;
+        for (int i = 0; i < size; i++) {
+            longEntries += loadKey(from, (int) ids[first + i], 2 * i) ? 0 : 1;
+        }
+        return longEntries > size / 2;
+    }
+
+    /** Computes the two words of an entry, and returns whether it is short. */
+    private boolean loadKey(Dictionary from, int id, int key) {
+        byte[] bytes = from.array();
+        int start = from.start(id);
+        int length = from.length(id);
+        if (length > MAX_INLINE_BYTES) {
+            keys[key] = StructuralHash.hashBytes(bytes, start, length);
+            keys[key + 1] = LONG_ENTRY;
+            return false;
+        } else if (start > bytes.length - 2 * Long.BYTES) {
+            bytes = Arrays.copyOfRange(bytes, start, start + 2 * Long.BYTES);
+            start = 0;
+        }
+        int inFirst = Math.min(length, Long.BYTES);
+        keys[key] = Words.get(bytes, start) & lowBytes(inFirst);
+        keys[key + 1] = (Words.get(bytes, start + Long.BYTES) & lowBytes(length - inFirst)) << Integer.SIZE
+                | (long) length << ID_BITS;
+        return true;
+    }
+
+    /** Returns a mask of 0 to 8 bytes. It shifts twice, because a shift by 64 would be one by 0. */
+    private static long lowBytes(int count) {
+        int half = count * (Byte.SIZE / 2);
+        return ~(-1L << half << half);
+    }
+
+    /** Returns the first slot to probe. It is chosen by the high bits of the hash, so growing scans both arrays in order. */
+    private static int home(long[] table, long first, long second) {
+        long mixed = (first ^ Long.rotateLeft(second * MULTIPLIER, Integer.SIZE)) * MULTIPLIER;
+        mixed = (mixed ^ (mixed >>> Integer.SIZE)) * MULTIPLIER;
+        return (int) (mixed >>> (Integer.SIZE + 1 + Integer.numberOfLeadingZeros(table.length))) & ~1;
+    }
+
+    private long prefetchSlots(int size) {
+        long all = 0;
+        for (int key = 0; key < 2 * size; key += 2) {
+            all += slots[home(slots, keys[key], keys[key + 1]) + 1];
+        }
+        return all;
+    }
+
+    private long prefetchEntries(int size) {
+        long all = 0;
+        for (int key = 0; key < 2 * size; key += 2) {
+            all += dictionary.prefetch((int) (slots[home(slots, keys[key], keys[key + 1]) + 1] & ID_MASK));
+        }
+        return all;
+    }
+
+    private void probeAll(Dictionary from, long[] ids, int first, int size, boolean adds, long[] into) {
+        for (int i = 0; i < size; i++) {
+            into[first + i] = lookUp(2 * i, from, (int) ids[first + i], adds);
+        }
+    }
+
+    private int lookUp(int key, Dictionary from, int id, boolean adds) {
+        if (id == 0) {
+            return 0;
+        }
+        int at = probe(keys[key], keys[key + 1], from, id);
+        int found = (int) (slots[at + 1] & ID_MASK);
+        return found != 0 ? found : adds ? fill(at, key, dictionary.add(from, id)) : MISSING;
+    }
+
+    /** Returns the position of an entry's slot, or of the empty one where it belongs. */
+    private int probe(long first, long second, Dictionary from, int id) {
+        long[] table = slots;
+        for (int at = home(table, first, second); ; at = (at + 2) & (table.length - 1)) {
+            long slot = table[at + 1];
+            if (slot == 0
+                    || (((table[at] ^ first) | ((slot & ~ID_MASK) ^ second)) == 0
+                            && (second != LONG_ENTRY || dictionary.isEqual((int) (slot & ID_MASK), from, id)))) {
+                return at;
+            }
+        }
+    }
+
+    private int fill(int at, int key, int id) {
+        slots[at] = keys[key];
+        slots[at + 1] = keys[key + 1] | id;
+        return id;
+    }
+
+    /** Keeps at least half of the slots empty after adding more entries. The array size limit keeps ids within their bits. */
+    private void reserve(int more) {
+        if (dictionary.size() - 1 + more > slots.length / 4) {
+            grow(Math.multiplyExact(4, HashSlots.roundedUp(dictionary.size() + more)));
+        }
+    }
+
+    private void grow(int length) {
+        long[] larger = new long[length];
+        for (int old = 0; old < slots.length; old += 2) {
+            if (slots[old + 1] != 0) {
+                int at = home(larger, slots[old], slots[old + 1] & ~ID_MASK);
+                while (larger[at + 1] != 0) {
+                    at = (at + 2) & (length - 1);
+                }
+                larger[at] = slots[old];
+                larger[at + 1] = slots[old + 1];
+            }
+        }
+        slots = larger;
+    }
+}

@@ -1,0 +1,63 @@
+package io.evenkeel.internal.vector;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.config.Configuration;
+import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.CodecSettings;
+import io.evenkeel.testing.Seeds;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** Ids against a hash map, for values on both sides of the length that the index stores inline. */
+final class DistinctValuesTest {
+
+    private final Codec<Object> strings =
+            new CodecRegistry(getClass().getClassLoader(), CodecSettings.from(Configuration.empty())).forValue("");
+
+    /** Values differ in one character at any position, or only in trailing zeros. */
+    private static String value(Random random) {
+        char[] chars = new char[random.nextInt(20)];
+        for (int changes = random.nextInt(3); changes > 0 && chars.length > 0; changes--) {
+            chars[random.nextInt(chars.length)] = (char) (random.nextInt(12) * 23);
+        }
+        return new String(chars);
+    }
+
+    @Test
+    void equalValuesGetOneIdInOrderOfArrival() {
+        Seeds.each("DistinctValuesTest", 10, seed -> {
+            Random random = new Random(seed);
+            DistinctValues distinct = new DistinctValues(strings);
+            Map<Object, Integer> expected = new HashMap<>();
+            Dictionary shared = Dictionary.of(strings);
+            for (int batch = 0; batch < 40; batch++) {
+                Dictionary from = random.nextBoolean() ? shared : Dictionary.flat(strings, 2, 0);
+                int rows = 1 + random.nextInt(1500);
+                Vector column = new Vector();
+                column.use(from);
+                long[] ids = column.open(rows);
+                for (int row = 0; row < rows; row++) {
+                    ids[row] = random.nextInt(4) == 0 ? random.nextInt(from.size()) : from.add(value(random));
+                }
+                boolean adds = random.nextInt(4) > 0;
+                Vector found = adds && random.nextInt(3) == 0 ? null : distinct.ids(column, rows, adds);
+                for (int row = 0; row < rows; row++) {
+                    Object value = from.decode((int) ids[row]);
+                    if (adds && value != null) {
+                        expected.putIfAbsent(value, expected.size() + 1);
+                    }
+                    long id = found == null ? distinct.add(from, (int) ids[row]) : found.get(row);
+                    if (id != (value == null ? 0 : expected.getOrDefault(value, -1))) {
+                        throw new AssertionError("row " + row + " of batch " + batch + " has the id " + id);
+                    }
+                }
+            }
+            expected.forEach(
+                    (value, id) -> assertThat(distinct.dictionary().decode(id)).isEqualTo(value));
+        });
+    }
+}
