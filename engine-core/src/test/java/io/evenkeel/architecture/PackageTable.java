@@ -45,29 +45,30 @@ final class PackageTable {
         "codegen: lambda rule hash vector codec memory config " + BASE,
         "exec.project: codegen lambda hash vector codec memory " + BASE,
         "format.scan: exec.project codegen lambda vector codec memory " + BASE,
-        "storage.block: lambda column spill hash vector storage memory codec config stats " + BASE,
+        "storage.block: lambda exec.project codegen spill hash vector storage memory codec config stats " + BASE,
         "broadcast: compression memory codec config " + BASE,
         // structures that grow with data
         "sort: hash spill vector memory codec " + BASE,
-        "exec.aggregate: exec.exchange lambda spill hash vector column operator memory codec " + BASE,
-        "aggregate: lambda codec exec.aggregate column " + BASE,
+        "exec.aggregate: exec.exchange lambda spill hash vector exec.project codegen operator memory codec " + BASE,
+        "aggregate: lambda codec exec.aggregate " + BASE,
         // between two stages
         "shuffle: sketch spill storage memory codec config stats " + BASE,
         "shuffle.format: compression shuffle storage memory codec config stats " + BASE,
         "shuffle.segment: shuffle.format shuffle storage memory codec config stats " + BASE,
         "read: shuffle.format shuffle sort storage memory codec config stats " + BASE,
         // within a stage
-        "operator: lambda column codec config stats " + BASE,
+        "operator: lambda exec.project codegen codec config stats " + BASE,
         "exec.sort: exec.exchange exec.project sort vector codec " + BASE,
         "exec.group: exec.exchange exec.project sort spill hash vector memory codec " + BASE,
-        "exec.exchange: lambda column spill hash vector operator sketch read shuffle sort memory codec stats " + BASE,
+        "exec.exchange: lambda exec.project codegen spill hash vector operator sketch read shuffle sort memory codec stats "
+                + BASE,
         "store: " + BASE,
         "packing: compression store " + BASE,
         "file: packing compression store operator storage codec config stats " + BASE,
         "text: packing file store operator codec config stats " + BASE,
-        "jdbc: column text operator codec config stats " + BASE,
-        "json: column packing text file store operator codec config stats " + BASE,
-        "csv: column packing text file store operator codec config stats " + BASE,
+        "jdbc: format.scan codegen text operator codec config stats " + BASE,
+        "json: format.scan codegen vector packing text file store operator codec config stats " + BASE,
+        "csv: format.scan codegen vector packing text file store operator codec config stats " + BASE,
         "checkpoint: file packing store operator storage codec stats " + BASE,
         // what happened
         "event: shuffle storage codec config stats " + BASE,
@@ -75,19 +76,22 @@ final class PackageTable {
         // what is to be done, and the part of it that an executor does
         "plan: lambda rule operator exec.aggregate shuffle storage event codec config stats " + BASE,
         "plan.adapt: plan operator sketch exec.aggregate shuffle storage event codec config stats " + BASE,
-        "exec.join: exec.exchange plan operator broadcast lambda column spill hash memory codec " + BASE,
+        "exec.join: exec.exchange plan operator broadcast lambda exec.project codegen vector spill hash memory codec "
+                + BASE,
         "exec.merge: exec.project spill vector operator memory codec " + BASE,
         "exec.result: memory codec " + BASE,
-        "task: exec.merge exec.result exec.join exec.group exec.sort exec.exchange lambda rule spill hash vector column broadcast plan.adapt plan operator sketch exec.aggregate read shuffle.format shuffle sort storage.block"
+        "task: exec.merge exec.result exec.join exec.group exec.sort exec.exchange lambda rule spill hash vector exec.project codegen broadcast plan.adapt plan operator sketch exec.aggregate read shuffle.format shuffle sort storage.block"
                 + " storage memory codec config event stats "
                 + BASE,
-        "optimizer: rule lambda plan checkpoint file packing operator exec.aggregate column storage " + BASE,
+        "optimizer: rule lambda plan checkpoint file packing operator exec.aggregate exec.project codegen storage "
+                + BASE,
         // the front door
         "dataset: exec.group optimizer lambda rule aggregate broadcast checkpoint task exec.result plan jdbc csv json text packing file store operator sketch"
-                + " exec.aggregate column shuffle codec memory storage config event.log event stats "
+                + " exec.aggregate shuffle codec memory storage config event.log event stats "
                 + BASE,
         // formats with libraries of their own
-        "parquet: column packing compression dataset text file store operator codec config stats " + BASE,
+        "parquet: format.scan exec.project codegen vector packing compression dataset text file store operator codec config stats "
+                + BASE,
         "kafka: dataset json file operator storage codec config stats " + BASE,
         // stores with libraries of their own
         "hadoop: store " + BASE,
@@ -127,7 +131,7 @@ final class PackageTable {
                 + BASE,
         "packages: command",
         // programs
-        "perf.**: exec.exchange perf.** column aggregate command examples.** parquet skew.** scheduler.task scheduler.dag dataset task exec.result"
+        "perf.**: exec.exchange perf.** exec.project codegen aggregate command examples.** parquet skew.** scheduler.task scheduler.dag dataset task exec.result"
                 + " plan.adapt plan jdbc csv json text file operator exec.aggregate spill hash vector read shuffle.format shuffle sort sketch"
                 + " broadcast storage.block storage memory codec config event stats "
                 + BASE,
@@ -143,9 +147,7 @@ final class PackageTable {
         for (String row : rows) {
             int colon = row.indexOf(':');
             Set<String> allowed = new TreeSet<>();
-            Arrays.stream(row.substring(colon + 1)
-                            .replace(" column ", " vector codegen exec.project format.scan ")
-                            .split(" "))
+            Arrays.stream(row.substring(colon + 1).split(" "))
                     .filter(word -> !word.isEmpty())
                     .forEach(allowed::add);
             if (this.rows.put(row.substring(0, colon), allowed) != null) {

@@ -7,14 +7,14 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Writes flat rows as a block of bytes, and reads them. Numbers are stored as distances from the least one, in as few bytes as
- * these need; encoded values stand once in a block. Confined to the task's thread.
+ * The format of batches in shuffle files, spills and serialised caches. Words are stored as distances from the smallest, in
+ * as few bytes as these need, and each dictionary entry is stored once per block. Confined to the task's thread.
  *
  * <pre>
- * block:    column ... | 8 bytes of nothing, so that numbers are read as whole words
- * column:   numbers, or for encoded values:
- *           how many there are (varint) | their lengths (numbers) | the sum of these (4) | their bytes | numbers, 0 for none
- * numbers:  width, 0 to 8 | shift | least (varlong) | for each row (word - least) >>> shift, little-endian, of that width
+ * block:    column ... | 8 bytes of padding, so that numbers are read as whole words
+ * column:   numbers, or for dictionary ids:
+ *           entry count (varint) | entry lengths (numbers) | their sum (4) | entry bytes | ids (numbers), 0 for null
+ * numbers:  width, 0 to 8 | shift | minimum (varlong) | per row (word - minimum) >>> shift, little-endian, in that width
  * </pre>
  */
 public final class BatchSerde {
@@ -25,10 +25,10 @@ public final class BatchSerde {
     private final Vector picked = new Vector();
     private final Vector lengths = new Vector();
 
-    /** The numbers that values of a dictionary have in the block; all 0 between two columns. */
+    /** The id in the block of each dictionary entry; all 0 between two columns. */
     private int[] inBlock = {};
 
-    /** The other way round. */
+    /** The dictionary id of each entry in the block. */
     private final Vector inDictionary = new Vector();
 
     @SuppressWarnings("UnusedVariable") // written so that the JIT does not drop the loads that prefetch
@@ -63,7 +63,7 @@ public final class BatchSerde {
     public void deserialize(ByteReader in, Batch into) {
         int count = in.readVarInt();
         if (count >= MIN_COLUMNAR_ROWS) {
-            read(in, count, 0, count, into);
+            read(in, count, into);
             return;
         }
         int start = in.position();
@@ -84,8 +84,7 @@ public final class BatchSerde {
         }
     }
 
-    /** Writes the rows at the positions between two. */
-    public void write(Batch rows, int[] positions, int from, int to, ByteWriter out) {
+    private void write(Batch rows, int[] positions, int from, int to, ByteWriter out) {
         for (int column = 0; column < rows.columns(); column++) {
             picked.pick(rows.column(column), positions, from, to);
             int count = picked.isConstant() ? 1 : to - from;
@@ -97,7 +96,7 @@ public final class BatchSerde {
         out.writeLong(0);
     }
 
-    /** Writes the values that rows have, and changes their numbers to those in the block. */
+    /** Writes the entries that the rows use, and replaces their ids with those in the block. */
     private void writeValues(Dictionary dictionary, long[] numbers, int count, ByteWriter out) {
         if (inBlock.length < dictionary.size()) {
             inBlock = new int[dictionary.size() + dictionary.size() / 2];
@@ -161,7 +160,7 @@ public final class BatchSerde {
         }
     }
 
-    /** Gives the bits in which the words differ. */
+    /** Finds the smallest and the largest word, and returns the bits in which the words differ. */
     private long findBounds(long[] words, int count) {
         long first = count == 0 ? 0 : words[0];
         long low = first;
@@ -185,38 +184,30 @@ public final class BatchSerde {
         }
     }
 
-    /** Reads the rows from one up to another of a block that has so many. */
-    public void read(ByteReader in, int rows, int from, int to, Batch into) {
+    private void read(ByteReader in, int rows, Batch into) {
         for (int column = 0; column < into.columns(); column++) {
             if (into.isEncoded(column)) {
                 int values = in.readVarInt();
-                readNumbers(in, values, 0, values, lengths);
+                readNumbers(in, values, lengths);
                 int length = in.readInt();
                 boolean isFlat = values > rows - rows / 4;
                 into.column(column)
                         .own(Dictionary.read(into.codecOf(column), in, length, lengths.words(values), values, isFlat));
             }
-            readNumbers(in, rows, from, to, into.column(column));
+            readNumbers(in, rows, into.column(column));
         }
         in.skip(Long.BYTES);
-        into.size(to - from);
+        into.size(rows);
     }
 
-    private static void readNumbers(ByteReader in, int rows, int from, int to, Vector into) {
+    private static void readNumbers(ByteReader in, int rows, Vector into) {
         int width = in.readByte();
         int shift = in.readByte();
         long low = in.readVarLong();
         if (width == 0) {
             into.fill(low);
         } else {
-            unpack(
-                    in.array(),
-                    in.skip(width * rows) + width * from,
-                    width,
-                    shift,
-                    low,
-                    into.open(to - from),
-                    to - from);
+            unpack(in.array(), in.skip(width * rows), width, shift, low, into.open(rows), rows);
         }
     }
 

@@ -32,7 +32,7 @@ public final class Dictionary {
 
     /** The limit for the remembered objects of a dictionary whose owner does not account for them. */
     private static final long UNACCOUNTED_BYTES =
-            Math.min(1 << 24, Runtime.getRuntime().maxMemory() / 64);
+            Math.min(1 << 24, Runtime.getRuntime().maxMemory() / 256);
 
     private final @Nullable Codec<Object> codec;
     private final boolean isText;

@@ -198,9 +198,13 @@ public final class VectorWriter {
         return 2 * size > rows && !(usage == Usage.CACHE && size <= affordable);
     }
 
-    /** Replaces a shared dictionary with an empty one, to bound the memory of a scan. Call it between batches. */
+    /**
+     * Drops a shared dictionary, to bound the memory of a scan. Another one is started only if most values repeated. Call it
+     * between batches.
+     */
     public void forget() {
         if (isShared) {
+            isShared = 2L * dictionary.size() <= rows;
             renew(2, 0);
         }
     }

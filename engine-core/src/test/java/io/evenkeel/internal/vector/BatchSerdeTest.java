@@ -111,7 +111,7 @@ final class BatchSerdeTest {
         }
         rows.column(1).fill(1);
         ByteWriter block = new ByteWriter(0);
-        new BatchSerde().write(rows, IntStream.range(0, 1_000).toArray(), 0, 1_000, block);
+        new BatchSerde().serialize(rows, IntStream.range(0, 1_000).toArray(), 0, 1_000, block);
         assertThat(block.position()).isBetween(1_000, 1_040);
     }
 }

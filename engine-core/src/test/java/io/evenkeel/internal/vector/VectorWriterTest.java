@@ -101,6 +101,20 @@ final class VectorWriterTest {
     }
 
     @Test
+    void aDroppedDictionaryIsRestartedOnlyIfValuesRepeated() {
+        for (int distinct : new int[] {10, 90}) {
+            VectorWriter writer = new VectorWriter(String.class, Usage.SCAN, new ObjectSizes());
+            IntStream.range(0, 100).forEach(row -> writer.set(row, "value " + row % distinct));
+            writer.nextBatch(100);
+
+            writer.forget();
+
+            assertThat(writer.dictionary().size()).isOne();
+            assertThat(writer.isFlat()).isEqualTo(distinct == 90);
+        }
+    }
+
+    @Test
     void valuesThatTheCodecRejectsAndHugeOnesStayObjects() {
         BigDecimal subclass = new BigDecimal(2) {};
         VectorWriter decimals = new VectorWriter(BigDecimal.class, Usage.CACHE, new ObjectSizes());

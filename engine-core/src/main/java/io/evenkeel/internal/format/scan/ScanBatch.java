@@ -27,7 +27,7 @@ public final class ScanBatch {
 
     /** The limit for the dictionaries of all columns together. */
     private static final long MAX_DICTIONARY_BYTES =
-            Math.min(1 << 25, Runtime.getRuntime().maxMemory() / 16);
+            Math.min(1 << 25, Runtime.getRuntime().maxMemory() / 32);
 
     /** Wider records have one column per component: the JVM does not compile the longer method that creates them. */
     private static final int MAX_SHREDDED_COMPONENTS = 128;
