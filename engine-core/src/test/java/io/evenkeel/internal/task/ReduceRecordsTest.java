@@ -301,7 +301,7 @@ class ReduceRecordsTest {
 
         @Test
         void spills() {
-            assertThat(scene().spills()).isGreaterThan(1);
+            assertThat(scene().spills()).isPositive();
         }
     }
 

@@ -123,7 +123,11 @@ class AggregationInput implements ColumnSink {
             buffers = false;
         }
         aggregation.add(rowKeys, values);
-        keys.clear();
+        if (aggregation.passesThrough()) {
+            keys.clear();
+        } else {
+            keys.recycle();
+        }
         values.clear();
     }
 

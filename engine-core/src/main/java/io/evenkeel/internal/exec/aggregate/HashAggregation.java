@@ -120,6 +120,11 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         return step.name().toLowerCase(Locale.ROOT) + " aggregation";
     }
 
+    /** Returns whether rows go straight to the output, which may share the dictionaries of their keys. */
+    boolean passesThrough() {
+        return controller.passesThrough();
+    }
+
     /**
      * Adds a batch of rows.
      *
