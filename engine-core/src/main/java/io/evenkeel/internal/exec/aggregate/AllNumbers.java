@@ -4,10 +4,10 @@ import io.evenkeel.function.SerializableToDoubleFunction;
 import java.util.Arrays;
 
 /**
- * All numbers that came, for what can't be told without: in an array that has room for more. Immutable.
+ * Collects all numbers in a growable array, for holistic aggregates such as the median. Immutable.
  *
  * <pre>
- * [0]:  how many there are | the numbers, in any order | room
+ * [0]:  count | the numbers, in any order | unused capacity
  * </pre>
  */
 public record AllNumbers<V>(SerializableToDoubleFunction<? super V> number) implements Combiner<V, double[]> {
@@ -36,7 +36,7 @@ public record AllNumbers<V>(SerializableToDoubleFunction<? super V> number) impl
         return "all numbers";
     }
 
-    /** Adds a number; gives the array that has all, which may be another one. */
+    /** Adds a number, and returns the array, which may have been replaced by a larger one. */
     static double[] with(double[] numbers, double number) {
         int end = end(numbers);
         double[] wide = withRoom(numbers, end + 1);
@@ -63,15 +63,15 @@ public record AllNumbers<V>(SerializableToDoubleFunction<? super V> number) impl
         return length <= numbers.length ? numbers : Arrays.copyOf(numbers, Math.max(length, 2 * numbers.length));
     }
 
-    /** The one in the middle by size, or the mean of the two there; NaN is larger than all. */
+    /** Returns the middle number, or the mean of the two middle ones. NaN is larger than all other numbers. */
     public static double median(double[] numbers) {
         long[] ordered = new long[end(numbers) - FIRST];
         for (int i = 0; i < ordered.length; i++) {
-            ordered[i] = turned(Double.doubleToLongBits(numbers[FIRST + i]));
+            ordered[i] = sortable(Double.doubleToLongBits(numbers[FIRST + i]));
         }
         int half = ordered.length / 2;
         select(ordered, half);
-        double upper = Double.longBitsToDouble(turned(ordered[half]));
+        double upper = Double.longBitsToDouble(sortable(ordered[half]));
         if (ordered.length % 2 == 1) {
             return upper;
         }
@@ -79,16 +79,16 @@ public record AllNumbers<V>(SerializableToDoubleFunction<? super V> number) impl
         for (int i = 1; i < half; i++) {
             before = Math.max(before, ordered[i]);
         }
-        double lower = Double.longBitsToDouble(turned(before));
+        double lower = Double.longBitsToDouble(sortable(before));
         return lower + (upper - lower) / 2;
     }
 
-    /** Makes the bits of doubles compare as these do, and back. */
-    private static long turned(long bits) {
+    /** Converts the bits of a double to a long of the same order, and back. */
+    private static long sortable(long bits) {
         return bits ^ ((bits >> (Long.SIZE - 1)) >>> 1);
     }
 
-    /** Puts the number of a rank to its place, and no larger one before it (Hoare, 1961); sorts where that gets nowhere. */
+    /** Moves the number of a rank to its index, with no larger one before it (Hoare, 1961). Falls back to sorting. */
     private static void select(long[] numbers, int rank) {
         int from = 0;
         int to = numbers.length;
@@ -107,7 +107,7 @@ public record AllNumbers<V>(SerializableToDoubleFunction<? super V> number) impl
         Arrays.sort(numbers, from, to);
     }
 
-    /** Moves those below a bound to the front; gives where they end. */
+    /** Moves the numbers below a bound to the front, and returns the index after them. */
     private static int moveAhead(long[] numbers, int from, int to, long bound) {
         int end = from;
         for (int i = from; i < to; i++) {

@@ -1,11 +1,11 @@
 package io.evenkeel.internal.exec.aggregate;
 
 /**
- * How two numbers of each value go together, after one pass over them: kept and merged as {@link Moments} are. Stateless: the
- * array is the caller's.
+ * The state of a one-pass correlation of two variables, updated and merged like {@link Moments}. Stateless: the caller
+ * owns the array.
  *
  * <pre>
- * how many | both means | sums of squared distances from them | sum of the products of the distances
+ * count | both means | both sums of squared deviations | sum of the products of the deviations
  * </pre>
  */
 public final class CoMoments {
@@ -20,7 +20,7 @@ public final class CoMoments {
 
     private CoMoments() {}
 
-    /** Adds the numbers of a value, also the first ones, to zeros. */
+    /** Adds a pair of numbers. The state starts as zeros. */
     static void add(double[] moments, int at, double x, double y) {
         double count = ++moments[at + COUNT];
         double fromX = x - moments[at + X];
@@ -36,7 +36,7 @@ public final class CoMoments {
         moments[at + PRODUCTS] += fromX * leftOfY;
     }
 
-    /** Adds those of other values. */
+    /** Merges another state. */
     static void merge(double[] moments, int at, double[] more) {
         double count = moments[at + COUNT] + more[COUNT];
         double share = more[COUNT] / count;
@@ -51,7 +51,7 @@ public final class CoMoments {
         moments[at + PRODUCTS] += more[PRODUCTS] + fromX * fromY * weight;
     }
 
-    /** Pearson's correlation; NaN where one of the numbers is always the same. */
+    /** Returns Pearson's correlation, or NaN if one variable is constant. */
     public static double correlation(double[] moments) {
         return moments[PRODUCTS] / Math.sqrt(moments[X_SQUARES] * moments[Y_SQUARES]);
     }

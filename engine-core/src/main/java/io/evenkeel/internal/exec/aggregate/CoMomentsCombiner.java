@@ -6,7 +6,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines two numbers of each value to {@link CoMoments}. Immutable.
+ * Aggregates two numbers of each value into {@link CoMoments}. Immutable.
  *
  * @param <V> the values
  */

@@ -3,11 +3,11 @@ package io.evenkeel.internal.exec.aggregate;
 import java.io.Serializable;
 
 /**
- * How the values of one key become one result. Merging must be associative; what it is merged from comes in the order of
- * arrival. Immutable.
+ * An aggregate function: it folds the values of a key into a state, and merges partial states. Merging must be
+ * associative; states are merged in their order of arrival. Immutable.
  *
  * @param <V> the values
- * @param <C> what they are combined to
+ * @param <C> the states
  */
 public sealed interface Combiner<V, C> extends Serializable
         permits ObjectCombiner,
@@ -18,20 +18,20 @@ public sealed interface Combiner<V, C> extends Serializable
                 TopCombiner,
                 PartsCombiner {
 
-    /** The result of one value. */
+    /** Returns the state of one value. */
     C create(V value) throws Exception;
 
-    /** The result of one value more; may change and return the result that was given. */
+    /** Returns the state after one more value. It may modify and return the given state. */
     C add(C combined, V value) throws Exception;
 
-    /** The result of both; may change and return the first. */
+    /** Returns the merged state. It may modify and return the first argument. */
     C merge(C first, C second) throws Exception;
 
-    /** A place to combine the values of many keys. */
+    /** Returns an empty accumulator for the states of many groups. */
     default GroupedAccumulator<V, C> accumulator() {
         return new GroupedObjects<>(this);
     }
 
-    /** What it does, for plans. */
+    /** Returns a description for plans. */
     String describe();
 }

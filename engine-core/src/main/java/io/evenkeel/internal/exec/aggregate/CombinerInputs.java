@@ -16,20 +16,24 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What combiners take from values, so that it can be taken from many rows before these are combined. Stateless. */
+/**
+ * Determines the inputs that a combiner extracts from a value, so that they can be evaluated for a batch of rows and
+ * unused columns can be pruned. Stateless.
+ */
 public final class CombinerInputs {
 
     private CombinerInputs() {}
 
     /**
-     * The inputs of a combiner in the order of its columns; none if it has none, or combines several parts of a function's value.
+     * Returns the inputs in the order in which the accumulators consume them. Empty if there are none, or if several
+     * would share one function's result, which must be computed only once.
      */
     public static Optional<List<RowWork.Input>> of(Combiner<?, ?> combiner) {
         List<Input> inputs = new ArrayList<>();
         return add(combiner, null, inputs) && !inputs.isEmpty() ? Optional.of(inputs) : Optional.empty();
     }
 
-    /** The functions by which a combiner looks at values; null if it may look at all there is of them. */
+    /** Returns the functions through which a combiner reads values, or null if it may read whole values. */
     public static @Nullable List<SerializableFunction<Object, Object>> readers(Combiner<?, ?> combiner) {
         List<SerializableFunction<Object, Object>> readers = new ArrayList<>();
         for (Input input : of(combiner).orElse(List.of())) {
@@ -105,7 +109,7 @@ public final class CombinerInputs {
                 CombiningLoops.takes(combiner) ? Kind.LATE : Kind.OBJECT));
     }
 
-    /** The number of what a function takes from a value; null for the value itself. */
+    /** Returns an input for a number of the function's result, or of the value itself if the function is null. */
     @SuppressWarnings("unchecked") // values are what the user's types say
     private static Input number(
             SerializableToDoubleFunction<?> number, @Nullable SerializableFunction<Object, Object> function) {

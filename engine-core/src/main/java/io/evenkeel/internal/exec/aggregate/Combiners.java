@@ -7,15 +7,18 @@ import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Method;
 import java.util.Optional;
 
-/** Makes combiners out of what users write. Holds no state. */
+/** Creates combiners from user functions. Stateless. */
 public final class Combiners {
 
     private static final String LONGS = "(Ljava/lang/Long;Ljava/lang/Long;)Ljava/lang/Long;";
 
     private Combiners() {}
 
-    /** Combines values by a function; by longs in place if it is one that {@link #recognise} knows. */
-    @SuppressWarnings("unchecked") // what is recognised takes and gives Long, so V is Long
+    /**
+     * Returns a combiner that reduces with a function, on primitives if the function is {@linkplain #recognise
+     * recognised}.
+     */
+    @SuppressWarnings("unchecked") // a recognised function takes and returns Long, so V is Long
     public static <V> Combiner<V, V> reducing(SerializableBiFunction<V, V, V> reduce) {
         Optional<LongCombiner.Kind> kind = recognise(reduce);
         return kind.isPresent()
@@ -23,22 +26,21 @@ public final class Combiners {
                 : new ObjectCombiner<>(value -> value, reduce, reduce);
     }
 
-    /** The same combiner, seen with other types: a plan holds combiners of objects. */
-    @SuppressWarnings("unchecked") // what flows is what the user's types say
+    /** Casts a combiner; plans hold combiners of {@code Object}. */
+    @SuppressWarnings("unchecked") // the public API has checked the types
     public static <V, C> Combiner<V, C> untyped(Combiner<?, ?> combiner) {
         return (Combiner<V, C>) combiner;
     }
 
-    /** Counts values. */
+    /** Returns a combiner that counts values. */
     public static <V> Combiner<V, Long> counting() {
         return new LongCombiner<>(LongCombiner.Kind.COUNT);
     }
 
     /**
-     * What a function computes, if it is a reference to a method of the JDK that is known: {@code Long::sum},
-     * {@code Long::min}, {@code Long::max}, {@code Math::min} and {@code Math::max} of longs. The reference names its
-     * method in its serialised form; the code of a lambda is never looked at. {@code Math::addExact} is not among them: it
-     * fails where a sum overflows.
+     * Returns what a function computes if it is a method reference to {@code Long::sum}, {@code Long::min}, {@code
+     * Long::max}, or {@code Math::min} or {@code Math::max} of longs. The serialised form of a reference names its
+     * method; lambda bodies are not inspected. {@code Math::addExact} is excluded because it fails on overflow.
      */
     public static Optional<LongCombiner.Kind> recognise(SerializableBiFunction<?, ?, ?> function) {
         return serialized(function).flatMap(Combiners::kindOf);
@@ -60,7 +62,7 @@ public final class Combiners {
         };
     }
 
-    /** The form a serialisable lambda is written in; nothing for a class of the user's own, or one we may not look into. */
+    /** Returns the serialised form of a lambda; empty for a named class or an inaccessible one. */
     private static Optional<SerializedLambda> serialized(SerializableBiFunction<?, ?, ?> function) {
         if (!function.getClass().isSynthetic()) {
             return Optional.empty();

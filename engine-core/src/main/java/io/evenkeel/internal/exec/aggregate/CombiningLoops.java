@@ -13,34 +13,35 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The loops that make the {@link LateValues} of rows and combine them by the program's functions. They are a class of their own for
- * each combiner, to which all functions are constants: where results are words in their {@link ObjectSlots}, the compiler of the JVM
- * makes neither rows, nor values, nor results. Stateless.
+ * Loops that compute the {@link LateValues} of rows and pass them to a user's combiner. Each combiner gets its own
+ * class, in which all functions are constants. If the states are unboxed in their {@link ObjectSlots}, the JIT then
+ * allocates neither rows nor values nor states. Stateless.
  *
- * <p>A loop ends early where the slots change between words and objects, and gives the row at which another one goes on.
+ * <p>A loop stops when the slots switch from unboxed to boxed states, and returns the row at which another loop
+ * continues.
  */
 abstract class CombiningLoops {
 
     CombiningLoops() {}
 
-    /** Whether a combiner can be a constant of loops: it holds nothing that may change. */
+    /** Returns whether a combiner can be a constant of a loop, because it captures nothing mutable. */
     static boolean takes(Combiner<?, ?> combiner) {
         return FunctionKey.of(combiner).isPresent();
     }
 
-    /** Finds the loops for one combiner, and remembers the last ones. Confined to the task's thread. */
+    /** Finds the loops for one combiner, and caches the last result. Confined to the task's thread. */
     static final class Finder {
         private final Combiner<?, ?> combiner;
         private @Nullable CombiningLoops last;
         private @Nullable LateValues values;
         private @Nullable Class<?> type;
 
-        /** @param combiner one that loops {@link #takes take} */
+        /** @param combiner one that {@link #takes} accepts */
         Finder(Combiner<?, ?> combiner) {
             this.combiner = combiner;
         }
 
-        /** Those for such values, and for slots as they are now. */
+        /** Returns the loops for these values and the current representation of the slots. */
         CombiningLoops of(LateValues late, ObjectSlots slots) {
             if (last == null || late != values || slots.type() != type) {
                 values = late;
@@ -56,7 +57,7 @@ abstract class CombiningLoops {
         }
     }
 
-    /** Makes one value, outside all loops. */
+    /** Computes the value of one row without a generated loop. */
     static Object value(LateValues late, RowValues rows, int row) throws Exception {
         rows.combining(row);
         Object value = late.value().apply(late.maker().make(rows.columns(), rows.positions()[row]));
@@ -64,17 +65,17 @@ abstract class CombiningLoops {
         return input == null ? value : input.apply(value);
     }
 
-    /** Combines rows, from one on, with their groups, which are named as for {@link GroupedAccumulator#addAll}. */
+    /** Adds the rows from {@code from} on to their groups, as {@link GroupedAccumulator#addAll} does. */
     abstract int combine(RowValues rows, int from, int[] groups, ObjectSlots slots) throws Exception;
 
     /**
-     * The same for a {@link TopCombiner}, of which each group has as many places as it keeps values.
+     * Does the same for a {@link TopCombiner}, whose groups have one slot per retained value.
      *
-     * @param sizes how many of its places each group has filled
+     * @param sizes the number of filled slots of each group
      */
     abstract int keepTop(RowValues rows, int from, int[] groups, ObjectSlots slots, byte[] sizes) throws Exception;
 
-    /** What each class of loops is a copy of. */
+    /** The class that is copied for each combiner. */
     @SuppressWarnings({"NullAway", "unchecked"}) // values may be null; constants are as they were given
     static final class Template extends CombiningLoops {
         private static final LateValues LATE = TemplateClass.constant(MethodHandles.lookup(), 0, LateValues.class);
@@ -99,7 +100,7 @@ abstract class CombiningLoops {
             return CODE == null ? slots.get(at) : CODE.make(words, at * WIDTH);
         }
 
-        /** False if there are no words any more. */
+        /** Stores a state, and returns false if that has made the slots boxed. */
         private static boolean set(ObjectSlots slots, long[] words, int at, Object value) {
             if (CODE != null && value != null && value.getClass() == TYPE) {
                 CODE.store(value, words, at * WIDTH);
@@ -118,7 +119,8 @@ abstract class CombiningLoops {
             try {
                 for (int end = rows.size(); row < end; row++) {
                     int group = groups[row];
-                    // each branch makes its own value: one that is kept would make an object of the other, too
+                    // each branch computes its own value, so that one that escapes does not force the other onto the
+                    // heap
                     if (group < 0
                             ? !set(slots, words, ~group, COMBINER.create(value(columns, places[row])))
                             : !set(

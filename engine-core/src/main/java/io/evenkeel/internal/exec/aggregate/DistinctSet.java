@@ -10,8 +10,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Different values, compared as keys are, of which whole numbers lie in tables with open addressing, without objects.
- * Stateless: the array is the caller's.
+ * A set of values that are compared like keys. Integers and longs are stored unboxed, with open addressing. Stateless:
+ * the caller owns the array.
  *
  * <pre>
  * set:      Integers | Longs | all other values, a Set of {@link DistinctValue}       each null until there is one
@@ -27,7 +27,7 @@ public final class DistinctSet {
 
     private DistinctSet() {}
 
-    /** The set of one value. */
+    /** Returns a set of one value. */
     public static Object[] of(@Nullable Object value) {
         return add(new Object[OTHERS + 1], value);
     }
@@ -61,7 +61,7 @@ public final class DistinctSet {
         put(slots, number);
     }
 
-    /** The hash depends on the size, or numbers that come in the order of a larger table would crowd. */
+    /** The hash depends on the table size, because numbers that arrive in a larger table's order would cluster. */
     private static void put(long[] slots, long number) {
         int end = slots.length - TRAILER;
         if (number == 0) {
@@ -89,7 +89,7 @@ public final class DistinctSet {
         }
     }
 
-    /** Adds the values of another set. */
+    /** Adds all values of another set. */
     public static Object[] merge(Object[] set, Object[] more) {
         mergeNumbers(set, INTEGERS, more);
         mergeNumbers(set, LONGS, more);
@@ -99,7 +99,9 @@ public final class DistinctSet {
         return set;
     }
 
-    /** Goes through the other table in long strides: in its order they would crowd in one of the same size. */
+    /**
+     * Visits the other table in long strides, because its order would cause clustering in a table of the same size.
+     */
     private static void mergeNumbers(Object[] set, int kind, Object[] more) {
         if (more[kind] instanceof long[] slots) {
             int end = slots.length - TRAILER;
@@ -115,7 +117,7 @@ public final class DistinctSet {
         }
     }
 
-    /** How many values it has. */
+    /** Returns the number of values. */
     public static long size(Object[] set) {
         long size = 0;
         for (Object part : set) {
@@ -126,7 +128,7 @@ public final class DistinctSet {
         return size;
     }
 
-    /** Its values, in no promised order. */
+    /** Returns the values in an unspecified order. */
     @SuppressWarnings({"unchecked", "NullAway"}) // what was added is a V, which may be null
     public static <V> List<V> values(Object[] set) {
         List<Object> values = new ArrayList<>();

@@ -4,7 +4,7 @@ import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.StructuralHash;
 import org.jspecify.annotations.Nullable;
 
-/** A value that is compared as keys are. Immutable. */
+/** Wraps a value so that it is compared like a key. Immutable. */
 public record DistinctValue(@Nullable Object value) {
 
     @Override

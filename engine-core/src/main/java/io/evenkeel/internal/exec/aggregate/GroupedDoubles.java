@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** So many doubles for each group, side by side. Those of a group that has no value yet are -0.0, which changes no sum. */
+/** A fixed number of adjacent doubles per group. They start as -0.0, the identity of addition. */
 abstract class GroupedDoubles<V> extends GroupedAccumulator<V, double[]> {
     final int width;
     double[] combined = {};

@@ -8,7 +8,7 @@ import java.util.BitSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A long for each group; one that has no value yet has the long that changes no other. */
+/** A long per group, which starts as the identity of the combiner's operation. */
 final class GroupedLongs<V> extends GroupedAccumulator<V, Long> {
 
     private final LongCombiner.Kind kind;
@@ -75,7 +75,7 @@ final class GroupedLongs<V> extends GroupedAccumulator<V, Long> {
     private void addLongs(int[] groups, int rows, long[] numbers) {
         switch (kind) {
             case SUM, COUNT -> sum(combined, groups, rows, numbers);
-            case MIN, MAX -> keepEnds(combined, groups, rows, numbers, kind == LongCombiner.Kind.MIN ? 0 : -1);
+            case MIN, MAX -> minOrMax(combined, groups, rows, numbers, kind == LongCombiner.Kind.MIN ? 0 : -1);
         }
     }
 
@@ -85,15 +85,15 @@ final class GroupedLongs<V> extends GroupedAccumulator<V, Long> {
         }
     }
 
-    /** @param turned all bits for the largest numbers, whose complements are the least */
-    private static void keepEnds(long[] all, int[] groups, int rows, long[] numbers, long turned) {
+    /** @param inversion -1 for the maximum, which is the complement of the minimum of complements; otherwise 0 */
+    private static void minOrMax(long[] all, int[] groups, int rows, long[] numbers, long inversion) {
         for (int row = 0; row < rows; row++) {
             int group = id(groups[row]);
-            all[group] = Math.min(all[group] ^ turned, numbers[row] ^ turned) ^ turned;
+            all[group] = Math.min(all[group] ^ inversion, numbers[row] ^ inversion) ^ inversion;
         }
     }
 
-    /** A value that is no Long is null, or fails as in a row of its own. */
+    /** Adds rows one by one, so that a null or a value of another class behaves as it does in the combiner. */
     @SuppressWarnings("unchecked")
     private void addObjects(int[] groups, RowValues rows, int input) {
         for (int row = 0; row < rows.size(); row++) {

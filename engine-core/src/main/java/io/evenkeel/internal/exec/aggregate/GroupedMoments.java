@@ -6,7 +6,7 @@ import io.evenkeel.internal.vector.Batch;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** {@link Moments} for each group. */
+/** {@link Moments} per group. */
 final class GroupedMoments<V> extends GroupedDoubles<V> {
 
     private final Moments moments;

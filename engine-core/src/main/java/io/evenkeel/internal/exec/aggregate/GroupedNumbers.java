@@ -5,13 +5,13 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** {@link AllNumbers} for each group, of which it knows what they take. */
+/** An {@link AllNumbers} array per group. Their total size is known exactly. */
 final class GroupedNumbers<V> extends GroupedAccumulator<V, double[]> {
     private static final double[] NONE = {0};
 
     private final AllNumbers<V> combiner;
     private double[][] numbers = {};
-    private long room;
+    private long totalLength;
 
     GroupedNumbers(AllNumbers<V> combiner) {
         this.combiner = combiner;
@@ -31,7 +31,7 @@ final class GroupedNumbers<V> extends GroupedAccumulator<V, double[]> {
     @Override
     void put(int group, double @Nullable [] all) {
         if (all != numbers[group]) {
-            room += Objects.requireNonNull(all).length - numbers[group].length;
+            totalLength += Objects.requireNonNull(all).length - numbers[group].length;
             numbers[group] = all;
         }
     }
@@ -70,6 +70,6 @@ final class GroupedNumbers<V> extends GroupedAccumulator<V, double[]> {
 
     @Override
     long variableBytes() {
-        return Double.BYTES * room;
+        return Double.BYTES * totalLength;
     }
 }

@@ -4,7 +4,7 @@ import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowValues;
 import org.jspecify.annotations.Nullable;
 
-/** An object for each group. */
+/** A state object per group, for any combiner. */
 final class GroupedObjects<V, C> extends GroupedAccumulator<V, C> {
 
     private final Combiner<V, C> combiner;
@@ -34,13 +34,13 @@ final class GroupedObjects<V, C> extends GroupedAccumulator<V, C> {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // so may be what they are combined to
+    @SuppressWarnings("NullAway") // states may be null
     void merge(int group, @Nullable C more) throws Exception {
         combined.set(group, combiner.merge(get(group), more));
     }
 
     @Override
-    @SuppressWarnings("unchecked") // only what is combined is put here
+    @SuppressWarnings("unchecked") // only states are stored
     @Nullable
     C get(int group) {
         return (C) combined.get(group);
@@ -62,7 +62,7 @@ final class GroupedObjects<V, C> extends GroupedAccumulator<V, C> {
             }
         }
         while (late != null && row < rows.size()) {
-            combined.preferWords(); // the first result shows what they are
+            combined.preferWords(); // the first state determines the class
             row = loops.of(late, combined).combine(rows, row, groups, combined);
         }
         return input + 1;

@@ -11,10 +11,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Several columns side by side, each with its own part of what a value is combined to. */
+/** Several accumulators over the same groups, for a {@link PartsCombiner}. */
 final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
 
-    /** A column, and what is taken from a value for it. */
+    /** An accumulator, and the function that extracts its input from a value. */
     record Part(SerializableFunction<Object, Object> input, GroupedAccumulator<Object, Object> accumulator) {}
 
     private final Part[] parts;

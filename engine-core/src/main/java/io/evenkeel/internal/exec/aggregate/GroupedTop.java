@@ -9,12 +9,12 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A few largest values for each group, side by side. */
+/** The few largest values of each group, in adjacent slots. */
 @SuppressWarnings({"unchecked", "NullAway"}) // only values are put here, which may be null
 final class GroupedTop<V> extends GroupedAccumulator<V, List<V>> {
     private final int count;
     private final Comparator<? super V> order;
-    private final ObjectSlots kept = new ObjectSlots();
+    private final ObjectSlots slots = new ObjectSlots();
     private final CombiningLoops.Finder loops;
     private byte[] sizes = {};
 
@@ -34,19 +34,19 @@ final class GroupedTop<V> extends GroupedAccumulator<V, List<V>> {
         int first = group * count;
         int size = sizes[group];
         int rank = size;
-        while (rank > 0 && order.compare((V) kept.get(first + rank - 1), value) < 0) {
+        while (rank > 0 && order.compare((V) slots.get(first + rank - 1), value) < 0) {
             rank--;
         }
         if (rank < count) {
-            makeRoom(kept, first + rank, first + Math.min(size, count - 1));
+            makeRoom(slots, first + rank, first + Math.min(size, count - 1));
             sizes[group] = (byte) Math.min(size + 1, count);
-            kept.set(first + rank, ValueCopier.copy(value));
+            slots.set(first + rank, ValueCopier.copy(value));
         }
     }
 
-    /** Moves values one place further, from one on; what was at the last place goes. */
-    static void makeRoom(ObjectSlots slots, int place, int last) {
-        for (int at = last; at > place; at--) {
+    /** Shifts the values from a slot on by one, which drops the value in the last slot. */
+    static void makeRoom(ObjectSlots slots, int from, int last) {
+        for (int at = last; at > from; at--) {
             slots.copy(at - 1, at);
         }
     }
@@ -67,14 +67,14 @@ final class GroupedTop<V> extends GroupedAccumulator<V, List<V>> {
     List<V> get(int group) {
         List<V> values = new ArrayList<>(count);
         for (int i = 0; i < sizes[group]; i++) {
-            values.add((V) kept.get(group * count + i));
+            values.add((V) slots.get(group * count + i));
         }
         return values;
     }
 
     @Override
     int addAll(int[] groups, RowValues rows, int input) throws Exception {
-        kept.fetch(groups, rows.size(), count);
+        slots.fetch(groups, rows.size(), count);
         LateValues late = rows.late(input);
         int row = 0;
         for (; row < rows.size() && (late == null || row == 0); row++) {
@@ -82,8 +82,8 @@ final class GroupedTop<V> extends GroupedAccumulator<V, List<V>> {
             add(id(groups[row]), (V) (late == null ? rows.value(input, row) : CombiningLoops.value(late, rows, row)));
         }
         while (late != null && row < rows.size()) {
-            kept.preferWords(); // the first value shows what they are
-            row = loops.of(late, kept).keepTop(rows, row, groups, kept, sizes);
+            slots.preferWords(); // the first value determines the class
+            row = loops.of(late, slots).keepTop(rows, row, groups, slots, sizes);
         }
         return input + 1;
     }
@@ -91,7 +91,7 @@ final class GroupedTop<V> extends GroupedAccumulator<V, List<V>> {
     @Override
     void resize(int groups) {
         sizes = Arrays.copyOf(sizes, groups);
-        kept.resize(Math.multiplyExact(groups, count));
+        slots.resize(Math.multiplyExact(groups, count));
     }
 
     @Override
@@ -101,11 +101,11 @@ final class GroupedTop<V> extends GroupedAccumulator<V, List<V>> {
 
     @Override
     boolean holdsObjects() {
-        return kept.hasObjects();
+        return slots.hasObjects();
     }
 
     @Override
     long variableBytes() {
-        return kept.wordBytes();
+        return slots.wordBytes();
     }
 }

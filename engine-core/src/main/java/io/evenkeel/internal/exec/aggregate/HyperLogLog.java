@@ -4,9 +4,9 @@ import io.evenkeel.internal.codec.StructuralHash;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts different values by the longest run of zero bits in their hashes (Flajolet and others 2007), in 4096 registers of
- * a byte each: the standard error is 1.04 / √4096, 1.6 %. Few values are counted by the registers that are left empty. The
- * hash has 64 bits, so that no correction for large counts is needed. Stateless: registers are the caller's array.
+ * Estimates the number of distinct values from the leading zeros of their hashes (Flajolet and others, 2007). With
+ * 4096 one-byte registers the standard error is 1.04 / √4096, or 1.6 %. Small counts are derived from the number of
+ * empty registers. The hash has 64 bits, so large counts need no correction. Stateless: the caller owns the registers.
  */
 public final class HyperLogLog {
 

@@ -3,33 +3,24 @@ package io.evenkeel.internal.exec.aggregate;
 import java.util.Locale;
 
 /**
- * A combiner whose results are longs, so that they can be kept as eight bytes beside the key and are never boxed.
+ * A combiner whose states are longs, which are stored unboxed.
  *
- * <p>On objects it behaves as the function it stands for: null as a key's only value is passed through, combining it with
- * another fails, and a value that is no {@link Long} fails with a {@link ClassCastException}. Whoever combines encoded
- * values looks at their codec first: only longs may go through {@link Kind#lift}. Immutable.
+ * <p>It behaves like the function that it replaces: null as the only value of a key is returned, combining null with
+ * another value fails, and a value of another class fails with a {@link ClassCastException}. Immutable.
  *
- * @param kind what it computes
- * @param <V> the values: {@link Long}, or anything where they are counted
+ * @param kind the operation
+ * @param <V> the values: {@link Long}, or any type if they are counted
  */
 public record LongCombiner<V>(Kind kind) implements Combiner<V, Long> {
 
-    /** What a {@link LongCombiner} computes. */
+    /** The operation. */
     public enum Kind {
         SUM,
         MIN,
         MAX,
         COUNT;
 
-        /** The result of one value; what the value is doesn't matter to {@link #COUNT}. */
-        public long lift(long value) {
-            return switch (this) {
-                case SUM, MIN, MAX -> value;
-                case COUNT -> 1;
-            };
-        }
-
-        /** The result of two results. */
+        /** Returns the merged state. */
         public long merge(long first, long second) {
             return switch (this) {
                 case SUM, COUNT -> first + second;

@@ -3,15 +3,16 @@ package io.evenkeel.internal.exec.aggregate;
 import java.util.Arrays;
 
 /**
- * What is known of numbers after one pass over them, in doubles that lie one behind the other. Means and squares are kept as
- * Welford (1962) does, and merged as Chan, Golub and LeVeque (1979) do, so that large means take nothing from small variances.
+ * One-pass statistics of numbers, stored in adjacent doubles. Means and squared deviations are updated as by Welford
+ * (1962) and merged as by Chan, Golub and LeVeque (1979), so that a large mean does not cost a small variance its
+ * precision.
  */
 public enum Moments {
     /** The sum. */
     SUM(1),
-    /** How many there are, and their mean. */
+    /** The count and the mean. */
     MEAN(2),
-    /** These two, the sum of squared distances from the mean, the least, the largest, and the sum. */
+    /** The count, the mean, the sum of squared deviations, the minimum, the maximum and the sum. */
     ALL(6);
 
     public static final int COUNT_AT = 0;
@@ -27,12 +28,12 @@ public enum Moments {
         this.width = width;
     }
 
-    /** How many doubles they are. */
+    /** Returns the number of doubles in a state. */
     int width() {
         return width;
     }
 
-    /** Those of one number. */
+    /** Sets a state to that of one number. */
     void begin(double[] moments, int at, double number) {
         Arrays.fill(moments, at, at + width, number);
         if (this != SUM) {
@@ -54,7 +55,7 @@ public enum Moments {
         }
     }
 
-    /** Also the first number, to -0.0 twice; gives how far it is from the mean before. */
+    /** Adds a number, also to an initial state of -0.0, and returns its deviation from the previous mean. */
     static double addToMean(double[] moments, int at, double number) {
         double back = moments[at + MEAN_AT] - number;
         moments[at + MEAN_AT] -= back / ++moments[at + COUNT_AT];
@@ -74,7 +75,7 @@ public enum Moments {
         moments[at + MAX_AT] = Math.max(moments[at + MAX_AT], number);
     }
 
-    /** Adds those of other numbers. */
+    /** Merges another state. */
     void merge(double[] moments, int at, double[] more) {
         if (this == SUM) {
             moments[at] += more[0];

@@ -3,7 +3,7 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.function.SerializableToDoubleFunction;
 
 /**
- * Combines a number of each value to {@link Moments}. Immutable.
+ * Aggregates a number of each value into {@link Moments}. Immutable.
  *
  * @param <V> the values
  */

@@ -11,15 +11,15 @@ import io.evenkeel.internal.lambda.PartsRead;
  * A combiner made of three functions. A value that a function returns as the result is copied: it may be a cached row or a
  * reused buffer, and the next call may modify the result. Immutable.
  *
- * @param create the result of a key's first value
- * @param add the result of one value more
- * @param merge the result of two results
+ * @param create returns the state of a key's first value
+ * @param add returns the state after one more value
+ * @param merge returns the merged state
  */
 public record ObjectCombiner<V, C>(
         SerializableFunction<V, C> create, SerializableBiFunction<C, V, C> add, SerializableBiFunction<C, C, C> merge)
         implements Combiner<V, C> {
 
-    /** One whose results begin as what a supplier gives. */
+    /** Returns a combiner whose states start as a supplier's result. */
     public static <V, C> ObjectCombiner<V, C> from(
             SerializableSupplier<C> zero, SerializableBiFunction<C, V, C> add, SerializableBiFunction<C, C, C> merge) {
         return new ObjectCombiner<>(new FromZero<>(zero, add), add, merge);
@@ -33,7 +33,7 @@ public record ObjectCombiner<V, C>(
         }
     }
 
-    /** What it looks at of values. */
+    /** Returns the parts of a value that the functions read. */
     PartsRead partsRead() {
         return create instanceof FromZero<V, C> first
                 ? FunctionReads.ofAdd(add, first.zero())

@@ -5,16 +5,17 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An array of objects. Where they are many, of one class, and nothing but numbers, they lie in it as words and are made when they
- * are asked for: none lies far away then, nor lives long enough for the collector to copy it. Confined to the task's thread.
+ * An array of objects that unboxes them if they are many, have one class and consist only of primitives. They are then
+ * stored as words and created on demand, which saves a cache miss per access and the garbage collector's copying.
+ * Confined to the task's thread.
  */
 final class ObjectSlots {
-    /** Fewer objects are near the processor anyway. */
+    /** Fewer objects than this fit the CPU cache, and stay boxed. */
     private static final int FEW = 1 << 13;
 
     private @Nullable Object[] objects = {};
 
-    /** The class of all objects where they are words, so many for each; else null. */
+    /** The class of all objects if they are unboxed; otherwise null. */
     private @Nullable Class<?> type;
 
     private @Nullable WordCode code;
@@ -24,10 +25,10 @@ final class ObjectSlots {
     private boolean hadNull;
     private boolean isWordsTried;
 
-    @SuppressWarnings("UnusedVariable") // it is written so that reads for the processor are not left out
+    @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
     private long touched;
 
-    /** What was put at a place. */
+    /** Returns the object in a slot, or an equal one. */
     @Nullable
     Object get(int at) {
         return code == null ? objects[at] : code.make(words, at * width);
@@ -44,7 +45,7 @@ final class ObjectSlots {
         objects[at] = value;
     }
 
-    /** Puts what is at one place to another one, too. */
+    /** Copies one slot to another. */
     void copy(int from, int to) {
         if (code == null) {
             objects[to] = objects[from];
@@ -54,18 +55,18 @@ final class ObjectSlots {
         }
     }
 
-    /** The class of all objects, if they are words. */
+    /** Returns the class of all objects if they are unboxed; otherwise null. */
     @Nullable
     Class<?> type() {
         return type;
     }
 
-    /** Those of all places, one behind the other; another array once there are objects again. */
+    /** Returns the words of all slots, valid until the slots grow or become boxed. */
     long[] words() {
         return words;
     }
 
-    /** Makes words of the objects, however few they are, where that can be done. It is tried once, when there is a first one. */
+    /** Unboxes the objects if possible, however few they are. Only the first call tries, and needs a filled slot. */
     void preferWords() {
         if (!isWordsTried && type == null && !hadNull) {
             toWords();
@@ -73,26 +74,26 @@ final class ObjectSlots {
         isWordsTried = true;
     }
 
-    /** Whether there are objects, which may grow. */
+    /** Returns whether the objects are boxed. */
     boolean hasObjects() {
         return type == null;
     }
 
-    /** What the words take. */
+    /** Returns the memory that unboxed objects take. */
     long wordBytes() {
         return (long) Long.BYTES * words.length;
     }
 
-    /** Makes room for more. */
-    void resize(int places) {
-        if (type == null && places > FEW && length > 0 && !hadNull) {
+    /** Grows to this many slots. */
+    void resize(int slots) {
+        if (type == null && slots > FEW && length > 0 && !hadNull) {
             toWords();
         }
-        length = places;
+        length = slots;
         if (type == null) {
-            objects = Arrays.copyOf(objects, places);
+            objects = Arrays.copyOf(objects, slots);
         } else {
-            words = Arrays.copyOf(words, Math.multiplyExact(places, width));
+            words = Arrays.copyOf(words, Math.multiplyExact(slots, width));
         }
     }
 
@@ -131,13 +132,12 @@ final class ObjectSlots {
     }
 
     /**
-     * Looks at the last place of some groups, each of which has so many, for the processor's sake, which waits long for what lies
-     * far away, but not one after the other.
+     * Prefetches the last slot of some groups that have {@code slots} slots each, so that the cache misses overlap.
      */
-    void fetch(int[] groups, int count, int places) {
+    void fetch(int[] groups, int count, int slots) {
         long all = 0;
         for (int row = 0; row < count && length > FEW; row++) {
-            int at = (GroupedAccumulator.id(groups[row]) + 1) * places - 1;
+            int at = (GroupedAccumulator.id(groups[row]) + 1) * slots - 1;
             all += type != null ? words[at * width] : objects[at] instanceof ArrayList ? 1 : 0;
         }
         touched = all;

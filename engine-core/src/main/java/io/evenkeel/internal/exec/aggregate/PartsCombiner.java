@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Combines values in several ways at once: to an array with what each of them gives. Immutable.
+ * Runs several combiners on the same values. Its state is an array of theirs. Immutable.
  *
  * @param <V> the values
  */
 public record PartsCombiner<V>(List<Part> parts) implements Combiner<V, Object[]> {
 
-    /** One of the ways: what is taken from a value, and how that is combined. */
+    /** A combiner, and the function that extracts its input from a value. */
     public record Part(SerializableFunction<Object, Object> input, Combiner<Object, Object> combiner)
             implements Serializable {}
 

@@ -6,13 +6,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Keeps a small part of many numbers, from which any rank can be told (Manku, Rajagopalan and Lindsay 1998): full buffers
- * of {@value #SIZE} numbers, at most one for each level; a number at level i stands for 2^i. Two buffers of a level are
- * sorted together, and every second number goes up a level; which half does alternates. Stateless: the summary is the
- * caller's array of arrays.
+ * A sketch for approximate quantiles (Manku, Rajagopalan and Lindsay, 1998). It holds full buffers of {@value #SIZE}
+ * numbers, at most one per level; a number at level i represents 2^i numbers. Two buffers of a level are merged, and
+ * every second number is promoted, alternating between the odd and the even ones. Stateless: the caller owns the
+ * arrays.
  *
  * <pre>
- * summary[0]:      how many numbers of the buffer are filled | how many buffers went up | least | largest | the buffer
+ * summary[0]:      numbers in the buffer | promoted buffers | minimum | maximum | the buffer
  * summary[1 + i]:  the buffer of level i, sorted, or empty
  * </pre>
  */
@@ -69,7 +69,7 @@ public final class QuantileSummary {
         summary[1 + at] = rising;
     }
 
-    /** Every second number of both, which are sorted. */
+    /** Returns every second number of the merge of two sorted buffers. */
     private static double[] half(double[] first, double[] second, int offset) {
         double[] both = Arrays.copyOf(first, 2 * SIZE);
         System.arraycopy(second, 0, both, SIZE, SIZE);
@@ -116,7 +116,7 @@ public final class QuantileSummary {
         return found;
     }
 
-    /** The number at the nearest rank; the ends are exact. */
+    /** Returns the number at the nearest rank. The minimum and the maximum are exact. */
     private static double at(double[][] summary, List<Weighted> numbers, long total, double share) {
         if (share == 0) {
             return summary[0][MIN];

@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps the largest values, largest first; of equal ones those that came first. Immutable.
+ * Retains the largest values in descending order; of equal values, the earliest. Immutable.
  *
  * @param <V> the values
  */
 public record TopCombiner<V>(int count, SerializableComparator<? super V> order) implements Combiner<V, List<V>> {
-    /** Up to here each group has room for all its values from the start. */
+    /** Up to this count, every group has slots for all its values from the start. */
     private static final int MOST_IN_PLACE = 8;
 
     @Override
@@ -19,7 +19,7 @@ public record TopCombiner<V>(int count, SerializableComparator<? super V> order)
         return add(new ArrayList<>(Math.min(count, MOST_IN_PLACE)), value);
     }
 
-    /** Most values are not among the largest: one look at the least of these tells it. */
+    /** One comparison with the smallest retained value rejects most values. */
     @Override
     public List<V> add(List<V> kept, V value) {
         int last = kept.size() - 1;

@@ -9,11 +9,9 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/**
- * Keeps boxed numbers, and records of primitive components, as words, by code that is written for their class. Stateless.
- */
+/** Converts boxed numbers and records of primitives to words and back, with code generated per class. Stateless. */
 public abstract class WordCode {
-    /** Kept with each class, so that its code goes when it goes. */
+    /** Stored with each class, so that the code is unloaded with it. */
     private static final ClassValue<WordCode> OF_RECORDS = new ClassValue<>() {
         @Override
         protected WordCode computeValue(Class<?> type) {
@@ -28,13 +26,13 @@ public abstract class WordCode {
 
     protected WordCode() {}
 
-    /** Makes the object of the words from a place on. */
+    /** Creates the object whose words start at an index. */
     public abstract Object make(long[] words, int at);
 
-    /** Puts an object there. */
+    /** Stores the words of an object from an index on. */
     public abstract void store(Object value, long[] words, int at);
 
-    /** Whether objects of a class can be kept so. */
+    /** Returns whether objects of a class can be stored as words. */
     static boolean takes(Class<?> type) {
         return OF_BOXES.containsKey(type)
                 || (RecordShape.isPlain(type)
@@ -47,7 +45,7 @@ public abstract class WordCode {
         return type.isRecord() ? OF_RECORDS.get(type) : Objects.requireNonNull(OF_BOXES.get(type));
     }
 
-    /** How many words an object of a class takes. */
+    /** Returns the number of words per object. */
     static int width(Class<?> type) {
         return type.isRecord() ? Math.max(1, RecordShape.of(type).components().size()) : 1;
     }
@@ -74,7 +72,7 @@ public abstract class WordCode {
         return (WordCode) made.instance();
     }
 
-    /** Loads the array that a variable has, and the place of a component in it. */
+    /** Emits code that loads the array in a variable and the index of a component. */
     private static void place(MethodVisitor code, int words, int component) {
         code.visitVarInsn(Opcodes.ALOAD, words);
         code.visitVarInsn(Opcodes.ILOAD, words + 1);

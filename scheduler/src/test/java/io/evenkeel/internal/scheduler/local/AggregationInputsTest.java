@@ -55,7 +55,9 @@ final class AggregationInputsTest {
                     assertThat(found.put(sum.key(), sum.value())).isNull();
                 }
                 assertThat(found).isEqualTo(expected);
-                assertThat(vectorizedRows(cluster) - before).as("key " + keys.indexOf(key)).isGreaterThan(ROWS * 9 / 10);
+                assertThat(vectorizedRows(cluster) - before)
+                        .as("key " + keys.indexOf(key))
+                        .isGreaterThan(ROWS * 9 / 10);
             }
         }
     }
