@@ -127,6 +127,12 @@ public final class TaskMemory implements AutoCloseable {
         return arrays.bytes(length);
     }
 
+    /** Works like {@link #newBytes}. The length is rounded up by at most a sixteenth, so that tasks of similar size share arrays. */
+    public long[] newLongs(int minLength) {
+        int step = Math.max(1, Integer.highestOneBit(minLength) / 16);
+        return arrays.longs((minLength + step - 1) / step * step);
+    }
+
     /** Takes memory for an array of longs and makes it: see {@link MemoryLease#newLongs}. */
     long @Nullable [] allocateLongs(int length, MemoryConsumer consumer) throws IOException {
         long bytes = (long) length * Long.BYTES;

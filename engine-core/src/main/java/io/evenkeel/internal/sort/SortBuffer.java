@@ -1,9 +1,11 @@
 package io.evenkeel.internal.sort;
 
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.hash.GroupByHash;
+import io.evenkeel.internal.memory.TaskMemory;
+import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.RowContainer;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,7 @@ final class SortBuffer {
 
     private static final double MAX_DISTINCT_SHARE = 0.8;
 
+    private final TaskMemory memory;
     private final SortOrder order;
     private final RowContainer values;
 
@@ -39,9 +42,10 @@ final class SortBuffer {
     /** After sorting: for each row a word that decided its position, and its index. */
     private long[] sorted = {};
 
-    SortBuffer(SortOrder order, RowContainer values) {
+    SortBuffer(SpillContext context, SortOrder order, RowType valueType) {
+        this.memory = context.memory();
         this.order = order;
-        this.values = values;
+        this.values = context.newContainer(valueType);
         this.keys = order.isExact() ? null : new SortKeys(order);
         this.distinct = order.isExact() ? null : GroupByHash.ofEncodings(new Batch(order.keyType()));
     }
@@ -74,7 +78,9 @@ final class SortBuffer {
     void add(Batch moreKeys, Batch moreValues) {
         int count = moreKeys.size();
         if (words.length < size + count) {
-            words = Arrays.copyOf(words, Math.max(size + count, 2 * size));
+            long[] larger = memory.newLongs(2 * Integer.highestOneBit(size + count));
+            System.arraycopy(words, 0, larger, 0, size);
+            words = larger;
         }
         if (keys == null) {
             order.exactPrefixes(moreKeys, words, size);
@@ -104,13 +110,13 @@ final class SortBuffer {
             return;
         }
         int[] ranks = keys == null ? null : keys.ranks();
-        long[] pairs = new long[2 * size];
+        long[] pairs = memory.newLongs(2 * size);
         for (int row = 0; row < size; row++) {
             pairs[2 * row] = ranks == null ? words[row] : ranks[(int) words[row]];
             pairs[2 * row + 1] = row;
         }
         words = keys == null ? new long[0] : words;
-        PointerSort.sort(pairs, size, new long[pairs.length]);
+        PointerSort.sort(pairs, size, memory.newLongs(2 * size));
         sorted = pairs;
     }
 

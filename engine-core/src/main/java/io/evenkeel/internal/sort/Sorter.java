@@ -66,7 +66,7 @@ public final class Sorter implements MemoryConsumer, Closeable {
         this.pairType = RowType.pair(order.storedType(), valueType);
         this.bufferMemory = context.memory().lease(this);
         this.readerMemory = context.memory().lease(this);
-        this.buffer = new SortBuffer(order, context.newContainer(valueType));
+        this.buffer = new SortBuffer(context, order, valueType);
     }
 
     /** Creates a sorter of rows that are their own keys. */
@@ -149,7 +149,7 @@ public final class Sorter implements MemoryConsumer, Closeable {
                 mayAcquire && context.hasOffHeapMemory()
                         ? SortedRun.offHeap(context, pairType, rest)
                         : SortedRun.spilled(context, pairType, rest));
-        buffer = new SortBuffer(order, context.newContainer(valueType));
+        buffer = new SortBuffer(context, order, valueType);
         isBufferSorted = false;
     }
 
@@ -276,7 +276,7 @@ public final class Sorter implements MemoryConsumer, Closeable {
             return;
         }
         phase = Phase.CLOSED;
-        buffer = new SortBuffer(order, context.newContainer(valueType));
+        buffer = new SortBuffer(context, order, valueType);
         bufferMemory.close();
         readerMemory.close();
         Cleanup.closeAll(runs);

@@ -1,6 +1,9 @@
 package io.evenkeel.internal.vector;
 
 import io.evenkeel.internal.codec.RowType;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -13,10 +16,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RowContainer {
 
+    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+
     private static final int PAGE_BITS = 12;
     private static final int PAGE_ROWS = 1 << PAGE_BITS;
 
-    /** The offset of each column in a row, in ints, followed by the width of a row. */
+    /** The offset of each column in a row, in bytes, followed by the width of a row. */
     private final int[] starts;
 
     private final int width;
@@ -25,13 +30,15 @@ public final class RowContainer {
     private final @Nullable StoredValues[] values;
 
     /** The first page grows; later ones have their full size at once. */
-    private int[][] pages = {{}};
+    private byte[][] pages = {{}};
+
+    private final IntFunction<byte[]> allocator;
 
     private int size;
 
     /**
-     * @param allocator returns a page of a given length for variable-width values, with any content
-     * @param maxPageBytes the limit of that length
+     * @param allocator returns a page of a given length, with any content
+     * @param maxPageBytes the limit of that length for pages of variable-width values
      */
     public RowContainer(RowType rowType, IntFunction<byte[]> allocator, int maxPageBytes) {
         Batch like = new Batch(rowType);
@@ -40,15 +47,17 @@ public final class RowContainer {
         for (int column = 0; column < values.length; column++) {
             PrimitiveKind kind = like.kind(column);
             values[column] = kind == null ? new StoredValues(like.codecOf(column), allocator, maxPageBytes) : null;
-            starts[column + 1] = starts[column] + (kind == null || kind.width() > Integer.BYTES ? 2 : 1);
+            starts[column + 1] =
+                    starts[column] + (kind == null || kind.width() > Integer.BYTES ? Long.BYTES : Integer.BYTES);
         }
+        this.allocator = allocator;
         this.width = starts[values.length];
     }
 
     /** Returns an estimate of the memory after adding these rows. */
     public long bytes(Batch more) {
         long rows = (long) size + more.size();
-        long bytes = (rows + Math.min(rows, PAGE_ROWS)) * width * Integer.BYTES;
+        long bytes = (rows + Math.min(rows, PAGE_ROWS)) * width;
         for (int column = 0; column < values.length; column++) {
             StoredValues stored = values[column];
             bytes += stored == null ? 0 : stored.bytes(more.column(column), more.size());
@@ -80,23 +89,24 @@ public final class RowContainer {
         }
         for (int page = Math.max(1, (size + PAGE_ROWS - 1) >>> PAGE_BITS); page <= (rows - 1) >> PAGE_BITS; page++) {
             pages = page < pages.length ? pages : Arrays.copyOf(pages, 2 * page + 1);
-            pages[page] = new int[PAGE_ROWS * width];
+            pages[page] = allocator.apply(PAGE_ROWS * width);
         }
     }
 
     private boolean isLong(int column) {
-        return starts[column + 1] - starts[column] > 1;
+        return starts[column + 1] - starts[column] == Long.BYTES;
     }
 
     private int offset(int position) {
         return (position & (PAGE_ROWS - 1)) * width;
     }
 
-    private void put(long[] words, int from, int to, int[] page, int start, boolean isLong) {
+    private void put(long[] words, int from, int to, byte[] page, int start, boolean isLong) {
         for (int row = from, at = start; row < to; row++, at += width) {
-            page[at] = (int) words[row];
             if (isLong) {
-                page[at + 1] = (int) (words[row] >> Integer.SIZE);
+                Words.set(page, at, words[row]);
+            } else {
+                INT.set(page, at, (int) words[row]);
             }
         }
     }
@@ -130,15 +140,13 @@ public final class RowContainer {
 
     private void takeInts(int[] positions, int count, int start, long[] into) {
         for (int row = 0; row < count; row++) {
-            into[row] = pages[positions[row] >>> PAGE_BITS][offset(positions[row]) + start];
+            into[row] = (int) INT.get(pages[positions[row] >>> PAGE_BITS], offset(positions[row]) + start);
         }
     }
 
     private void takeLongs(int[] positions, int count, int start, long[] into) {
         for (int row = 0; row < count; row++) {
-            int[] page = pages[positions[row] >>> PAGE_BITS];
-            int at = offset(positions[row]) + start;
-            into[row] = (page[at] & 0xFFFFFFFFL) | ((long) page[at + 1] << Integer.SIZE);
+            into[row] = Words.get(pages[positions[row] >>> PAGE_BITS], offset(positions[row]) + start);
         }
     }
 }

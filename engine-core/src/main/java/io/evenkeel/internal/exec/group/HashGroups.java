@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.group;
 
 import io.evenkeel.internal.hash.GroupByHash;
+import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.sort.PointerSort;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
@@ -19,6 +20,7 @@ final class HashGroups implements GroupCursor {
     /** The memory of a group while the groups are sorted: two pairs of words. It later holds the group's id and its hash. */
     private static final int GROUP_BYTES = 4 * Long.BYTES;
 
+    private final TaskMemory memory;
     private final GroupSchema schema;
     private final GroupByHash table;
     private final GroupedValues[] sides;
@@ -37,6 +39,7 @@ final class HashGroups implements GroupCursor {
     private int decodedTo;
 
     HashGroups(SpillContext context, GroupSchema schema) {
+        this.memory = context.memory();
         this.schema = schema;
         this.table = new GroupByHash(schema.keyType());
         this.keys = new Batch(schema.keyType());
@@ -89,7 +92,7 @@ final class HashGroups implements GroupCursor {
     /** Orders the groups. No pairs can be added afterwards. */
     void finish() {
         int size = table.size();
-        sorted = new long[2 * size];
+        sorted = memory.newLongs(2 * size);
         for (int first = 0; first < size; first += keys.size()) {
             int count = Math.min(table.rowsAtATime(), size - first);
             GroupByHash.ascend(first, count, groups(count));
@@ -100,7 +103,7 @@ final class HashGroups implements GroupCursor {
                 sorted[2 * (first + i) + 1] = groups[i];
             }
         }
-        PointerSort.sort(sorted, size, new long[sorted.length]);
+        PointerSort.sort(sorted, size, memory.newLongs(2 * size));
         for (GroupedValues side : sides) {
             side.arrange(size, this::groupAt);
         }

@@ -184,7 +184,12 @@ class HostileKeysTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void nullsAreKeysAndValuesLikeOthers(boolean spilled) {
-        List<@Nullable String> rows = shuffled(withNull(), 14);
+        int copies = spilled ? 5 : 1;
+        int times = copies * TIMES;
+        List<@Nullable String> rows = new ArrayList<>();
+        for (int copy = 0; copy < copies; copy++) {
+            rows.addAll(shuffled(withNull(), 14 + copy));
+        }
         onTwoExecutors(spilled, session -> {
             Map<@Nullable String, Integer> groups = new HashMap<>();
             session.of(rows)
@@ -193,14 +198,14 @@ class HostileKeysTest {
                     .map(group -> Pair.of(group.key(), size(group.value())))
                     .collect()
                     .forEach(group -> groups.put(group.key(), group.value()));
-            assertThat(groups).hasSize(3).containsEntry(null, TIMES).containsEntry("a", TIMES);
-            assertThat(session.of(rows).sortBy(row -> row).withPartitions(3).take(TIMES))
+            assertThat(groups).hasSize(3).containsEntry(null, times).containsEntry("a", times);
+            assertThat(session.of(rows).sortBy(row -> row).withPartitions(3).take(times))
                     .containsOnlyNulls();
             assertThat(session.of(rows)
                             .repartition(3)
                             .filter(row -> row == null)
                             .count())
-                    .isEqualTo(TIMES);
+                    .isEqualTo(times);
         });
     }
 
