@@ -50,6 +50,7 @@ public final class ExchangeWriter implements Closeable {
     private final BatchHasher hasher = new BatchHasher();
 
     private boolean partitionsOnArrival;
+private boolean wasRefused;
 
     // per row of the current batch
     private int[] partitions = {};
@@ -162,8 +163,12 @@ public final class ExchangeWriter implements Closeable {
         PartitionBuffer target = bufferFor(pairs.rowType());
         target.add(pairs, partitions);
         long needed = target.bytes() / RESERVATION_BYTES * RESERVATION_BYTES;
-        if (needed > memory.bytes() && !memory.growWithin(Math.min(maxBytes, needed + needed / 4), maxBytes)) {
-            target.flush();
+        if (needed > memory.bytes()) {
+            // A request can make other consumers spill, so it is not repeated after a refusal.
+            wasRefused = wasRefused || !memory.growWithin(Math.min(maxBytes, needed + needed / 4), maxBytes);
+            if (wasRefused) {
+                target.flush();
+            }
         }
     }
 
@@ -208,6 +213,7 @@ public final class ExchangeWriter implements Closeable {
     public void close() {
         bufferedType = null;
         buffer = null;
-        memory.close();
+wasRefused = false;
+ memory.close();
     }
 }
