@@ -55,12 +55,12 @@ final class PackageTable {
         "shuffle: sketch spill storage memory codec config stats " + BASE,
         "shuffle.format: compression shuffle storage memory codec config stats " + BASE,
         "shuffle.segment: shuffle.format shuffle storage memory codec config stats " + BASE,
-        "read: shuffle.format shuffle sort storage memory codec config stats " + BASE,
+        "shuffle.read: shuffle.format shuffle sort storage memory codec config stats " + BASE,
         // within a stage
         "operator: lambda exec.project codegen codec config stats " + BASE,
         "exec.sort: exec.exchange exec.project sort vector codec " + BASE,
         "exec.group: exec.exchange exec.project sort spill hash vector memory codec " + BASE,
-        "exec.exchange: lambda exec.project codegen spill hash vector operator sketch read shuffle sort memory codec stats "
+        "exec.exchange: lambda exec.project codegen spill hash vector operator sketch shuffle.read shuffle sort memory codec stats "
                 + BASE,
         "store: " + BASE,
         "packing: compression store " + BASE,
@@ -80,7 +80,7 @@ final class PackageTable {
                 + BASE,
         "exec.merge: exec.project spill vector operator memory codec " + BASE,
         "exec.result: memory codec " + BASE,
-        "task: exec.merge exec.result exec.join exec.group exec.sort exec.exchange lambda rule spill hash vector exec.project codegen broadcast plan.adapt plan operator sketch exec.aggregate read shuffle.format shuffle sort storage.block"
+        "task: exec.merge exec.result exec.join exec.group exec.sort exec.exchange lambda rule spill hash vector exec.project codegen broadcast plan.adapt plan operator sketch exec.aggregate shuffle.read shuffle.format shuffle sort storage.block"
                 + " storage memory codec config event stats "
                 + BASE,
         "optimizer: rule lambda plan checkpoint file packing operator exec.aggregate exec.project codegen storage "
@@ -117,22 +117,22 @@ final class PackageTable {
                 + " shuffle storage.block storage memory codec config event stats "
                 + BASE,
         "scheduler.local: scheduler.driver scheduler.job scheduler.task scheduler.dag broadcast task exec.result plan.adapt plan"
-                + " operator sketch read shuffle.format shuffle sort storage.block storage memory codec config"
+                + " operator sketch shuffle.read shuffle.format shuffle sort storage.block storage memory codec config"
                 + " event stats "
                 + BASE,
         "scheduler.spark: scheduler.job scheduler.task scheduler.dag broadcast task exec.result plan.adapt plan operator sketch"
-                + " read file store exec.aggregate shuffle.format shuffle storage.block storage memory codec config event stats "
+                + " shuffle.read file store exec.aggregate shuffle.format shuffle storage.block storage memory codec config event stats "
                 + BASE,
         "launcher: command event.log event config " + BASE,
         "rpc: " + BASE,
         "scheduler.process: rpc launcher scheduler.driver scheduler.local scheduler.job scheduler.task scheduler.dag"
-                + " broadcast task exec.result plan.adapt plan operator read shuffle storage.block storage memory codec config"
+                + " broadcast task exec.result plan.adapt plan operator shuffle.read shuffle storage.block storage memory codec config"
                 + " event stats "
                 + BASE,
         "packages: command",
         // programs
         "perf.**: exec.exchange perf.** exec.project codegen aggregate command examples.** parquet skew.** scheduler.task scheduler.dag dataset task exec.result"
-                + " plan.adapt plan jdbc csv json text file operator exec.aggregate spill hash vector read shuffle.format shuffle sort sketch"
+                + " plan.adapt plan jdbc csv json text file operator exec.aggregate spill hash vector shuffle.read shuffle.format shuffle sort sketch"
                 + " broadcast storage.block storage memory codec config event stats "
                 + BASE,
         "examples.demo: skew.diagnosis aggregate command dataset event stats " + BASE,

@@ -20,7 +20,7 @@ import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.exec.exchange.PartitionRule;
 import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.operator.RangeSource;
-import io.evenkeel.internal.read.MapOutputFiles;
+import io.evenkeel.internal.shuffle.read.MapOutputFiles;
 import io.evenkeel.internal.shuffle.FileGroups;
 import io.evenkeel.internal.shuffle.RawQuota;
 import io.evenkeel.internal.shuffle.ShuffleSettings;

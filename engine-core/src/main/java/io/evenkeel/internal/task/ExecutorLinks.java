@@ -1,7 +1,7 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.broadcast.BroadcastSource;
-import io.evenkeel.internal.read.ChunkSource;
+import io.evenkeel.internal.shuffle.read.ChunkSource;
 import io.evenkeel.internal.storage.block.BlockTransfer;
 
 /**

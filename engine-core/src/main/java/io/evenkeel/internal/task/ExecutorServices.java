@@ -10,7 +10,7 @@ import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.memory.MemoryLayout;
 import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.MemorySettings;
-import io.evenkeel.internal.read.ChunkSource;
+import io.evenkeel.internal.shuffle.read.ChunkSource;
 import io.evenkeel.internal.shuffle.FileGroups;
 import io.evenkeel.internal.shuffle.RawQuota;
 import io.evenkeel.internal.shuffle.ShuffleSettings;

@@ -24,7 +24,7 @@ import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.operator.RecordedTask;
 import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.plan.ReduceOperator;
-import io.evenkeel.internal.read.MapOutputFiles;
+import io.evenkeel.internal.shuffle.read.MapOutputFiles;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.shuffle.FileGroups;

@@ -167,11 +167,11 @@ public abstract class PartitionFunction {
 
     private static final class ByRange extends PartitionFunction {
 
-        private final RangeBounds bounds;
+        private final RangePartitioner bounds;
 
         ByRange(int partitions, List<Object> bounds, boolean isDescending) {
             super(partitions);
-            this.bounds = new RangeBounds(bounds, isDescending);
+            this.bounds = new RangePartitioner(bounds, isDescending);
         }
 
         @Override

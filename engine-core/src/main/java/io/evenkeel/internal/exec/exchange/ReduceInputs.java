@@ -5,7 +5,7 @@ import io.evenkeel.id.ShuffleId;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.read.ChunkSource;
+import io.evenkeel.internal.shuffle.read.ChunkSource;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;

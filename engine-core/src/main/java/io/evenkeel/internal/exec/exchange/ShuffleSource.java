@@ -2,8 +2,8 @@ package io.evenkeel.internal.exec.exchange;
 
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.RecordLayout;
-import io.evenkeel.internal.read.Chunk;
-import io.evenkeel.internal.read.ChunkReader;
+import io.evenkeel.internal.shuffle.read.Chunk;
+import io.evenkeel.internal.shuffle.read.ChunkReader;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSerde;
 import io.evenkeel.internal.vector.BatchSource;

@@ -5,7 +5,7 @@ import io.evenkeel.id.ExecutorId;
 import io.evenkeel.internal.broadcast.ExecutorBroadcasts;
 import io.evenkeel.internal.event.EventBus;
 import io.evenkeel.internal.plan.adapt.AdaptiveRules;
-import io.evenkeel.internal.read.MapOutputFiles;
+import io.evenkeel.internal.shuffle.read.MapOutputFiles;
 import io.evenkeel.internal.scheduler.driver.DriverRunner;
 import io.evenkeel.internal.scheduler.job.Providers;
 import io.evenkeel.internal.scheduler.task.SchedulingSettings;

@@ -7,7 +7,7 @@ import io.evenkeel.config.Configuration;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.id.ShuffleId;
 import io.evenkeel.internal.memory.MemoryLease;
-import io.evenkeel.internal.read.ShuffleBlockReader;
+import io.evenkeel.internal.shuffle.read.ShuffleBlockReader;
 import io.evenkeel.internal.shuffle.Contents;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.RawQuota;

@@ -6,7 +6,7 @@ import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.codec.ExecutorKeys;
 import io.evenkeel.internal.event.PlainLogging;
-import io.evenkeel.internal.read.MapOutputFiles;
+import io.evenkeel.internal.shuffle.read.MapOutputFiles;
 import io.evenkeel.internal.rpc.EndpointRef;
 import io.evenkeel.internal.rpc.Peer;
 import io.evenkeel.internal.rpc.RpcEnvironment;

@@ -8,7 +8,7 @@ import io.evenkeel.id.ShuffleId;
 import io.evenkeel.id.StageAttempt;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.memory.TaskMemory;
-import io.evenkeel.internal.read.ChunkReader;
+import io.evenkeel.internal.shuffle.read.ChunkReader;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
 import io.evenkeel.internal.shuffle.ShuffleWriterSelector;

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.read;
+package io.evenkeel.internal.shuffle.read;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.shuffle.ShuffleSettings;

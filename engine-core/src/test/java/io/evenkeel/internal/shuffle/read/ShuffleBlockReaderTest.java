@@ -1,4 +1,4 @@
-package io.evenkeel.internal.read;
+package io.evenkeel.internal.shuffle.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.read;
+package io.evenkeel.internal.shuffle.read;
 
 import io.evenkeel.id.ShuffleId;
 import io.evenkeel.internal.memory.TaskMemory;

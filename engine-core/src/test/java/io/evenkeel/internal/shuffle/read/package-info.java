@@ -1,4 +1,4 @@
 @NullMarked
-package io.evenkeel.internal.read;
+package io.evenkeel.internal.shuffle.read;
 
 import org.jspecify.annotations.NullMarked;

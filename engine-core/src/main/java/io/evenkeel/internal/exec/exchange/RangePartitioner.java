@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the partitions of keys as {@link PartitionRule.ByRange} defines them. Confined to the task's thread. */
-final class RangeBounds {
+final class RangePartitioner {
 
     private final Object[] bounds;
     private final Comparator<Object> order;
@@ -36,7 +36,7 @@ final class RangeBounds {
 
     private int[] partitionsOfEntries = {};
 
-    RangeBounds(List<Object> bounds, boolean isDescending) {
+    RangePartitioner(List<Object> bounds, boolean isDescending) {
         this.bounds = bounds.toArray();
         this.order = NaturalOrder.of(isDescending);
         this.flip = isDescending ? Long.MAX_VALUE : Long.MIN_VALUE;
