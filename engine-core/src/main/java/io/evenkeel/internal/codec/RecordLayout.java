@@ -4,8 +4,7 @@ import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the records of a run of shuffle data are encoded: a key and a value, one after the other, by the codecs with
- * these descriptors. A record without a key has the key codec {@code none}. Immutable.
+ * Identifies the row type of shuffled pairs by the descriptors of the key codec and the value codec. Immutable.
  *
  * @param keyCodec descriptor of the key's codec
  * @param valueCodec descriptor of the value's codec

@@ -3,7 +3,7 @@ package io.evenkeel.internal.shuffle;
 import java.io.IOException;
 
 /**
- * Writes encoded records: the output of one attempt of one map task. Ends exactly once, by {@link #commit} or {@link #abort}.
+ * Writes serialised batches: the output of one attempt of one map task. Ends exactly once, by {@link #commit} or {@link #abort}.
  *
  * <p>Confined to the task's thread.
  */

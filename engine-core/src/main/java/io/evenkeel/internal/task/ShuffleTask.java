@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
 /** The end of a map task: opens a writer, pushes the rows into it, and commits. Stateless. */
 final class ShuffleTask {
 
-    /** How many rows are written between two looks at whether the task was cancelled. */
+    /** The number of rows between two checks for cancellation. */
     private static final int CHECK_EVERY = 1 << 12;
 
     private ShuffleTask() {}
 
-    /** What was written, and which of its keys have many records. */
+    /** The committed output, and its most frequent keys. */
     record Written(MapOutput output, KeySketch keys, Map<Long, String> names) {
 
         MapStatistics statistics() {
@@ -78,7 +78,7 @@ final class ShuffleTask {
             context.counters().addShuffleWriteTime(System.nanoTime() - commits);
             KeySketch sketch = keys.sketch();
             double share =
-                    0.99 * services.sketches().leastShare(output.spec().reducers()); // what is hot in all is so in one
+                    0.99 * services.sketches().leastShare(output.spec().reducers()); // hot overall implies hot in some task
             return new Written(written, sketch, sketch.names(share, services.codecs()));
         } catch (Throwable e) {
             writer.abort(e);
@@ -90,7 +90,7 @@ final class ShuffleTask {
         rows.forEachRemaining(new Checked(output, context));
     }
 
-    /** Looks now and then whether the task was cancelled. Hands on rows that lie in columns as they are, if they are taken so. */
+    /** Checks for cancellation at intervals, and passes columnar rows on unchanged. */
     private static final class Checked implements ColumnSink {
 
         private final RowOutput output;

@@ -8,11 +8,11 @@ import io.evenkeel.internal.shuffle.ShuffleSpec;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
-/** What becomes of the rows at the end of a stage. Immutable. */
+/** The destination of the rows of a stage. Immutable. */
 public sealed interface StageOutput extends Serializable {
 
     /**
-     * They are written for a shuffle.
+     * A shuffle.
      *
      * @param combiner combines values of one key before they are written; null if there is none
      */
@@ -24,6 +24,6 @@ public sealed interface StageOutput extends Serializable {
             @Nullable Combiner<Object, Object> combiner)
             implements StageOutput {}
 
-    /** An action makes an answer of them. */
+    /** An action, which computes an answer from the rows. */
     record ToAnswer(PartitionAction<Object, Object> action) implements StageOutput {}
 }

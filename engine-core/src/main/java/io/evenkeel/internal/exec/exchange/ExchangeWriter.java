@@ -50,7 +50,7 @@ public final class ExchangeWriter implements Closeable {
     private final BatchHasher hasher = new BatchHasher();
 
     private boolean partitionsOnArrival;
-private boolean wasRefused;
+    private boolean wasRefused;
 
     // per row of the current batch
     private int[] partitions = {};
@@ -213,7 +213,7 @@ private boolean wasRefused;
     public void close() {
         bufferedType = null;
         buffer = null;
-wasRefused = false;
- memory.close();
+        wasRefused = false;
+        memory.close();
     }
 }

@@ -1,11 +1,11 @@
 package io.evenkeel.internal.exec.exchange;
 
-/** What becomes of rows without a key where rows go to a reducer by their key. */
+/** How hash partitioning treats rows whose key is null. */
 public enum NullKeys {
-    /** They go to one reducer, as those of any key. */
+    /** They go to one reducer, like the rows of any other key. */
     TOGETHER,
-    /** They match nothing and are kept: they are dealt out to all reducers, by their place in the partition. */
+    /** They match nothing but appear in the result, so they are distributed round-robin. */
     SPREAD,
-    /** They match nothing and are not kept: they are not written. */
+    /** They match nothing and do not appear in the result, so they are not written. */
     DROPPED
 }

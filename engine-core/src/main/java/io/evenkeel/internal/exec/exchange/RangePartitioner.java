@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.exchange;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.exec.project.RowDecoder;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
@@ -10,6 +11,7 @@ import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,8 @@ final class RangePartitioner {
     private @Nullable Dictionary pool;
 
     private int[] partitionsOfEntries = {};
+
+    private @Nullable RowDecoder decoder;
 
     RangePartitioner(List<Object> bounds, boolean isDescending) {
         this.bounds = bounds.toArray();
@@ -67,8 +71,12 @@ final class RangePartitioner {
         } else if (keys.rowType().kind() == RowType.Kind.ENCODED) {
             partitionEntries(keys, into);
         } else {
+            if (decoder == null || !decoder.rowType().equals(keys.rowType())) {
+                decoder = new RowDecoder(keys.rowType());
+            }
+            IntFunction<@Nullable Object> objects = decoder.of(keys);
             for (int row = 0; row < keys.size(); row++) {
-                into[row] = partition(keys.value(row));
+                into[row] = partition(objects.apply(row));
             }
         }
     }

@@ -4,11 +4,11 @@ import io.evenkeel.internal.record.Sink;
 import java.io.Closeable;
 
 /**
- * Takes the rows at the end of a map stage and writes them for reducers. Ends with {@link #finish} when all rows are
- * there; closing frees what it holds, also after a failure. Confined to the task's thread.
+ * The sink at the end of a map stage. The task calls {@link #finish} after the last row, and closes it in any case to release its
+ * memory. Confined to the task's thread.
  */
 public interface RowOutput extends Sink<Object>, Closeable {
 
-    /** Writes what is still held back. */
+    /** Writes the rows that are still buffered. */
     void finish() throws Exception;
 }

@@ -11,8 +11,8 @@ import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
 /**
- * Makes chunks: whole records of one reducer and one layout, cut into blocks that are compressed one by one, so that a
- * record of any size needs no more memory than a block.
+ * Makes chunks: whole batches of one reducer and one layout, cut into blocks that are compressed one by one, so that a
+ * batch of any size needs no more memory than a block.
  *
  * <pre>
  * chunk: one or more blocks

@@ -4,16 +4,16 @@ import io.evenkeel.id.MapIndex;
 import io.evenkeel.internal.codec.RecordLayout;
 
 /**
- * A run of whole records, read, checked and decompressed. Valid until the reader's next call: the array is used again.
+ * A sequence of serialised batches, read, checked and decompressed. Valid until the reader's next call: the array is used again.
  *
  * @param map whose output it comes from
- * @param layout how its records are encoded
+ * @param layout the row type of the batches
  * @param bytes the array that holds them
  * @param offset where they begin in it
  * @param length how many bytes they take
- * @param records how many they are
- * @param from the first record that is asked for; those before it belong to another reader
- * @param to the record behind the last one that is asked for
+ * @param records how many rows they have
+ * @param from the first requested row; those before it belong to another task
+ * @param to the row after the last requested one
  */
 @SuppressWarnings("ArrayRecordComponent") // a range onto the reader's buffer, documented as such
 public record Chunk(

@@ -4,10 +4,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Chunks, one after the other. Confined to one thread; closing is idempotent. */
+/** The serialised batches of a cached block, in order. Confined to one thread; closing is idempotent. */
 public interface SerializedBatches extends Closeable {
 
-    /** The next chunk, valid until the next call; null at the end. */
+    /** Returns the next batch, which is valid until the next call; null at the end. */
     @Nullable
     SerializedBatch next() throws IOException;
 
