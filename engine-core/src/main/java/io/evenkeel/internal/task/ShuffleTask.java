@@ -77,8 +77,8 @@ final class ShuffleTask {
             MapOutput written = writer.commit();
             context.counters().addShuffleWriteTime(System.nanoTime() - commits);
             KeySketch sketch = keys.sketch();
-            double share =
-                    0.99 * services.sketches().leastShare(output.spec().reducers()); // hot overall implies hot in some task
+            double share = 0.99
+                    * services.sketches().leastShare(output.spec().reducers()); // hot overall implies hot in some task
             return new Written(written, sketch, sketch.names(share, services.codecs()));
         } catch (Throwable e) {
             writer.abort(e);

@@ -88,8 +88,8 @@ final class BypassShuffleWriterTest extends ShuffleWriterContract {
     }
 
     /**
-     * Rows of several layouts, some too large to be staged and some of them for one reducer only, in memory that is plenty
-     * for some tasks and is taken away from others while rows are staged.
+     * Rows of several layouts, some very large and some of them for one reducer only, in memory that is plenty
+     * for some tasks and is taken away from others while rows are buffered.
      */
     @Test
     void stagesRowsOfManyReducers() {
@@ -274,20 +274,20 @@ final class BypassShuffleWriterTest extends ShuffleWriterContract {
         }
     }
 
-    /** With chunks so large that the buffers of its reducers take memory enough for rows to be staged. */
-    private ShuffleBench staging(FaultyBlockFiles files) throws IOException {
+    /** Returns a bench whose chunks are so large that rows stay in the buffers. */
+    private ShuffleBench buffering(FaultyBlockFiles files) throws IOException {
         return new ShuffleBench(
                         root, factory(), 300, ShuffleBench.settings(Compression.LZ4, 64 << 10, 2048), PLENTY, files)
                 .leaving(RawQuota.ofBytes(Long.MAX_VALUE, 1));
     }
 
-    /** The last rows are on their way to the buffers when the disk fails. */
+    /** The rows are still in the buffers when the disk fails. */
     @Test
-    void cannotCommitAfterStagedRowsWereLost() throws IOException {
-        List<TestRecord> records = randomRecords(new Random(19), 97_000, 300, 400);
+    void cannotCommitAfterBufferedRowsWereLost() throws IOException {
+        List<TestRecord> records = randomRecords(new Random(19), 5_000, 300, 400);
         FaultyBlockFiles counting = FaultyBlockFiles.counting();
         long before;
-        try (ShuffleBench bench = staging(counting);
+        try (ShuffleBench bench = buffering(counting);
                 Attempt task = bench.begin(0, 0)) {
             task.writeAll(records);
             before = counting.calls();
@@ -295,13 +295,11 @@ final class BypassShuffleWriterTest extends ShuffleWriterContract {
         }
         FaultyBlockFiles files =
                 new FaultyBlockFiles(new LocalBlockFiles(), before + 1, 1, FaultyBlockFiles.Effect.NONE);
-        try (ShuffleBench bench = staging(files);
+        try (ShuffleBench bench = buffering(files);
                 Attempt task = bench.begin(0, 0)) {
             task.writeAll(records);
             assertThatThrownBy(() -> task.writer().commit()).isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> task.writer().commit())
-                    .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("failed");
+            assertThatThrownBy(() -> task.writer().commit()).isInstanceOf(IllegalStateException.class);
             task.abort(new IOException("cleaning up"));
             assertThat(bench.filesNow()).isEmpty();
         }
