@@ -70,16 +70,6 @@ public final class MemoryLease implements AutoCloseable {
         bytes += more;
     }
 
-    /**
-     * Makes sure that so much can be had, by a spill if need be, but takes none.
-     *
-     * @throws EngineException with {@link ErrorCode#OUT_OF_MEMORY} if it can't
-     */
-    public void requireRoom(long more) throws IOException {
-        require(more);
-        shrink(more);
-    }
-
     /** Gives some of it back. */
     public void shrink(long less) {
         if (less < 0 || less > bytes) {
@@ -93,28 +83,6 @@ public final class MemoryLease implements AutoCloseable {
     /** Gives back what it holds above this. */
     public void shrinkTo(long most) {
         shrink(Math.max(0, bytes - most));
-    }
-
-    /** Leaves some of it to another lease of the same owner, that is closed by itself. */
-    public MemoryLease split(long part) {
-        MemoryLease other = new MemoryLease(memory, owner);
-        other.take(part, this);
-        return other;
-    }
-
-    /** Takes over some of what another lease of the same owner holds. */
-    public void take(long part, MemoryLease from) {
-        if (part < 0 || part > from.bytes || from.owner != owner) {
-            throw new IllegalArgumentException("the " + owner.name() + " takes over " + part + " bytes of a lease of "
-                    + from.bytes + " of the " + from.owner.name());
-        }
-        from.bytes -= part;
-        bytes += part;
-    }
-
-    /** Takes over all that another lease of the same owner holds. */
-    public void takeAll(MemoryLease from) {
-        take(from.bytes, from);
     }
 
     /**
@@ -138,26 +106,6 @@ public final class MemoryLease implements AutoCloseable {
         DirectBlock block = memory.allocateBlock(fewest, wanted, owner);
         bytes += block == null ? 0 : block.bytes();
         return block;
-    }
-
-    /** Takes memory for an array of longs, which mean nothing, and makes it, as {@link #newPage} does; null if there is none. */
-    public long @Nullable [] newLongs(int length) throws IOException {
-        return taken(memory.allocateLongs(length, owner));
-    }
-
-    /** The same, but all of them are zeros. */
-    public long @Nullable [] newZeros(int length) throws IOException {
-        return taken(memory.allocateZeros(length, owner));
-    }
-
-    private long @Nullable [] taken(long @Nullable [] longs) {
-        bytes += longs == null ? 0 : (long) longs.length * Long.BYTES;
-        return longs;
-    }
-
-    /** Gives back what an array of longs took. */
-    public void drop(long[] longs) {
-        shrink((long) longs.length * Long.BYTES);
     }
 
     /** Gives everything back. */

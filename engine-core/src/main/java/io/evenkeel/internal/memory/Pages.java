@@ -29,9 +29,7 @@ public final class Pages {
     private static final int OFFSET_BITS = 51;
     private static final ByteOrder ORDER = ByteOrder.BIG_ENDIAN;
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ORDER);
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ORDER);
     private static final VarHandle OUTSIDE_INT = MethodHandles.byteBufferViewVarHandle(int[].class, ORDER);
-    private static final VarHandle OUTSIDE_LONG = MethodHandles.byteBufferViewVarHandle(long[].class, ORDER);
 
     private final TaskMemory memory;
     private final MemoryLease onHeap;
@@ -99,11 +97,6 @@ public final class Pages {
         return (int) address;
     }
 
-    /** Whether new pages lie outside the heap. */
-    public boolean areOutside() {
-        return outside != null;
-    }
-
     /** How many pages there are. */
     public int count() {
         return count;
@@ -120,7 +113,7 @@ public final class Pages {
         return array != null ? array.length : buffer(page).capacity();
     }
 
-    /** What was granted for the pages and not {@link #handOver handed over}. */
+    /** What was granted for the pages. */
     public long heldBytes() {
         return onHeap.bytes() + (outside == null ? 0 : outside.bytes());
     }
@@ -167,19 +160,6 @@ public final class Pages {
         return true;
     }
 
-    /**
-     * Makes sure that the memory for a page can be had, by a spill if need be, but takes none.
-     *
-     * @throws io.evenkeel.error.EngineException with {@link io.evenkeel.error.ErrorCode#OUT_OF_MEMORY} if it can't
-     */
-    public void requireRoom(int fewest) throws IOException {
-        if (outside == null) {
-            onHeap.requireRoom(fewest);
-        } else {
-            outside.requireRoom(memory.blockFor(fewest));
-        }
-    }
-
     /** Adds a page on the heap whose memory its owner holds already, and goes on holding. */
     public void adopt(byte[] page) {
         growTables();
@@ -219,20 +199,6 @@ public final class Pages {
         }
     }
 
-    public long getLong(int page, int at) {
-        byte[] array = arrays[page];
-        return array != null ? (long) LONG.get(array, at) : (long) OUTSIDE_LONG.get(buffer(page), at);
-    }
-
-    public void putLong(int page, int at, long value) {
-        byte[] array = arrays[page];
-        if (array != null) {
-            LONG.set(array, at, value);
-        } else {
-            OUTSIDE_LONG.set(buffer(page), at, value);
-        }
-    }
-
     /** Copies bytes into a page. */
     public void put(int page, int at, byte[] source, int offset, int length) {
         byte[] array = arrays[page];
@@ -253,52 +219,11 @@ public final class Pages {
         }
     }
 
-    /** Whether a page holds these bytes at a place; the bytes there are in the page. */
-    public boolean holds(int page, int at, byte[] bytes, int offset, int length) {
-        byte[] array = arrays[page];
-        return array != null
-                ? Arrays.equals(array, at, at + length, bytes, offset, offset + length)
-                : holdsOutside(buffer(page), at, bytes, offset, length);
-    }
-
-    private static boolean holdsOutside(ByteBuffer page, int at, byte[] bytes, int offset, int length) {
-        int i = 0;
-        for (; i <= length - Long.BYTES; i += Long.BYTES) {
-            if ((long) OUTSIDE_LONG.get(page, at + i) != (long) LONG.get(bytes, offset + i)) {
-                return false;
-            }
-        }
-        for (; i < length; i++) {
-            if (page.get(at + i) != bytes[offset + i]) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** Leaves the memory of the pages on the heap to another lease of the owner. The pages stay until {@link #clear}. */
-    public void handOver(MemoryLease to) {
-        to.takeAll(onHeap);
-    }
-
     /** Forgets all pages and gives their memory back. */
     public void clear() {
         clearOutside();
         onHeap.close();
         forget();
-    }
-
-    /** Forgets all pages but the first, which is on the heap, and gives their memory back. */
-    public void keepFirst() {
-        byte[] first = arrays[0];
-        if (count == 0 || first == null) {
-            clear();
-            return;
-        }
-        clearOutside();
-        onHeap.shrinkTo(first.length);
-        forget();
-        adopt(first);
     }
 
     private void clearOutside() {

@@ -2,7 +2,6 @@ package io.evenkeel.internal.memory;
 
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -37,23 +36,12 @@ final class TaskArrays {
 
     /** An array of longs, which mean nothing. */
     long[] longs(int length) {
-        return longs(length, false);
-    }
-
-    /** An array of zeros. */
-    long[] zeros(int length) {
-        return longs(length, true);
-    }
-
-    private long[] longs(int length, boolean areZeros) {
         if (length < SpareArrays.LEAST_BYTES / Long.BYTES) {
             return new long[length];
         }
         long[] array = spares.takeLongs(length);
         if (array == null) {
             array = new long[length];
-        } else if (areZeros) {
-            Arrays.fill(array, 0);
         }
         know(array);
         return array;

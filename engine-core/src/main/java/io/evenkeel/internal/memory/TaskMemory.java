@@ -133,17 +133,6 @@ public final class TaskMemory implements AutoCloseable {
         return arrays.longs((minLength + step - 1) / step * step);
     }
 
-    /** Takes memory for an array of longs and makes it: see {@link MemoryLease#newLongs}. */
-    long @Nullable [] allocateLongs(int length, MemoryConsumer consumer) throws IOException {
-        long bytes = (long) length * Long.BYTES;
-        return allocate(bytes, bytes, consumer, granted -> arrays.longs(length));
-    }
-
-    long @Nullable [] allocateZeros(int length, MemoryConsumer consumer) throws IOException {
-        long bytes = (long) length * Long.BYTES;
-        return allocate(bytes, bytes, consumer, granted -> arrays.zeros(length));
-    }
-
     /** Pages for an owner: outside the heap where there is such memory, else on the heap. */
     public Pages pages(MemoryConsumer owner) {
         return new Pages(this, owner, hasOffHeap() ? MemoryMode.OFF_HEAP : MemoryMode.ON_HEAP);
@@ -169,10 +158,6 @@ public final class TaskMemory implements AutoCloseable {
             release(granted - block.bytes(), consumer);
             return block;
         });
-    }
-
-    int blockFor(int bytes) {
-        return manager.direct().blockFor(bytes);
     }
 
     void giveBlock(DirectBlock block) {

@@ -114,11 +114,10 @@ public final class PartitionedSpill implements Closeable {
 
     /** Closes all spills and empties the collection. */
     public static void closeAll(Collection<PartitionedSpill> spills) throws IOException {
-        Cleanup cleanup = new Cleanup();
-        for (PartitionedSpill spill : spills) {
-            cleanup.run(spill::close);
+        try {
+            Cleanup.closeAll(spills);
+        } finally {
+            spills.clear();
         }
-        spills.clear();
-        cleanup.throwFailure();
     }
 }

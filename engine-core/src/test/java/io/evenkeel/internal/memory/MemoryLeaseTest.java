@@ -65,33 +65,20 @@ final class MemoryLeaseTest {
     }
 
     @Test
-    void leavesSomeToAnotherOneOfTheSameOwnerOnly() throws IOException {
+    void cannotGiveBackMoreThanItHolds() throws IOException {
         MemoryLease lease = structure.lease();
-        lease.require(500);
-        MemoryLease part = lease.split(200);
-        assertThat(part.bytes()).isEqualTo(200);
-        lease.close();
-        assertThat(memory.heldBytes()).isEqualTo(200);
-        lease.takeAll(part);
-        assertThat(lease.bytes()).isEqualTo(200);
-        assertThat(part.bytes()).isZero();
-        assertThatThrownBy(() -> lease.split(201)).isInstanceOf(IllegalArgumentException.class);
+        lease.require(200);
         assertThatThrownBy(() -> lease.shrink(201)).isInstanceOf(IllegalArgumentException.class);
-        MemoryLease foreign = memory.lease(new Structure());
-        assertThatThrownBy(() -> foreign.take(1, lease)).hasMessageContaining("structure");
         assertThat(memory.heldBytes()).isEqualTo(200);
     }
 
     @Test
-    void countsTheArraysThatItMakes() throws IOException {
+    void countsThePagesThatItMakes() throws IOException {
         MemoryLease lease = memory.lease(structure);
-        long[] longs = lease.newLongs(50);
-        assertThat(longs).hasSize(50);
+        assertThat(lease.newPage(400, 400)).hasSize(400);
         assertThat(lease.newPage(100, 5000)).hasSize(600);
-        assertThat(lease.newZeros(1)).isNull();
-        assertThat(lease.bytes()).isEqualTo(ALL);
-        lease.drop(longs);
-        assertThat(lease.bytes()).isEqualTo(memory.heldBytes()).isEqualTo(600);
+        assertThat(lease.newPage(1, 1)).isNull();
+        assertThat(lease.bytes()).isEqualTo(memory.heldBytes()).isEqualTo(ALL);
         memory.close();
         lease.close();
         assertThat(lease.bytes()).isZero();

@@ -106,21 +106,13 @@ final class PagesTest {
         pages.get(page, at, seen, 7, length);
         byte[] there = Arrays.copyOfRange(content, at, at + length);
         assertThat(Arrays.copyOfRange(seen, 7, 7 + length)).isEqualTo(there);
-        assertThat(pages.holds(page, at, seen, 7, length)).isTrue();
-        if (length > 0) {
-            seen[7 + random.nextInt(length)]++;
-            assertThat(pages.holds(page, at, seen, 7, length)).isFalse();
-        }
         ByteBuffer mirror = ByteBuffer.wrap(content);
         if (content.length >= Long.BYTES) {
             int word = random.nextInt(content.length - Long.BYTES + 1);
-            assertThat(pages.getLong(page, word)).isEqualTo(mirror.getLong(word));
             assertThat(pages.getInt(page, word)).isEqualTo(mirror.getInt(word));
-            long value = random.nextLong();
-            pages.putLong(page, word, value);
-            mirror.putLong(word, value);
-            pages.putInt(page, word + 2, (int) value);
-            mirror.putInt(word + 2, (int) value);
+            int value = random.nextInt();
+            pages.putInt(page, word + 2, value);
+            mirror.putInt(word + 2, value);
         }
     }
 

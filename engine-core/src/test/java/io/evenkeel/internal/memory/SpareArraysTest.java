@@ -9,7 +9,6 @@ import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -66,19 +65,14 @@ final class SpareArraysTest {
     }
 
     @Test
-    void zerosAreZeros() throws IOException {
+    void arraysOfSimilarLengthsAreShared() {
         long[] first;
         try (TaskMemory task = task(0)) {
-            first = task.allocateZeros(5_000, consumer);
-            assertThat(first).isNotNull().containsOnly(0);
-            Arrays.fill(first, 7);
+            first = task.newLongs(5_000);
+            assertThat(first.length).isBetween(5_000, 5_000 + 5_000 / 16);
         }
         try (TaskMemory task = task(1)) {
-            long[] second = task.allocateZeros(5_000, consumer);
-            assertThat(second).isSameAs(first).containsOnly(0);
-        }
-        try (TaskMemory task = task(2)) {
-            assertThat(task.allocateLongs(5_000, consumer)).isSameAs(first);
+            assertThat(task.newLongs(5_010)).isSameAs(first);
         }
     }
 

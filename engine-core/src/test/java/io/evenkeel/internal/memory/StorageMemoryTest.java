@@ -90,7 +90,8 @@ final class StorageMemoryTest {
         assertThat(lease.grow(700)).isFalse();
         assertThat(asked).isEmpty();
 
-        lease.requireRoom(700);
+        lease.require(700);
+        lease.close();
         assertThat(manager.storageHeld(HEAP)).isEqualTo(300);
         assertThat(lease.growUpTo(1000)).isEqualTo(700);
 

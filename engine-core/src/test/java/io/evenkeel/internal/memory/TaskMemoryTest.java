@@ -144,9 +144,8 @@ final class TaskMemoryTest {
         assertThat(memory.allocatePage(10, 600, asking)).hasSize(600);
         assertThat(memory.allocatePage(10, 600, asking)).hasSize(400);
         assertThat(memory.allocatePage(1, 600, asking)).isNull();
-        assertThat(memory.allocateLongs(1, asking)).isNull();
         memory.release(1000, asking);
-        assertThat(memory.allocateLongs(125, asking)).hasSize(125);
+        assertThat(memory.allocatePage(1000, 1000, asking)).hasSize(1000);
         assertThat(memory.heldBytes()).isEqualTo(1000);
     }
 

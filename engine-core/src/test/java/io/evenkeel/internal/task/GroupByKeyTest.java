@@ -1,6 +1,7 @@
 package io.evenkeel.internal.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.record.Detachable;
@@ -11,14 +12,16 @@ import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Groups of skewed partitions, of words and of texts, in much memory and in little, against a hash map. */
-final class GroupReaderTest {
+/** Groups of skewed partitions, of numbers and of strings, with much and with little memory, against a hash map. */
+final class GroupByKeyTest {
 
     private static final long LITTLE = 64 << 10;
     private static final long PLENTY = 8 << 20;
@@ -29,7 +32,7 @@ final class GroupReaderTest {
     @Test
     void groupsAsAHashMapDoes() {
         long[] spills = new long[1];
-        Seeds.each("GroupReaderTest", 20, seed -> {
+        Seeds.each("GroupByKeyTest", 20, seed -> {
             Random random = new Random(seed);
             boolean areWords = random.nextBoolean();
             int hot = random.nextInt(90);
@@ -61,5 +64,30 @@ final class GroupReaderTest {
             assertThat(actual).isEqualTo(expected);
         });
         assertThat(Seeds.isReplay() || spills[0] > 20).isTrue();
+    }
+
+    @Test
+    void theValuesOfAKeyAreInvalidOnceTheNextKeyIsRead() throws Exception {
+        for (long memory : new long[] {LITTLE, PLENTY}) {
+            try (ReduceScene scene = new ReduceScene(temp, memory)) {
+                scene.shuffle(IntStream.range(0, 5000)
+                        .mapToObj(row -> new Pair<>(row % 9, row))
+                        .toList());
+                try (Records<Object> groups = scene.open(new ReduceOperator.Group())) {
+                    List<Iterable<?>> values = new ArrayList<>();
+                    groups.tryAdvance(row -> values.add((Iterable<?>) ((Pair<?, ?>) row).value()));
+                    Iterator<?> stale = values.get(0).iterator();
+                    groups.tryAdvance(row -> values.add((Iterable<?>) ((Pair<?, ?>) row).value()));
+
+                    assertThatThrownBy(values.get(0)::iterator).isInstanceOf(IllegalStateException.class);
+                    assertThatThrownBy(stale::next)
+                            .isInstanceOf(IllegalStateException.class)
+                            .hasMessageContaining("copy what is needed longer");
+                    assertThat(values.get(1)).hasSizeBetween(555, 556);
+                }
+                assertThat(scene.spills() > 0).isEqualTo(memory == LITTLE);
+                scene.assertReleased();
+            }
+        }
     }
 }
