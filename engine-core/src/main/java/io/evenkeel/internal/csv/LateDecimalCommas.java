@@ -66,10 +66,13 @@ final class LateDecimalCommas {
         String name = file.header().names().get(column);
         String comma = nameOf(file) + ": line " + line + ", column '" + name + "': '" + text + "' has a decimal comma";
         search(file, column, MAX_SEARCHED_BYTES, comma, "");
-        searched.set(column);
-        if (searchedElsewhere.add(RecordColumns.key(name))) {
-            searchOtherFiles(nameOf(file), RecordColumns.key(name), comma);
+        String key = RecordColumns.key(name);
+        if (!searchedElsewhere.contains(key)) {
+            searchOtherFiles(nameOf(file), key, comma);
         }
+        // Only now, because the columnar reader discards an error and reads the row again.
+        searched.set(column);
+        searchedElsewhere.add(key);
     }
 
     private void searchOtherFiles(String own, String key, String comma) {

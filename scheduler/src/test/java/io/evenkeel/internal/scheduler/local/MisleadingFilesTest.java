@@ -109,8 +109,10 @@ class MisleadingFilesTest {
         String filler = "1\t0\n".repeat(150);
         String comma = file("id\tkg\n" + filler + "2\t3,75\n");
         for (String point : List.of(file("id\tKG\n3\t1.250\n"), file("id\tkg\n" + filler + "3\t1.250\n"))) {
-            assertThatThrownBy(session.csv(comma + "," + point).records(Amount.class)::collect)
-                    .hasMessageContainingAll("'3,75'", "'1.250'", point);
+            Dataset<Amount> rows = session.csv(comma + "," + point).records(Amount.class);
+            for (Dataset<Amount> read : List.of(rows, rows.filter(row -> row.id() > 1))) {
+                assertThatThrownBy(read::collect).hasMessageContainingAll("'3,75'", "'1.250'", point);
+            }
         }
         String clear = file("id\tkg\n3\t1.250\n4\t0,5\n");
         assertThat(session.csv(comma + "," + clear).records(Amount.class).collect())
@@ -147,6 +149,7 @@ class MisleadingFilesTest {
         String nested = file("{\"lines\":[{\"net_kg\":\"1.250\"},{\"net_kg\":\"" + text + "\"}]}");
         for (Dataset<?> rows : List.of(
                 session.json(late).skipBadRows().records(Amount.class),
+                session.json(late).records(Amount.class).filter(row -> row.id() > 1),
                 session.json(late).where(column("id").equalTo(2)).records(Amount.class),
                 session.json(late).where(column("kg").atLeast(2)).maps(),
                 session.json(file(point + comma)).where(column("id").equalTo(3)).records(Amount.class),
