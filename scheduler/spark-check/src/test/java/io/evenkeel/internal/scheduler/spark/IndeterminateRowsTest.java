@@ -88,10 +88,12 @@ class IndeterminateRowsTest {
 
         SparkEnv.get().blockManager().removeBlock(block, true);
         loseMapsAfter(before);
-        assertThatThrownBy(rows::collect).hasMessageContaining("a cached dataset lost partitions");
+        Dataset<Long> later = rows.repartition(3).map(row -> row).repartition(2);
+        assertThatThrownBy(later::collect).hasMessageContaining("a cached dataset lost partitions");
         assertThatThrownBy(rows::count).hasMessageContaining("unpersist()");
 
         rows.unpersist();
+        assertThat(later.collect()).as("not from shuffles of the mixed rows").containsExactlyInAnyOrderElementsOf(ROWS);
         assertThat(rows.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
     }
 

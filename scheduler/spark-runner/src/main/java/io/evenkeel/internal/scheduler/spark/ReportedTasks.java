@@ -258,9 +258,18 @@ final class ReportedTasks implements AutoCloseable {
         return ask(() -> versions.isMixed(stage));
     }
 
-    /** Forgets the stage of a dataset that is no longer cached. */
+    /** Forgets the stage of a dataset that is no longer cached. If it was mixed, any indeterminate shuffle may have its rows. */
     void forget(StageId stage) {
-        post(() -> versions.forget(stage));
+        post(() -> {
+            if (versions.isMixed(stage)) {
+                shuffles.values().stream()
+                        .filter(shuffle -> statistics(shuffle.writer().output()).maps() > 0)
+                        .map(WrittenShuffle::writer)
+                        .filter(writer -> writer.determinism() == Determinism.INDETERMINATE)
+                        .forEach(writer -> versions.invalidate(writer.id()));
+            }
+            versions.forget(stage);
+        });
     }
 
     /** Returns when everything that has come is counted. */

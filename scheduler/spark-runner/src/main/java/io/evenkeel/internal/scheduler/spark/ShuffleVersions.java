@@ -39,6 +39,11 @@ final class ShuffleVersions {
         }
     }
 
+    /** Makes a map stage stale whatever it has read. */
+    void invalidate(StageId stage) {
+        read.put(stage, new HashMap<>(Map.of(new PartitionIndex(0), -1L)));
+    }
+
     /** Returns whether a task of a stage has read another version of its inputs than the current one. */
     boolean isStale(StageId stage, List<ShuffleId> inputs) {
         long current = current(inputs);

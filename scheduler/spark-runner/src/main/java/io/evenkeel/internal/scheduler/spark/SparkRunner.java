@@ -236,7 +236,6 @@ public final class SparkRunner implements PlanRunner {
 
     private List<StageId> cachedStages(PlanNode plan) {
         return PlanOrder.of(plan).stream()
-                .filter(node -> isKept(node.id()))
                 .flatMap(node -> Stream.ofNullable(keptBy.get(node.id())))
                 .toList();
     }
