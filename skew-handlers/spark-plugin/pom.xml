@@ -62,6 +62,7 @@
             <configuration>
               <excludes>
                 <exclude>io/evenkeel/spark/HotKeys.java</exclude>
+                <exclude>io/evenkeel/spark/SkewExtension.java</exclude>
               </excludes>
             </configuration>
           </execution>
@@ -76,6 +77,7 @@
               <release>8</release>
               <includes>
                 <include>io/evenkeel/spark/HotKeys.java</include>
+                <include>io/evenkeel/spark/SkewExtension.java</include>
               </includes>
               <compilerArgs combine.children="append">
                 <arg>-Xlint:-options</arg>
@@ -140,6 +142,22 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- The extension's tests run Spark in their own JVM, for too short a time to profit from the C2 compiler. -->
+          <argLine>${test.argLine} -XX:TieredStopAtLevel=1
+            --add-opens=java.base/java.lang=ALL-UNNAMED
+            --add-opens=java.base/java.lang.invoke=ALL-UNNAMED
+            --add-opens=java.base/java.lang.reflect=ALL-UNNAMED
+            --add-opens=java.base/java.io=ALL-UNNAMED
+            --add-opens=java.base/java.net=ALL-UNNAMED
+            --add-opens=java.base/java.nio=ALL-UNNAMED
+            --add-opens=java.base/java.util=ALL-UNNAMED
+            --add-opens=java.base/java.util.concurrent=ALL-UNNAMED
+            --add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED
+            --add-opens=java.base/jdk.internal.ref=ALL-UNNAMED
+            --add-opens=java.base/sun.nio.ch=ALL-UNNAMED
+            --add-opens=java.base/sun.nio.cs=ALL-UNNAMED
+            --add-opens=java.base/sun.security.action=ALL-UNNAMED
+            --add-opens=java.base/sun.util.calendar=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <evenkeel.spark.jar>${project.build.directory}/${project.build.finalName}.jar</evenkeel.spark.jar>
           </systemPropertyVariables>

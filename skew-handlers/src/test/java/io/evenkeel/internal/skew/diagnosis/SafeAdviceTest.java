@@ -60,6 +60,24 @@ class SafeAdviceTest {
         assertThat(remedy(operator, explodes).kind()).isEqualTo(RemedyKind.FIND_KEYS);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        SortMergeJoin [k#1], [k#3], FullOuter                             | true
+        ShuffledHashJoin [k#1], [k#3], LeftAnti, BuildRight               | true
+        Sort [k#1 DESC NULLS LAST], true, 0                               | true
+        Window [rank(t#2) windowspecdefinition(k#1, specifiedwindowframe(RowFrame, -3, 2)) AS r#9]  | true
+        Window [sum(v#2) windowspecdefinition(k#1, specifiedwindowframe(RowFrame, -3, 2)) AS r#9]   | false
+        StreamingSymmetricHashJoin [k#1], [k#3], Inner, condition = [ ]   | false
+        FlatMapCoGroupsInPandas [k#1], [k#3], merge(v#2)                  | false
+        """)
+    void theExtensionIsAdvisedWhereItHasARule(String operator, boolean isAdvised) {
+        assertThat(remedy(operator, false).extensionFlags())
+                .isEqualTo(
+                        isAdvised
+                                ? "--jars evenkeel-spark-VERSION.jar --conf spark.sql.extensions=io.evenkeel.spark.SkewExtension"
+                                : "");
+    }
+
     @Test
     void theWindowWarningCoversMovingFrames() {
         Remedy remedy = remedy(

@@ -58,6 +58,8 @@ final class ApplicationWatch {
     /** Executors that came and went, for the most part. */
     private static final int MOST_STANDING = 20_000;
 
+    private static final int MAX_REWRITES = 100;
+
     private static final long PATIENCE_SECONDS = 10;
 
     private final BlockingQueue<SparkListenerEvent> events = new ArrayBlockingQueue<>(MOST_WAITING);
@@ -75,6 +77,7 @@ final class ApplicationWatch {
     // Of the thread only.
     private final ParseLimits limits;
     private final List<String> standing = new ArrayList<>();
+    private final List<String> rewrites = new ArrayList<>();
     private RunningLog log;
     private final Map<Integer, Integer> shuffleOfStage = new HashMap<>();
     private final long started = System.nanoTime();
@@ -157,6 +160,12 @@ final class ApplicationWatch {
         } catch (InterruptedException e) {
             return true;
         }
+        if (event instanceof RewriteEvent rewrite) {
+            if (rewrites.size() < MAX_REWRITES) {
+                rewrites.add(rewrite.line());
+            }
+            return false;
+        }
         String line = JsonProtocol.sparkEventToJsonString(event);
         log.add(line);
         if (isStanding(event)) {
@@ -192,6 +201,7 @@ final class ApplicationWatch {
         log = new RunningLog(limits);
         standing.forEach(log::add);
         shuffleOfStage.clear();
+        rewrites.clear();
     }
 
     private void note(StageInfo stage) {
@@ -248,7 +258,8 @@ final class ApplicationWatch {
         log.missing(missing.get());
         shuffleOfStage.keySet().forEach(this::addHotKeys);
         ApplicationLog application = log.finish();
-        ApplicationVerdict verdict = new ApplicationJudge().judge(application, application.id());
+        ApplicationVerdict verdict =
+                new ApplicationJudge().judge(application, application.id()).withRewrites(rewrites);
         SkewReport report = new SkewReport(verdict);
         if (report.isWorthReading()) {
             logger().warn(report.text());

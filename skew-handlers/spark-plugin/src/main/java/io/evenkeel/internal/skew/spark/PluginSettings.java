@@ -11,12 +11,10 @@ import org.apache.spark.SparkConf;
  * @param reports directory for the report as a page and as JSON; empty for none
  * @param levelJoins whether joins that Spark would leave skewed are levelled
  */
-record PluginSettings(boolean redactKeys, String reports, boolean levelJoins) {
+public record PluginSettings(boolean redactKeys, String reports, boolean levelJoins) {
 
-    static final Setting<Boolean> REDACT_KEYS = Setting.flag(
-            "spark.evenkeel.redactKeys",
-            false,
-            "Whether to replace keys by hashes in the log and in reports. Keys then never leave their executor.");
+    public static final Setting<Boolean> REDACT_KEYS = Setting.flag(
+            "spark.evenkeel.redactKeys", false, "Whether to replace keys by hashes in the log and in reports.");
 
     static final Setting<String> REPORTS = Setting.text(
             "spark.evenkeel.reports",

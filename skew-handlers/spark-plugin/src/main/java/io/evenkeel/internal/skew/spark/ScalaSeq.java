@@ -9,11 +9,11 @@ import scala.collection.JavaConverters;
  * Scala's sequences, whose type in signatures is another one for each version of Scala: methods with them can only be
  * called by name. Stateless.
  */
-final class ScalaSeq {
+public final class ScalaSeq {
 
     private ScalaSeq() {}
 
-    static List<Object> toList(Object seq) {
+    public static List<Object> toList(Object seq) {
         List<Object> list = new ArrayList<>();
         Iterator<?> elements = ((scala.collection.Seq<?>) seq).iterator();
         while (elements.hasNext()) {

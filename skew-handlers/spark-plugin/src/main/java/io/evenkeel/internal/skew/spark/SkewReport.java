@@ -28,6 +28,7 @@ final class SkewReport {
     /** Whether there is a hot key, or anything else that costs time. */
     boolean isWorthReading() {
         return !application.findings().isEmpty()
+                || !application.rewrites().isEmpty()
                 || !application.unharmedByHotKeys().isEmpty();
     }
 

@@ -1,6 +1,5 @@
 package io.evenkeel.internal.skew.spark;
 
-import io.evenkeel.internal.skew.diagnosis.judge.Remedy;
 import io.evenkeel.internal.skew.diagnosis.judge.StageVerdict;
 import io.evenkeel.internal.skew.diagnosis.judge.Words;
 import io.evenkeel.internal.skew.diagnosis.log.ApplicationLog;
@@ -49,7 +48,7 @@ final class StageLine {
                 + Words.time(stage.skewMillis()) + " more than the median"
                 + (stage.savesTime() ? "; even tasks would save " + Words.time(stage.recoverableMillis()) : "") + "."
                 + stage.remedy()
-                        .map(Remedy::title)
+                        .map(remedy -> remedy.extensionFlags().isEmpty() ? remedy.title() : remedy.extensionFlags())
                         .map(title -> " What helps: " + title + ".")
                         .orElse("");
     }

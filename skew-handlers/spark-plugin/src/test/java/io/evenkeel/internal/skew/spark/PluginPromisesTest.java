@@ -3,6 +3,8 @@ package io.evenkeel.internal.skew.spark;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.internal.config.Setting;
+import io.evenkeel.internal.config.SettingGroup;
+import io.evenkeel.internal.skew.spark.sql.ExtensionSettingGroup;
 import io.evenkeel.testing.promise.PromiseList;
 import io.evenkeel.testing.promise.PublicApi;
 import io.evenkeel.testing.promise.SettingPromises;
@@ -30,8 +32,13 @@ class PluginPromisesTest {
     @Test
     void theManualHasEachSetting() throws Exception {
         Path root = Path.of(System.getProperty("evenkeel.root"));
-        String manual = Files.readString(root.resolve("docs/spark-plugin.md")).replaceAll("\\s+", " ");
-        for (Setting<?> setting : new PluginSettingGroup().settings()) {
+        assertDocumented(new PluginSettingGroup(), root.resolve("docs/spark-plugin.md"));
+        assertDocumented(new ExtensionSettingGroup(), root.resolve("docs/spark-extension.md"));
+    }
+
+    private static void assertDocumented(SettingGroup group, Path page) throws Exception {
+        String manual = Files.readString(page).replaceAll("\\s+", " ");
+        for (Setting<?> setting : group.settings()) {
             assertThat(manual).contains("`" + setting.key() + "`").contains(setting.description());
         }
     }

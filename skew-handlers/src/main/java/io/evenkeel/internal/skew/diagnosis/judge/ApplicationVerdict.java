@@ -3,6 +3,7 @@ package io.evenkeel.internal.skew.diagnosis.judge;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -124,5 +125,43 @@ public record ApplicationVerdict(
     /** Returns the kind of what the headline reports, as JSON names it. */
     public String headlineKind() {
         return findings.isEmpty() ? "none" : findings.get(0).kind().key();
+    }
+
+    /** Returns the lines that the skew extension logged for its rewrites. */
+    public List<String> rewrites() {
+        return observations.stream()
+                .filter(observation -> observation.kind() == ObservationKind.SKEW_REWRITE)
+                .map(Observation::text)
+                .toList();
+    }
+
+    /** Returns this verdict with rewrites of the skew extension, which the event log does not have. */
+    public ApplicationVerdict withRewrites(List<String> lines) {
+        List<Observation> all = new ArrayList<>(observations);
+        lines.forEach(line -> all.add(new Observation(ObservationKind.SKEW_REWRITE, line, 0, List.of())));
+        return new ApplicationVerdict(
+                source,
+                id,
+                name,
+                sparkVersion,
+                engineVersion,
+                complete,
+                headline,
+                severity,
+                startedAt,
+                millis,
+                stages,
+                idleStages,
+                criticalPath,
+                estimates,
+                graphs,
+                lanes,
+                all,
+                warnings,
+                outcome,
+                failure,
+                timeline,
+                findings,
+                recoverableMillis);
     }
 }

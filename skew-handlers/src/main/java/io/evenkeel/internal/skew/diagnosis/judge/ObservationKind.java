@@ -8,6 +8,8 @@ public enum ObservationKind {
     SPECULATIVE_COPIES(false),
     OUT_OF_MEMORY(false),
     PLAN_ADAPTED(false),
+    /** What the skew extension for Spark SQL did; only the plugin's report has it. */
+    SKEW_REWRITE(false),
     PYTHON_TIME(false),
     /** Work that was done twice, which persisting would save. */
     RECOMPUTED(true),

@@ -21,11 +21,13 @@ final class Remedies {
     private static final RemedyCatalog CATALOG = new RemedyCatalog();
     private final Language language;
     private final SkewAdvice skew;
+    private final ExtensionAdvice extension;
     private final PartitionAdvice partitions;
 
     Remedies(ApplicationLog application, StagePlans plans) {
         this.language = plans.language();
         this.skew = new SkewAdvice(application);
+        this.extension = new ExtensionAdvice(application);
         this.partitions = new PartitionAdvice(plans);
     }
 
@@ -46,8 +48,13 @@ final class Remedies {
             case SPILL -> Optional.of(partitions.spill(facts));
             case EMPTY_PARTITIONS, NONE -> Optional.empty();
         };
+        String flags = finding.skew()
+                .filter(found -> finding.stageClass() == StageClass.DATA_SKEW)
+                .map(found -> extension.flags(facts.plan(), found.side()))
+                .orElse("");
         // The program cannot repartition the RDDs of Spark's own jobs.
-        return advice.map(found -> fill(found, facts, finding.recoverableMillis()))
+        return advice.map(
+                        found -> fill(found, facts, finding.recoverableMillis()).withExtensionFlags(flags))
                 .filter(remedy -> !facts.listsFiles()
                         || remedy.code().startsWith("--conf")
                         || remedy.kind() == RemedyKind.LOOK_INSIDE);
@@ -70,7 +77,8 @@ final class Remedies {
     /** Returns the remedy for a failure, in a stage or on the driver. */
     Optional<Remedy> of(Failure failure, Optional<StageFacts> stage) {
         if (failure.causedBySkew().orElse(false) && stage.isPresent()) {
-            return Optional.of(fill(skew.of(stage.get(), DataSide.READ, false), stage.get(), 0));
+            return Optional.of(fill(skew.of(stage.get(), DataSide.READ, false), stage.get(), 0)
+                    .withExtensionFlags(extension.flags(stage.get().plan(), DataSide.READ)));
         }
         return switch (failure.cause()) {
             case OUT_OF_MEMORY ->

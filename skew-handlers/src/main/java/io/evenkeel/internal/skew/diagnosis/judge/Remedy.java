@@ -18,6 +18,7 @@ import java.util.List;
  * @param rddCode the call in Spark's RDD API; empty if there is none
  * @param sqlCode statement or settings for Spark SQL; empty if there is none
  * @param limits what it can't do, and advice that would do harm here
+ * @param extensionFlags options of {@code spark-submit} to try first, since they need no change to the job; may be empty
  */
 public record Remedy(
         RemedyKind kind,
@@ -31,7 +32,8 @@ public record Remedy(
         String engineCode,
         String rddCode,
         String sqlCode,
-        List<String> limits) {
+        List<String> limits,
+        String extensionFlags) {
 
     /** Copies the limits. */
     public Remedy {
@@ -45,7 +47,27 @@ public record Remedy(
     }
 
     Remedy withSaving(long millis) {
+        return with(millis, extensionFlags);
+    }
+
+    Remedy withExtensionFlags(String flags) {
+        return with(expectedMillis, flags);
+    }
+
+    private Remedy with(long millis, String flags) {
         return new Remedy(
-                kind, title, warning, keepsRows, language, code, reason, millis, engineCode, rddCode, sqlCode, limits);
+                kind,
+                title,
+                warning,
+                keepsRows,
+                language,
+                code,
+                reason,
+                millis,
+                engineCode,
+                rddCode,
+                sqlCode,
+                limits,
+                flags);
     }
 }

@@ -71,7 +71,8 @@ final class RemedyCatalog {
                 field.apply("evenkeel"),
                 lines(sql ? "" : field.apply("rdd"), settings),
                 sql ? lines(field.apply("sql"), settings) : "",
-                field.apply("limits").lines().toList());
+                field.apply("limits").lines().toList(),
+                "");
     }
 
     private static String code(UnaryOperator<String> field, Language language, boolean sql) {

@@ -29,8 +29,17 @@ final class FindingText {
         return finding.title() + (finding.savingMillis().isPresent() ? ": " + Words.time(finding.millis()) : "");
     }
 
+    static final String EXTENSION_TITLE = "Add Evenkeel's skew extension to the job";
+
+    static final String EXTENSION_REASON =
+            "It splits the hot key over many tasks, with no change to the code. The order of"
+                    + " rows can change. If it keeps Spark's plan, its log line says why, and the following advice applies.";
+
     /** Returns a remedy in a few words; empty if it can change more than the order of rows, which needs its whole warning. */
     static Optional<String> summary(Remedy remedy) {
+        if (!remedy.extensionFlags().isEmpty()) {
+            return Optional.of("(can change the row order) " + EXTENSION_TITLE);
+        }
         return remedy.keepsRows()
                 ? Optional.of((remedy.warning().isEmpty() ? "" : "(can change the row order) ") + remedy.title())
                 : Optional.empty();

@@ -103,6 +103,7 @@ public final class HtmlReport {
         html.element(
                 "p class=\"verdict " + severity.key() + "\"",
                 application.headline() + (severity == Severity.NONE ? "" : " [" + severity.key() + "]"));
+        application.rewrites().forEach(line -> html.element("p", line));
         List<Finding> findings = application.findings();
         application.failure().ifPresent(failure -> failure(failure, findings.get(0)));
         if (!application.stages().isEmpty()) {
@@ -214,6 +215,11 @@ public final class HtmlReport {
     }
 
     private void remedy(Remedy remedy) {
+        if (!remedy.extensionFlags().isEmpty()) {
+            html.element("h3", "Try first: " + FindingText.EXTENSION_TITLE);
+            html.element("p", FindingText.EXTENSION_REASON);
+            html.code("spark-submit", remedy.extensionFlags());
+        }
         if (!remedy.warning().isEmpty()) {
             html.element("p class=\"warning\"", "Warning: " + remedy.warning());
         }

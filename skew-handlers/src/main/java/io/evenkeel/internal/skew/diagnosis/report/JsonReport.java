@@ -293,6 +293,7 @@ public final class JsonReport {
         nullable("warning", remedy.warning());
         json.writeStringProperty("language", remedy.language().key());
         nullable("code", remedy.code());
+        nullable("extensionFlags", remedy.extensionFlags());
         json.writeEndObject();
     }
 

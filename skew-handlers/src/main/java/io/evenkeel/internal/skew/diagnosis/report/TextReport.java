@@ -117,6 +117,7 @@ public final class TextReport {
                 paragraph(INDENT, Estimates.of(application));
             }
         }
+        application.rewrites().forEach(line -> paragraph(INDENT, line));
         List<Finding> findings = application.findings();
         for (int i = 0; i < Math.min(findings.size(), FINDINGS_IN_FULL + FINDINGS_IN_LINES); i++) {
             if (i <= FINDINGS_IN_FULL) {
@@ -238,6 +239,12 @@ public final class TextReport {
     }
 
     private void remedy(Remedy remedy) {
+        if (!remedy.extensionFlags().isEmpty()) {
+            out.println(DEEPER + ink.strong("> " + FindingText.EXTENSION_TITLE));
+            paragraph(DEEPER + INDENT, FindingText.EXTENSION_REASON);
+            out.println(DEEPER + INDENT + "spark-submit:");
+            out.println(DEEPER + DEEPER + ink.code(PlainText.line(remedy.extensionFlags())));
+        }
         if (!remedy.warning().isEmpty()) {
             paragraph(DEEPER, "Warning: " + remedy.warning());
         }

@@ -1,0 +1,239 @@
+package io.evenkeel.internal.skew.spark.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.internal.skew.diagnosis.judge.Words;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.apache.spark.sql.Dataset;
+import org.apache.spark.sql.Row;
+import org.apache.spark.sql.SparkSessionExtensions;
+import org.apache.spark.sql.execution.SparkPlan;
+import org.apache.spark.sql.execution.adaptive.AdaptiveSparkPlanExec;
+import org.apache.spark.sql.execution.adaptive.QueryStageExec;
+import org.apache.spark.sql.execution.joins.SortMergeJoinExec;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each rule, its switch and the guards. The tests tagged {@code slow} repeat the basic ones for more plans. */
+class SkewExtensionTest {
+
+    private static final String FULL_JOIN = "select a.k, a.v, b.id from hot a full join dim b on a.k = b.k";
+    private static final String RUNNING_SUM = "select k, id, sum(v) over (partition by k order by t) from ";
+
+    private final TwoSessions sessions = TwoSessions.SHARED;
+
+    @Test
+    void aRewriteIsLoggedWithItsOperatorKeyAndLargestTask() {
+        assertThat(sessions.compare(FULL_JOIN, Map.of()).log())
+                .singleElement()
+                .asString()
+                .matches(
+                        "Evenkeel split SortMergeJoin FullOuter: key 0 \\(\\d+ rows\\); largest task .* before, .* after;.*");
+    }
+
+    @Test
+    void aDryRunReportsRedactedKeysAndKeepsThePlan() {
+        Dataset<Row> query = sessions.extended().sql(FULL_JOIN);
+        Map<String, String> settings =
+                Map.of("spark.evenkeel.skew.dryRun", "true", "spark.evenkeel.redactKeys", "true");
+
+        assertThat(sessions.actual(settings, () -> TwoSessions.rows(query)).log())
+                .singleElement()
+                .asString()
+                .startsWith("Evenkeel would split SortMergeJoin FullOuter: key " + Words.hash("0"));
+        SparkPlan plan = ((AdaptiveSparkPlanExec) query.queryExecution().executedPlan()).executedPlan();
+        assertThat(Plans.nodes(plan instanceof QueryStageExec stage ? stage.plan() : plan))
+                .anyMatch(SortMergeJoinExec.class::isInstance);
+    }
+
+    @Test
+    void aBalancedQueryRunsNoExtraJob() {
+        String query = "select a.v, b.v from even a full join even b on a.k = b.k + 1";
+
+        assertThat(jobs(query, Map.of())).isEqualTo(jobs(query, Map.of("spark.evenkeel.skew.enabled", "false")));
+    }
+
+    @Test
+    void anUnknownVersionOfSparkGetsNoRules() {
+        TwoSessions.Result result = sessions.actual(
+                Map.of(),
+                () -> List.of(String.valueOf(ExtensionRules.install(new SparkSessionExtensions(), "4.10.0"))));
+
+        assertThat(result.rows()).containsExactly("false");
+        assertThat(result.log()).singleElement().asString().contains("is disabled", "this is 4.10.0");
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "joins | select * from nulls a full join dim b on a.k = b.k",
+                "joins | select * from dim a left join hot b on a.k = b.k and a.v < b.v",
+                "joins | select * from dim a anti join hot b on a.k = b.k and a.v > b.v + 45",
+                "joins | select * from dim a semi join (select if(id % 9 = 0, id, 0) k from range(0, 4000, 1, 3)) b using (k)",
+                "joins | select * from hot a full join warm b on a.k = b.k",
+                "afterJoins | select a.k, sum(a.v + b.v) from hot a join dim b on a.k = b.k group by a.k",
+                "afterJoins | select * from hot a join dim b on a.k = b.k left join even c on a.k = c.k",
+                "afterJoins | select b.v, rank() over (partition by a.k order by a.t) from hot a join dim b using (k)",
+                "windows | select k, lag(v) over (partition by k order by id) from hot",
+                "windows | select id, avg(v) over (partition by k), avg(v * 0.5) over (partition by k) from hot",
+                "windows | select id, rank() over w, dense_rank() over w, percent_rank() over w, cume_dist() over w,"
+                        + " sum(v) over w, count(v) over w, max(string(id)) over w, sum(v * 0.125) over w,"
+                        + " sum(cast(v as decimal(8, 1))) over w from hot window w as (partition by k order by t)",
+                "windows | select id, row_number() over w, ntile(7) over w, lag(v, 40, -1) over w,"
+                        + " lead(string(id), 3, '') over w from hot window w as (partition by k order by t desc, id)",
+                "sorts | select * from hot order by k",
+                "collectionSizes | select k, size(collect_set(id)), size(collect_list(md5(string(id)))) from hot group by k"
+            })
+    void eachRuleHasASwitch(String rule, String query) {
+        String setting = "spark.evenkeel.skew." + rule;
+
+        assertThat(sessions.compare(query, Map.of()).rewrites()).isNotEmpty();
+        assertThat(sessions.compare(query, Map.of(setting, "false")).log())
+                .singleElement()
+                .asString()
+                .endsWith(setting + " is false");
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "not deterministic | select * from (select * from hot where rand() < 2 * id + 1) a full join dim b using (k)",
+                "not deterministic | select a.v, rand() > -a.id - 1 from hot a full join dim b on a.k = b.k",
+                "may rely on its partitioning | select /*+ repartition(k) */ k, id, rank() over (partition by k order by t) from hot",
+                "in a fixed order | select k, id, sum(v / 3) over (partition by k order by id) from hot",
+                "may differ | " + RUNNING_SUM + "(select k, id, first(t) t, first(v) v from hot group by k, id)",
+                "tie in the window | select id, rank() over (partition by k order by k + 1) from hot"
+            })
+    void aGuardKeepsSparksPlanAndSaysWhy(String reason, String query) {
+        assertThat(sessions.compare(query, Map.of()).log())
+                .singleElement()
+                .asString()
+                .contains("keeps Spark's plan", reason);
+    }
+
+    @Test
+    @Tag("slow")
+    void anAggregationThatSparkMergedIntoOneStepIsSplitAgain() {
+        String query = "select a.k, avg(a.v), count(*) from hot a join dim b on a.k = b.k group by a.k";
+
+        assertThat(sessions.compare(query, Map.of("spark.sql.execution.replaceHashWithSortAgg", "true"))
+                        .rewrites())
+                .singleElement()
+                .asString()
+                .contains("SortAggregate");
+    }
+
+    @Test
+    @Tag("slow")
+    void oneCoreGainsNothing() {
+        Map<String, String> oneCore = Map.of("spark.evenkeel.skew.cores", "1");
+
+        assertThat(jobs(FULL_JOIN, oneCore)).isEqualTo(jobs(FULL_JOIN, Map.of("spark.evenkeel.skew.enabled", "false")));
+    }
+
+    @Test
+    @Tag("slow")
+    void anInvalidSettingDoesNotFailTheQuery() {
+        TwoSessions.Result result = sessions.actual(FULL_JOIN, Map.of("spark.evenkeel.skew.cores", "many"));
+
+        assertThat(result.sortedRows()).isEqualTo(sessions.expected(FULL_JOIN).sortedRows());
+        assertThat(result.log().get(0)).contains("keeps Spark's plan", "spark.evenkeel.skew.cores");
+    }
+
+    @Test
+    @Tag("slow")
+    void aSumThatOverflowsOnlyWithinAChunkDoesNotFailTheQuery() {
+        // The sum of the hot key falls to -9e18 at its first row, then rises twice by 8e18.
+        String query = "select id, sum(x) over (partition by k order by id) from (select k, id,"
+                + " case when id = 0 then -9000000000000000000 when id in (120, 121) then 8000000000000000000"
+                + " else 0 end x from clustered)";
+
+        TwoSessions.Result result = sessions.actual(query, Map.of("spark.sql.ansi.enabled", "true"));
+
+        assertThat(result.sortedRows()).isEqualTo(sessions.expected(query).sortedRows());
+        assertThat(result.log().get(0)).contains("keeps Spark's plan", "overflow");
+    }
+
+    @Test
+    @Tag("slow")
+    void aSumThatOverflowsStillFailsInAnsiMode() {
+        String query = "select sum(if(k = 0, 50000000000000000, id)) over (partition by k order by id) from clustered";
+
+        assertThatThrownBy(() -> sessions.actual(query, Map.of("spark.sql.ansi.enabled", "true")))
+                .hasStackTraceContaining("ARITHMETIC_OVERFLOW");
+    }
+
+    @Test
+    @Tag("slow")
+    void equalStagesAreStillComputedOnce() {
+        String query = "with j as (select a.id + 1 x from hot a full join dim b on a.k = b.k)"
+                + " select * from j a join j b on a.x = b.x";
+
+        assertThat(sessions.compare(query, Map.of()).rewrites()).hasSize(1);
+    }
+
+    @Test
+    @Tag("slow")
+    void aSortWithinPartitionsThatSparkRemovedStillHolds() {
+        Dataset<Row> query = sessions.extended()
+                .sql("select k, id, rank() over (partition by k order by id) from hot sort by k, id");
+        List<String> rewrites = sessions.actual(Map.of(), () -> {
+                    for (List<Row> partition : query.javaRDD().glom().collect()) {
+                        assertThat(partition)
+                                .isSortedAccordingTo(
+                                        Comparator.<Row>comparingLong(row -> row.isNullAt(0) ? -1 : row.getLong(0))
+                                                .thenComparingLong(row -> row.getLong(1)));
+                    }
+                    return List.of();
+                })
+                .rewrites();
+
+        assertThat(rewrites).hasSize(1);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyOnRequestDoesAHotValueOfAWriteGetSeveralFiles(boolean isOn, @TempDir Path directory) throws IOException {
+        String output = directory.resolve("out").toString();
+        TwoSessions.Result result =
+                sessions.actual(isOn ? Map.of("spark.evenkeel.skew.writes", "true") : Map.of(), () -> {
+                    Dataset<Row> rows = sessions.extended().sql("select id, v, k % 3 c from hot");
+                    rows.repartition(rows.col("c")).write().partitionBy("c").json(output);
+                    return TwoSessions.rows(sessions.extended().read().json(output));
+                });
+
+        assertThat(result.sortedRows())
+                .isEqualTo(sessions.expected("select id, v, k % 3 from hot").sortedRows());
+        assertThat(result.rewrites()).hasSize(isOn ? 1 : 0);
+        try (Stream<Path> files = Files.list(Path.of(output, "c=0"))) {
+            assertThat(files.filter(file -> file.toString().endsWith(".json")).count() > 1)
+                    .isEqualTo(isOn);
+        }
+    }
+
+    /** Returns how many jobs a query runs. */
+    private int jobs(String query, Map<String, String> settings) {
+        AtomicInteger nextJobId =
+                sessions.extended().sparkContext().dagScheduler().nextJobId();
+        int before = nextJobId.get();
+        assertThat(sessions.actual(query, settings).log()).isEmpty();
+        return nextJobId.get() - before;
+    }
+}
