@@ -98,6 +98,15 @@ final class BoundRecord<R> extends RowMaker.Bound<R> {
         return spellings.apply(column);
     }
 
+    @Override
+    void checkSkipped(CsvParser parser) {
+        for (int i = 0; i < places.length; i++) {
+            if (ValueSpelling.isNumber(classes[i])) {
+                Columns.checkDecimalMark(parser, places[i], names.get(i), componentSpellings[i]);
+            }
+        }
+    }
+
     int components() {
         return places.length;
     }

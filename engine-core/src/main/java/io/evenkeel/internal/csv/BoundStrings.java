@@ -43,6 +43,16 @@ abstract class BoundStrings<R> extends RowMaker.Bound<R> {
         return spellings.apply(column);
     }
 
+    @Override
+    final void checkSkipped(CsvParser parser) {
+        for (int i = 0; i < places.length; i++) {
+            ValueSpelling spelling = numbers[i];
+            if (spelling != null) {
+                Columns.checkDecimalMark(parser, places[i], wanted.get(i), spelling);
+            }
+        }
+    }
+
     /** The value of a wanted column in the current row. */
     final @Nullable String value(CsvParser parser, int index) throws BadFieldException {
         String text = Columns.text(parser, places[index], wanted.get(index));

@@ -4,6 +4,8 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.file.MissingColumnException;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.text.MalformedLineException;
+import io.evenkeel.internal.text.UnclearValueException;
+import io.evenkeel.internal.text.ValueSpelling;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +45,29 @@ final class Columns {
     static int[] inRows(int[] places, CsvFile file) {
         int count = file.header().names().size();
         return Arrays.stream(places).map(place -> place < count ? place : -1).toArray();
+    }
+
+    /** Rejects a decimal comma that contradicts the other numbers of its column, and ignores all other problems. */
+    static void checkDecimalMark(CsvParser parser, int place, String column, ValueSpelling spelling) {
+        if (place < 0
+                || !spelling.assumesPoint()
+                || (parser.isPlain(place) && !Double.isNaN(parser.decimal(place, true)))) {
+            return;
+        }
+        String text;
+        try {
+            text = parser.text(place);
+        } catch (MalformedLineException e) {
+            return;
+        }
+        if (text != null && spelling.hasDecimalComma(text)) {
+            parser.checkDecimalMark(place, spelling, text);
+            try {
+                spelling.plainNumber(text);
+            } catch (UnclearValueException e) {
+                throw parser.unclear(column, text, e);
+            }
+        }
     }
 
     static @Nullable String text(CsvParser parser, int place, String column) throws BadFieldException {

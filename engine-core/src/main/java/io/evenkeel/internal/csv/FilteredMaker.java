@@ -83,7 +83,16 @@ public record FilteredMaker<R>(RowMaker<R> maker, Condition where) implements Ro
                 }
                 row.put(column, field != null && parser.isNullWord(field) ? value.nullIfInvalid() : value);
             }
-            return isWanted(row) ? rows.make(parser) : null;
+            if (isWanted(row)) {
+                return rows.make(parser);
+            }
+            checkSkipped(parser);
+            return null;
+        }
+
+        @Override
+        void checkSkipped(CsvParser parser) {
+            rows.checkSkipped(parser);
         }
 
         private boolean isWanted(Map<String, Values> row) throws BadFieldException {

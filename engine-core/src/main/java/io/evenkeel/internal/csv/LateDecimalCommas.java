@@ -5,7 +5,6 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.file.FilePiece;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.text.ColumnEvidence;
-import io.evenkeel.internal.text.DecimalMark;
 import io.evenkeel.internal.text.MalformedLineException;
 import io.evenkeel.internal.text.ValueSpelling;
 import java.io.IOException;
@@ -96,9 +95,7 @@ final class LateDecimalCommas {
     }
 
     private static boolean hasNoMark(CsvFile file, int column) {
-        DecimalMark mark =
-                file.spellings(Map.of(column, BigDecimal.class)).apply(column).decimalMark();
-        return mark == DecimalMark.USUAL || mark == DecimalMark.ASSUMED_POINT;
+        return file.spellings(Map.of(column, BigDecimal.class)).apply(column).assumesPoint();
     }
 
     /** Returns the number of bytes that were searched in vain. */

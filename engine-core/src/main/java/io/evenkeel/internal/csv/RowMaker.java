@@ -34,6 +34,9 @@ public sealed interface RowMaker<R> extends Serializable permits FilteredMaker, 
          */
         abstract @Nullable R make(CsvParser parser) throws BadFieldException;
 
+        /** Checks the decimal marks of a row that is not wanted, because they may contradict those of wanted rows. */
+        abstract void checkSkipped(CsvParser parser);
+
         /** How the numbers and dates of a column are written, by its index. */
         abstract ValueSpelling spelling(int column);
 

@@ -4,6 +4,8 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.file.FilePiece;
 import io.evenkeel.internal.record.RecordColumns;
+import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.internal.record.ValueType;
 import io.evenkeel.internal.text.ColumnEvidence;
 import io.evenkeel.internal.text.LineScan;
 import io.evenkeel.internal.text.TextOptions;
@@ -11,6 +13,7 @@ import io.evenkeel.internal.text.ValueSpelling;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +44,7 @@ final class DecimalMarks implements NumberStrings {
 
     private record Found(String file, String text) {}
 
+    private final ValueType rows;
     private final TextOptions options;
     private final Supplier<FilePiece> current;
     private final Supplier<List<FilePiece>> input;
@@ -55,10 +59,12 @@ final class DecimalMarks implements NumberStrings {
     private boolean isInputSearched;
 
     /**
+     * @param type the row class, or {@code Map}
      * @param current the piece that the task is reading
      * @param input lists the files of the input; called only if a decimal comma occurs
      */
-    DecimalMarks(TextOptions options, Supplier<FilePiece> current, Supplier<List<FilePiece>> input) {
+    DecimalMarks(Class<?> type, TextOptions options, Supplier<FilePiece> current, Supplier<List<FilePiece>> input) {
+        this.rows = type == Map.class ? new ValueType.Any() : new ValueType.Row(type, Map.of());
         this.options = options;
         this.current = current;
         this.input = input;
@@ -106,13 +112,23 @@ final class DecimalMarks implements NumberStrings {
         }
     }
 
-    /** Returns the same key for all elements of a list, and for all names that match one component. */
+    /** Returns the same key for all elements of a list, all values of a map, and all names that match one component. */
     private String key(String field) {
         String key = keys.get(field);
         if (key == null) {
             StringBuilder path = new StringBuilder();
+            ValueType type = rows;
             for (String name : LIST_INDEX.matcher(field).replaceAll("").split("\\.", -1)) {
-                path.append(RecordColumns.key(name)).append('.');
+                if (type instanceof ValueType.MapOf map) {
+                    type = withoutLists(map.value());
+                    path.append('.');
+                    if (type instanceof ValueType.Scalar) {
+                        break; // The rest is part of a map key with dots.
+                    }
+                } else {
+                    type = withoutLists(typeOf(name, type));
+                    path.append(RecordColumns.key(name)).append('.');
+                }
             }
             key = path.toString();
             if (keys.size() < MAX_FIELDS) {
@@ -120,6 +136,21 @@ final class DecimalMarks implements NumberStrings {
             }
         }
         return key;
+    }
+
+    private static ValueType typeOf(String field, ValueType parent) {
+        if (parent instanceof ValueType.Row row) {
+            RowClass rowClass = row.rowClass();
+            OptionalInt component = RecordColumns.of(rowClass).componentOf(field);
+            if (component.isPresent()) {
+                return rowClass.properties().get(component.getAsInt()).type();
+            }
+        }
+        return new ValueType.Any();
+    }
+
+    private static ValueType withoutLists(ValueType type) {
+        return type instanceof ValueType.ListOf list ? withoutLists(list.element()) : type;
     }
 
     private void searchInput() {

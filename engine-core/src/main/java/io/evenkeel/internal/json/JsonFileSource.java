@@ -172,6 +172,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
     public Records<R> open(Serializable split, TaskContext context) {
         LinesOfSplit lines = LinesOfSplit.ofJson((TextSplit) split, options, bufferBytes, context);
         NumberStrings numbers = new DecimalMarks(
+                type,
                 options,
                 lines::piece,
                 () -> WantedFiles.of(input, Optional.ofNullable(where)).read());

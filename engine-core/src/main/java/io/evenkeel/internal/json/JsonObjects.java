@@ -80,13 +80,27 @@ public final class JsonObjects<R> {
     R read(String text) throws BadValueException {
         try (JsonParser json = factory.createParser(ObjectReadContext.empty(), text)) {
             JsonToken first = json.nextToken();
-            boolean isLeftOut = first == JsonToken.START_OBJECT
-                    && wanted != null
-                    && wanted.dependOnFields()
-                    && !isWanted(text, wanted);
-            return isLeftOut ? null : read(json, first, text);
+            if (first != JsonToken.START_OBJECT
+                    || wanted == null
+                    || !wanted.dependOnFields()
+                    || isWanted(text, wanted)) {
+                return read(json, first, text);
+            }
+            if (wanted.skippedDecimalComma()) {
+                checkSkipped(json);
+            }
+            return null;
         } catch (JacksonException e) {
             throw noJson(text, e);
+        }
+    }
+
+    /** Reads an object that is not wanted, because its decimal marks may contradict those of wanted ones. */
+    private void checkSkipped(JsonParser json) {
+        try {
+            reader.read(json, JsonToken.START_OBJECT, "");
+        } catch (BadValueException e) {
+            // Only wanted rows are bad rows.
         }
     }
 

@@ -4,13 +4,16 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.PathColumn;
+import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.internal.record.ValueType;
 import io.evenkeel.internal.text.Outcomes;
 import io.evenkeel.internal.text.TimeFormats;
 import io.evenkeel.internal.text.ValueOrder;
 import io.evenkeel.internal.text.ValueSpelling;
 import io.evenkeel.internal.text.Values;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +46,11 @@ final class WantedLines {
     private final Set<Integer> namedComponents = new HashSet<>();
 
     private final Set<Integer> parsedComponents = new HashSet<>();
+
+    /** The components that are numbers or may contain some. */
+    private final BitSet withNumbers = new BitSet();
+
+    private boolean hasDecimalComma;
     private final Map<String, Values> path = new HashMap<>();
     private boolean isDecidedByPath;
 
@@ -52,12 +60,17 @@ final class WantedLines {
         this.condition = condition;
         this.named = Outcomes.columns(condition);
         this.components = rowType != Map.class ? RecordColumns.of(rowType) : null;
+        List<Property> properties =
+                components == null ? List.of() : RowClass.of(rowType).properties();
+        for (int i = 0; i < properties.size(); i++) {
+            ValueType type = properties.get(i).type();
+            withNumbers.set(i, !(type instanceof ValueType.Scalar) || ValueSpelling.isNumber(type.javaClass()));
+        }
         for (String name : named) {
             int component = componentOf(name);
             if (component != NONE) {
                 namedComponents.add(component);
-                Class<?> type =
-                        RowClass.of(rowType).properties().get(component).type().javaClass();
+                Class<?> type = properties.get(component).type().javaClass();
                 if (type != String.class && type != Object.class) {
                     parsedComponents.add(component);
                 }
@@ -103,6 +116,7 @@ final class WantedLines {
      * component is read from, else for null.
      */
     boolean has(JsonParser json) throws BadValueException {
+        hasDecimalComma = false;
         Map<String, Values> byName = new HashMap<>();
         Map<Integer, Values> byComponent = new HashMap<>();
         while (json.nextToken() == JsonToken.PROPERTY_NAME) {
@@ -110,7 +124,7 @@ final class WantedLines {
             JsonToken next = AnyValue.whole(json.nextToken());
             int component = componentOf(name);
             if (path.containsKey(name) || (!named.contains(name) && !namedComponents.contains(component))) {
-                json.skipChildren();
+                skip(json, next, component);
                 continue;
             }
             Values value = new Values.Stored(
@@ -132,6 +146,23 @@ final class WantedLines {
                 throw e;
             }
             throw new BadValueException("", "", String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Whether a string that {@link #has} skipped in its last object may be read as a number with a decimal comma. */
+    boolean skippedDecimalComma() {
+        return hasDecimalComma;
+    }
+
+    private void skip(JsonParser json, JsonToken first, int component) {
+        if (component == NONE || !withNumbers.get(component)) {
+            json.skipChildren();
+            return;
+        }
+        int depth = 0;
+        for (JsonToken token = first; token != null; token = depth == 0 ? null : json.nextToken()) {
+            depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+            hasDecimalComma |= token == JsonToken.VALUE_STRING && ValueSpelling.USUAL.hasDecimalComma(json.getString());
         }
     }
 

@@ -1,9 +1,11 @@
 package io.evenkeel.internal.text;
 
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.Month;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -21,9 +23,10 @@ final class DateText {
             Pattern.compile("(\\d{1,2})[-./ ]+(?:de )?(\\p{L}+)[-./ ]+(?:de )?(\\d{4}|\\d{2})");
     private static final Pattern NAME_AND_DAY = Pattern.compile("(\\p{L}+)\\.? (\\d{1,2}),? (\\d{4})");
     private static final Pattern TIME = Pattern.compile(
-            "(\\d{1,2}):(\\d{2})(?::(\\d{2})(?:[.,](\\d{1,9}))?)?(?:\\s?([AaPp])\\.?[Mm]\\.?)?(?: Uhr)?");
+            "(\\d{1,2}):(\\d{2})(?::(\\d{2})(?:[.,](\\d{1,9}))?)?(?:[\\s\\h]?([AaPp])\\.?[Mm]\\.?)?(?: Uhr)?");
     private static final Pattern DATE_AND_TIME = Pattern.compile("(.*\\d)(?:T|,? +)(\\d{1,2}:.*)");
-    private static final Pattern WITH_OFFSET = Pattern.compile("(.*:\\d.*?) ?(Z|UTC|GMT|[+-]\\d{2}(?::?\\d{2})?)");
+    private static final Pattern WITH_OFFSET =
+            Pattern.compile("(.*:\\d.*?) ?(Z|UTC|GMT|[+-]\\d{2}(?::?\\d{2}|:\\d{2}:(?!00)\\d{2})?)");
 
     private DateText() {}
 
@@ -172,20 +175,26 @@ final class DateText {
         if (!parts.matches()) {
             return Optional.empty();
         }
-        String offset = isoOffset(parts.group(2));
-        return dateAndTime(parts.group(1), order).map(local -> OffsetDateTime.parse(local + offset));
+        Optional<String> local = dateAndTime(parts.group(1), order);
+        return offset(parts.group(2))
+                .flatMap(offset -> local.map(time -> LocalDateTime.parse(time).atOffset(offset)));
     }
 
     /** A time of day and an offset, such as PostgreSQL's {@code 10:00:00+01}. */
     static Optional<String> timeWithOffset(String text) {
         Matcher parts = WITH_OFFSET.matcher(text);
-        return parts.matches() ? time(parts.group(1)).map(time -> time + isoOffset(parts.group(2))) : Optional.empty();
+        return parts.matches()
+                ? offset(parts.group(2)).flatMap(offset -> time(parts.group(1)).map(time -> time + offset.getId()))
+                : Optional.empty();
     }
 
-    private static String isoOffset(String offset) {
-        return Character.isLetter(offset.charAt(0))
-                ? "Z"
-                : offset.substring(0, 3) + ":" + (offset.length() > 3 ? offset.substring(offset.length() - 2) : "00");
+    /** Empty if it is out of range, as the end of the time range {@code 10:00-19:00} is. */
+    private static Optional<ZoneOffset> offset(String text) {
+        try {
+            return Optional.of(Character.isLetter(text.charAt(0)) ? ZoneOffset.UTC : ZoneOffset.of(text));
+        } catch (java.time.DateTimeException e) {
+            return Optional.empty();
+        }
     }
 
     /** Returns whether a text is a date or timestamp such as 1/2/2026 or 1-2-2026. */

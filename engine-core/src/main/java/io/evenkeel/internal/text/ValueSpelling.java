@@ -114,8 +114,17 @@ public record ValueSpelling(DecimalMark decimalMark, DateOrder order, String cur
 
     /** Returns whether a string is a number with a decimal comma, in a column for which no mark was detected. */
     public boolean isUndetectedComma(String text) {
-        return decimalMark == DecimalMark.USUAL
-                && (text.indexOf(',') >= 0 || text.indexOf('.') != text.lastIndexOf('.'))
+        return decimalMark == DecimalMark.USUAL && hasDecimalComma(text);
+    }
+
+    /** Returns whether a point is read as the decimal mark although no value showed that it is one. */
+    public boolean assumesPoint() {
+        return decimalMark == DecimalMark.USUAL || decimalMark == DecimalMark.ASSUMED_POINT;
+    }
+
+    /** Returns whether a string is a number only with a decimal comma. */
+    public boolean hasDecimalComma(String text) {
+        return (text.indexOf(',') >= 0 || text.indexOf('.') != text.lastIndexOf('.'))
                 && NumberText.shown(CurrencySign.remove(text, currency)).equals(Optional.of(DecimalMark.COMMA));
     }
 

@@ -7,13 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.dataset.CsvReader;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.file.Condition;
 import io.evenkeel.file.SaveMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetTime;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -129,6 +132,55 @@ class MisleadingFilesTest {
                 .containsExactly(
                         new Opening(OffsetTime.parse("10:00+01:00")),
                         new Opening(OffsetTime.parse("10:00:00.5-03:30")));
+    }
+
+    record Event(Instant at) {}
+
+    @Test
+    void aTimeRangeIsNoTimestampWithAnOffset() throws IOException {
+        String shifts = file("id,at\n1,13/02/2026 10:00-19:00\n2,14/02/2026 09:00-20:00\n");
+        assertThat(session.csv(shifts).rows("at").first()).containsExactly("13/02/2026 10:00-19:00");
+        assertThat(session.csv(shifts).skipBadRows().records(Event.class).collect())
+                .isEmpty();
+    }
+
+    @Test
+    void readsOffsetsWithSecondsAndNarrowSpaces() throws IOException {
+        assertThat(session.csv(file("at\n1890-01-01 00:53:28+00:53:28\n2/15/2026 3:04\u202FPM UTC\n"))
+                        .records(Event.class)
+                        .collect())
+                .containsExactly(
+                        new Event(Instant.parse("1890-01-01T00:00:00Z")),
+                        new Event(Instant.parse("2026-02-15T15:04:00Z")));
+    }
+
+    record Stock(int id, Map<String, Double> kg) {}
+
+    @Test
+    void aDecimalCommaCountsInRowsThatAreNotSelected() throws IOException {
+        Condition where = column("id").equalTo(3);
+        String filler = "1\t0\n".repeat(150);
+        String early = file("id\tkg\n3\t1.250\n" + filler + "2\t3,75\n");
+        String late = file("id\tkg\n" + filler + "3\t1.250\n2\t3,75\n");
+        String json = file(amount(3, "\"1.250\"") + amount(1, "0").repeat(150) + amount(2, "\"3,75\""));
+        String maps =
+                file(amount(3, "{\"a.b\":\"1.250\"}") + amount(1, "{}").repeat(150) + amount(2, "{\"c\":\"3,75\"}"));
+        for (Dataset<?> rows : List.of(
+                session.csv(early).where(where).records(Amount.class),
+                session.csv(late).where(where).records(Amount.class),
+                session.csv(late).where(where).plainNumbers("kg").rows(),
+                session.json(json).where(where).records(Amount.class),
+                session.json(maps).where(where).records(Stock.class),
+                session.json(maps).records(Stock.class))) {
+            assertThatThrownBy(rows::collect).hasMessageContainingAll("'3,75'", "decimal comma");
+        }
+
+        String harmless = file("id\tkg\n3\t2\n" + filler + "2\t3,75\n2\t1,500\n2\tx\n");
+        assertThat(session.csv(harmless).where(where).records(Amount.class).collect())
+                .containsExactly(new Amount(3, 2));
+        harmless = file(amount(3, "2") + amount(2, "[\"3,75\"]") + amount(2, "\"3,75\""));
+        assertThat(session.json(harmless).where(where).records(Amount.class).collect())
+                .containsExactly(new Amount(3, 2));
     }
 
     record Line(double netKg) {}
