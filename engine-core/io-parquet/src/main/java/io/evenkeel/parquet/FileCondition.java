@@ -7,9 +7,12 @@ import io.evenkeel.internal.text.ConditionRewrites;
 import io.evenkeel.internal.text.Outcomes;
 import io.evenkeel.internal.text.ValueOrder;
 import io.evenkeel.internal.text.Values;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.Type;
 
@@ -63,6 +66,12 @@ record FileCondition(Condition condition, List<String> columns, Map<String, Valu
             }
             if (leaf instanceof ConditionNode.Compared compared && types.containsKey(compared.column())) {
                 Class<?> type = types.getOrDefault(compared.column(), Void.class);
+                // A bound may lie between two dates or UUIDs, which changes the comparison.
+                boolean mayLieBetween = (type == LocalDate.class || type == UUID.class)
+                        && (compared.value() instanceof String || compared.value() instanceof LocalDateTime);
+                if (mayLieBetween && ConditionRewrites.typed(leaf, name -> type) instanceof ConditionNode.Typed typed) {
+                    return typed;
+                }
                 return new ConditionNode.Compared(
                         compared.column(),
                         compared.comparison(),

@@ -1,17 +1,12 @@
 package io.evenkeel.internal.text;
 
-import io.evenkeel.error.EngineException;
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.file.ConditionNode;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.RowClass;
 import java.lang.invoke.MethodType;
 import java.time.ZoneOffset;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -98,65 +93,8 @@ public final class ConditionRewrites {
                 return leaf;
             }
             return leaf instanceof ConditionNode.Compared compared
-                    ? typed(compared, type, zoned)
+                    ? TypedComparisons.of(compared, type, zoned)
                     : new ConditionNode.Typed(leaf, type);
         });
-    }
-
-    private static Condition typed(ConditionNode.Compared compared, Class<?> type, TimeFormats times) {
-        if (ValueOrder.isComparedAsString(type)) {
-            boolean isOrdered = type.isEnum()
-                    && type.isInstance(compared.value())
-                    && compared.comparison() != ConditionNode.Comparison.EQUAL;
-            return new ConditionNode.Typed(isOrdered ? inDeclarationOrder(compared, type) : compared, type);
-        }
-        if (compared.value() instanceof String text) {
-            return withParsed(compared, text, type, times);
-        }
-        try {
-            Object constant = ValueOrder.comparable(compared.value(), type, compared.column());
-            return new ConditionNode.Typed(
-                    new ConditionNode.Compared(compared.column(), compared.comparison(), constant), type);
-        } catch (EngineException e) {
-            // The stored value may still be comparable with it, as an epoch number is with a long.
-            return compared;
-        }
-    }
-
-    /** The strings in a file are not in the order of their values, so a bound must be a value of the type. */
-    private static Condition withParsed(
-            ConditionNode.Compared compared, String text, Class<?> type, TimeFormats times) {
-        String column = compared.column();
-        ConditionNode.Comparison comparison = compared.comparison();
-        Optional<Object> constant = StringConstants.parse(text, type, times);
-        if (constant.isEmpty()) {
-            if (comparison == ConditionNode.Comparison.EQUAL || text.isBlank() || type == UUID.class) {
-                // Strings still serve to exclude a word such as "n/a", and as prefixes of UUIDs.
-                return compared;
-            }
-            constant = StringConstants.dateAfter(text, type)
-                    .flatMap(date -> StringConstants.parse(
-                            date.toString(), type, TimeFormats.NONE.withZone(Objects.requireNonNull(times.zone()))));
-            boolean isUpperBound =
-                    comparison == ConditionNode.Comparison.LESS || comparison == ConditionNode.Comparison.AT_MOST;
-            comparison = isUpperBound ? ConditionNode.Comparison.LESS : ConditionNode.Comparison.AT_LEAST;
-        }
-        Object value = constant.orElseThrow(() -> ValueOrder.incomparable(text, type, column));
-        return new ConditionNode.Typed(new ConditionNode.Compared(column, comparison, value), type);
-    }
-
-    /** Files store the names of enum constants, whose order is another one: lists those that satisfy the comparison. */
-    private static Condition inDeclarationOrder(ConditionNode.Compared compared, Class<?> type) {
-        Condition.Column column = Condition.column(compared.column());
-        List<?> constants = List.of(type.getEnumConstants());
-        Condition byOrdinal = new ConditionNode.Compared(
-                compared.column(), compared.comparison(), constants.indexOf(compared.value()));
-        Object[] matching = constants.stream()
-                .filter(constant -> Outcomes.canBeTrue(byOrdinal, name -> Values.of(constants.indexOf(constant))))
-                .toArray();
-        // An empty list would be false for null, where a comparison is unknown.
-        return matching.length > 0
-                ? column.in(matching)
-                : column.equalTo(compared.value()).and(column.notEqualTo(compared.value()));
     }
 }

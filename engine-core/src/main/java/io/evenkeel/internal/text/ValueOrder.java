@@ -29,6 +29,9 @@ public final class ValueOrder {
      * @throws EngineException if they can't be compared
      */
     public static Object comparable(Object value, Class<?> type, String column) {
+        if (value instanceof LooseConstant loose) {
+            return comparable(loose.forStored(type), type, column);
+        }
         Object given = value instanceof Enum<?> constant ? constant.name() : value;
         if (type == Void.class || type.isInstance(given) || (isInstant(type) && isInstant(given.getClass()))) {
             return given;
@@ -52,7 +55,7 @@ public final class ValueOrder {
     }
 
     /** Whether the values of a class are points in time, which compare equal whatever their offsets or zones. */
-    private static boolean isInstant(Class<?> type) {
+    static boolean isInstant(Class<?> type) {
         return type == Instant.class || type == OffsetDateTime.class || type == ZonedDateTime.class;
     }
 

@@ -165,6 +165,9 @@ public sealed interface Values {
         }
 
         private int side(Object here, Object other) {
+            if (other instanceof LooseConstant loose && here instanceof String text) {
+                return loose.matches(text, column, reading) ? EQUAL : APART;
+            }
             Object there = here instanceof String ? other : ValueOrder.comparable(other, here.getClass(), column);
             return ValueOrder.side(ValueOrder.stored(here, there, column, reading), there);
         }
