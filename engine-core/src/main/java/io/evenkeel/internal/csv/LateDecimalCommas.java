@@ -5,7 +5,6 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.file.FilePiece;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.text.ColumnEvidence;
-import io.evenkeel.internal.text.DecimalMark;
 import io.evenkeel.internal.text.MalformedLineException;
 import io.evenkeel.internal.text.ValueSpelling;
 import java.io.IOException;
@@ -66,10 +65,13 @@ final class LateDecimalCommas {
         String name = file.header().names().get(column);
         String comma = nameOf(file) + ": line " + line + ", column '" + name + "': '" + text + "' has a decimal comma";
         search(file, column, MAX_SEARCHED_BYTES, comma, "");
-        searched.set(column);
-        if (searchedElsewhere.add(RecordColumns.key(name))) {
-            searchOtherFiles(nameOf(file), RecordColumns.key(name), comma);
+        String key = RecordColumns.key(name);
+        if (!searchedElsewhere.contains(key)) {
+            searchOtherFiles(nameOf(file), key, comma);
         }
+        // Only now, because the columnar reader discards an error and reads the row again.
+        searched.set(column);
+        searchedElsewhere.add(key);
     }
 
     private void searchOtherFiles(String own, String key, String comma) {
@@ -93,9 +95,7 @@ final class LateDecimalCommas {
     }
 
     private static boolean hasNoMark(CsvFile file, int column) {
-        DecimalMark mark =
-                file.spellings(Map.of(column, BigDecimal.class)).apply(column).decimalMark();
-        return mark == DecimalMark.USUAL || mark == DecimalMark.ASSUMED_POINT;
+        return file.spellings(Map.of(column, BigDecimal.class)).apply(column).assumesPoint();
     }
 
     /** Returns the number of bytes that were searched in vain. */
