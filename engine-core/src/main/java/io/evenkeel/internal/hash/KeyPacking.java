@@ -4,8 +4,8 @@ import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 
 /**
- * How the columns of keys are put into as few words as the values allow that have come so far: each column is a field of some
- * bits, with the distance from a base. Immutable.
+ * A layout that packs the columns of a key into as few words as the values seen so far allow. Each column is a bit field that holds
+ * the offset from a base. Immutable.
  *
  * <p>Source: normalized keys, in Pedreira and others, "Velox: Meta's Unified Execution Engine", VLDB 2022.
  */
@@ -17,7 +17,7 @@ final class KeyPacking {
     private final int words;
     private final int allBits;
 
-    /** For keys whose columns all are 0. */
+    /** Creates a layout of zero bits, which fits only the key whose columns are all 0. */
     KeyPacking(int columns) {
         this(new long[columns], new int[columns]);
     }
@@ -55,40 +55,40 @@ final class KeyPacking {
     }
 
     /**
-     * One that takes these keys, too. A field that changes gets a bit more at least, with the room on the side where values left
-     * it: so this happens a few dozen times at most, also where keys ascend.
+     * Returns a layout that fits these keys. A field that overflows grows by at least one bit, towards the side where it
+     * overflowed, so the layout changes at most 64 times per column even if keys ascend.
      *
-     * @param keepsAll whether it takes all that this one does
+     * @param keepsAll whether it must also fit every key that this layout fits
      */
     KeyPacking with(Vector[] keys, int rows, boolean keepsAll) {
         long[] newBases = bases.clone();
         int[] newBits = bits.clone();
         for (int column = 0; column < keys.length; column++) {
-            long least = keepsAll ? bases[column] : Long.MAX_VALUE;
-            long most = keepsAll ? bases[column] + mask(column) : Long.MIN_VALUE;
+            long min = keepsAll ? bases[column] : Long.MAX_VALUE;
+            long max = keepsAll ? bases[column] + mask(column) : Long.MIN_VALUE;
             for (int row = 0; row < (keys[column].isConstant() ? 1 : rows); row++) {
-                least = Math.min(least, keys[column].get(row));
-                most = Math.max(most, keys[column].get(row));
+                min = Math.min(min, keys[column].get(row));
+                max = Math.max(max, keys[column].get(row));
             }
-            newBits[column] = Long.SIZE - Long.numberOfLeadingZeros(most - least);
-            newBases[column] = base(least, most, newBits[column], keepsAll && least < bases[column]);
+            newBits[column] = Long.SIZE - Long.numberOfLeadingZeros(max - min);
+            newBases[column] = base(min, max, newBits[column], keepsAll && min < bases[column]);
         }
         return new KeyPacking(newBases, newBits);
     }
 
-    /** Where a field of so many bits begins that has these two; it does not wrap round. */
-    private static long base(long least, long most, int bits, boolean descends) {
+    /** Returns the base of a field that covers a range without wrapping around. */
+    private static long base(long min, long max, int bits, boolean descends) {
         if (bits == Long.SIZE) {
             return Long.MIN_VALUE;
         }
         long mask = (1L << bits) - 1;
-        if (least >= 0 && most <= mask) {
+        if (min >= 0 && max <= mask) {
             return 0;
         }
-        return descends ? Math.max(most, Long.MIN_VALUE + mask) - mask : Math.min(least, Long.MAX_VALUE - mask);
+        return descends ? Math.max(max, Long.MIN_VALUE + mask) - mask : Math.min(min, Long.MAX_VALUE - mask);
     }
 
-    /** Packs keys, into an array for each word; false if one does not fit, whose words mean nothing then. */
+    /** Packs keys into one array per word. Returns false if a key does not fit; its words are then undefined. */
     boolean pack(Vector[] keys, int rows, long[][] into) {
         long outside = 0;
         int begun = -1;
@@ -143,7 +143,7 @@ final class KeyPacking {
         return ((flag & ~mask(0)) | (distance & ~mask(last))) == 0;
     }
 
-    /** Gives the rows whose keys do not fit the group -1. */
+    /** Sets the group to -1 for the rows whose keys do not fit. */
     void dropOutside(Vector[] keys, int rows, int[] groups) {
         for (int column = 0; column < keys.length; column++) {
             dropOutside(keys[column].words(rows), rows, bases[column], ~mask(column), groups);
@@ -157,8 +157,8 @@ final class KeyPacking {
         }
     }
 
-    /** Takes a column out of packed keys, those at some places. */
-    void unpack(long[][] packed, int[] places, int rows, int column, Vector into) {
+    /** Extracts one column of the packed keys of some groups. */
+    void unpack(long[][] packed, int[] groups, int rows, int column, Vector into) {
         long base = bases[column];
         if (bits[column] == 0) {
             into.fill(base);
@@ -169,7 +169,7 @@ final class KeyPacking {
         long mask = mask(column);
         int shift = shifts[column];
         for (int row = 0; row < rows; row++) {
-            unpacked[row] = base + ((from[places[row]] >>> shift) & mask);
+            unpacked[row] = base + ((from[groups[row]] >>> shift) & mask);
         }
     }
 }

@@ -130,7 +130,11 @@ public final class HashJoin implements BatchSource {
         BatchSource rows = input.rows().get();
         return () -> {
             checkCancelled.run();
-            return rows.next();
+            Batch batch = rows.next();
+            if (batch == null) {
+                rows.close(); // releases its buffers while the join goes on
+            }
+            return batch;
         };
     }
 
