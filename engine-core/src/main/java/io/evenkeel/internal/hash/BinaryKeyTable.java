@@ -25,7 +25,7 @@ final class BinaryKeyTable implements KeyTable {
     /** Null for columns that are not floating-point. */
     private final @Nullable FloatingColumn[] floating;
 
-    /** Integer or Long if that is the key type, possibly with null; otherwise null. */
+    /** Integer or Long if that is the key type, with or without null; otherwise null. */
     private final @Nullable Class<?> integerClass;
 
     private final Vector[] words;
@@ -51,8 +51,8 @@ final class BinaryKeyTable implements KeyTable {
     private BinaryKeyTable(RowType type, PackedKeys packed) {
         this.type = type;
         this.packed = packed;
-        RowType value = type.withoutNull();
-        this.integerClass = value.type() == int.class ? Integer.class : value.type() == long.class ? Long.class : null;
+        Class<?> value = type.withoutNull().type();
+        this.integerClass = value == int.class ? Integer.class : value == long.class ? Long.class : null;
         this.values = new DistinctValues[type.columns()];
         this.floating = new FloatingColumn[type.columns()];
         this.words = new Vector[type.columns()];
@@ -136,13 +136,7 @@ final class BinaryKeyTable implements KeyTable {
     @Override
     public int add(@Nullable Object key) {
         Batch row = Objects.requireNonNull(batchOf(key), "the key type does not accept the key");
-        for (int column = 0; column < tuple.length; column++) {
-            DistinctValues distinct = values[column];
-            FloatingColumn numbers = floating[column];
-            Vector vector = numbers == null ? row.column(column) : numbers.normalise(row.column(column), 1);
-            tuple[column] = distinct == null ? vector.get(0) : distinct.add(vector.dictionary(), (int) vector.get(0));
-        }
-        int group = packed.add(tuple);
+        int group = packed.add(tuple(row, true));
         if (group < 0) {
             oneGroup[0] = group;
             keepOriginals(row, oneGroup);
@@ -163,19 +157,29 @@ final class BinaryKeyTable implements KeyTable {
     @Override
     public int find(@Nullable Object key) {
         if (key != null && key.getClass() == integerClass) {
-            return packed.findInteger(((Number) key).longValue());
+            tuple[0] = 1; // the null flag, if there is one
+            tuple[tuple.length - 1] = ((Number) key).longValue();
+            return packed.find(tuple);
         }
         Batch row = batchOf(key);
-        if (row == null) {
-            return GroupByHash.NONE;
-        }
-        find(row, oneGroup);
-        return oneGroup[0];
+        return row == null ? GroupByHash.NONE : packed.find(tuple(row, false));
     }
 
-    @Override
-    public boolean findsSingleKeys() {
-        return integerClass != null;
+    /** Returns the words of a batch of one row. An absent encoded value gets -1, which no key in the table has. */
+    private long[] tuple(Batch row, boolean adds) {
+        for (int column = 0; column < tuple.length; column++) {
+            DistinctValues distinct = values[column];
+            FloatingColumn numbers = floating[column];
+            Vector vector = numbers == null ? row.column(column) : numbers.normalise(row.column(column), 1);
+            long word = vector.get(0);
+            if (distinct != null) {
+                word = adds
+                        ? distinct.add(vector.dictionary(), (int) word)
+                        : distinct.find(vector.dictionary(), (int) word);
+            }
+            tuple[column] = word;
+        }
+        return tuple;
     }
 
     private @Nullable Batch batchOf(@Nullable Object key) {

@@ -20,7 +20,6 @@ final class DictionaryKeyTable implements KeyTable {
 
     private final RowType type;
     private final DistinctValues values;
-    private final int[] oneGroup = new int[1];
     private @Nullable SingleRow oneKey;
 
     DictionaryKeyTable(RowType type) {
@@ -108,8 +107,8 @@ final class DictionaryKeyTable implements KeyTable {
         if (row == null) {
             return GroupByHash.NONE;
         }
-        find(row, oneGroup);
-        return oneGroup[0];
+        Vector column = row.column(0);
+        return Math.max(GroupByHash.NONE, values.find(column.dictionary(), (int) column.get(0)) - 1);
     }
 
     private @Nullable Batch batchOf(@Nullable Object key) {
@@ -117,11 +116,6 @@ final class DictionaryKeyTable implements KeyTable {
             oneKey = new SingleRow(type);
         }
         return oneKey.of(key);
-    }
-
-    @Override
-    public boolean findsSingleKeys() {
-        return false;
     }
 
     @Override

@@ -29,11 +29,6 @@ public final class GroupByHash {
         this(type, false, newTable(type, false));
     }
 
-    /** Creates an empty table for keys of the type of a batch. */
-    public GroupByHash(Batch like) {
-        this(like.rowType());
-    }
-
     private GroupByHash(RowType type, boolean comparesEncodings, KeyTable table) {
         this.comparesEncodings = comparesEncodings;
         this.type = type;
@@ -41,8 +36,8 @@ public final class GroupByHash {
     }
 
     /** Creates a table in which values of any type are equal if their encodings are. They need no {@code equals}. */
-    public static GroupByHash ofEncodings(Batch like) {
-        return new GroupByHash(like.rowType(), true, newTable(like.rowType(), true));
+    public static GroupByHash ofEncodings(RowType type) {
+        return new GroupByHash(type, true, newTable(type, true));
     }
 
     private static KeyTable newTable(RowType type, boolean comparesEncodings) {
@@ -118,26 +113,7 @@ public final class GroupByHash {
 
     /** Changes the key type to one whose codec accepts all keys in the table. Group ids stay the same. */
     public void widen(RowType wider) {
-        table = copyInto(newTable(wider, comparesEncodings), wider);
-        type = wider;
-    }
-
-    /**
-     * Returns a table with the same groups in which {@link #find(Object)} is fast. That is this table for integers and object keys.
-     * Other keys would have to be encoded for each call, so they are copied into a table of objects.
-     */
-    public GroupByHash forSingleKeys() {
-        return table.findsSingleKeys()
-                ? this
-                : new GroupByHash(type, false, copyInto(new ObjectKeyTable(type.ownCodec()), type));
-    }
-
-    /** Returns an estimate of the additional memory that {@link #forSingleKeys} takes. */
-    public long bytesForSingleKeys() {
-        return table.findsSingleKeys() ? 0 : (long) ObjectKeyTable.GROUP_BYTES * size() + valueBytes();
-    }
-
-    private KeyTable copyInto(KeyTable widened, RowType wider) {
+        KeyTable widened = newTable(wider, comparesEncodings);
         Batch keys = new Batch(type);
         Batch recoded = new Batch(wider);
         int[] groups = new int[Math.min(size(), rowsAtATime())];
@@ -153,7 +129,8 @@ public final class GroupByHash {
                     "distinct keys of " + type.ownCodec().descriptor() + " are equal as "
                             + wider.ownCodec().descriptor());
         }
-        return widened;
+        type = wider;
+        table = widened;
     }
 
     /**

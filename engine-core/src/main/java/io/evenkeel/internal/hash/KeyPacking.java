@@ -132,17 +132,6 @@ final class KeyPacking {
         return all;
     }
 
-    /** Packs one key whose last column is {@code value} and whose first one, if it has two, is 1. Returns whether it fits. */
-    boolean packInteger(long value, long[] into) {
-        int last = bits.length - 1;
-        long flag = last == 0 ? 0 : 1 - bases[0];
-        long distance = value - bases[last];
-        into[0] = flag;
-        into[1] = 0;
-        into[wordOf[last]] |= distance << shifts[last];
-        return ((flag & ~mask(0)) | (distance & ~mask(last))) == 0;
-    }
-
     /** Sets the group to -1 for the rows whose keys do not fit. */
     void dropOutside(Vector[] keys, int rows, int[] groups) {
         for (int column = 0; column < keys.length; column++) {

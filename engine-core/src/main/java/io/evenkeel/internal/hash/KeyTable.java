@@ -26,9 +26,6 @@ sealed interface KeyTable permits BinaryKeyTable, DictionaryKeyTable, ObjectKeyT
 
     int find(@Nullable Object key);
 
-    /** Returns whether {@link #find(Object)} works without encoding the key. */
-    boolean findsSingleKeys();
-
     void keys(int[] groups, int count, Batch into);
 
     KeyTable view();

@@ -34,7 +34,7 @@ final class ObjectKeyTable implements KeyTable {
     private static final int OBJECT_FACTOR = 4;
 
     /** The entries of a group in all arrays, and the header of its object. */
-    static final int GROUP_BYTES = 72;
+    private static final int GROUP_BYTES = 72;
 
     /** From this length on, a search of a chain is slower than a lookup in {@link #searched}. */
     private static final int LONG_CHAIN = 16;
@@ -207,11 +207,6 @@ final class ObjectKeyTable implements KeyTable {
     @Override
     public int find(@Nullable Object key) {
         return find(key, hash(key));
-    }
-
-    @Override
-    public boolean findsSingleKeys() {
-        return true;
     }
 
     private int find(@Nullable Object key, int hash) {

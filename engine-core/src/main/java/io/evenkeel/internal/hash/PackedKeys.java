@@ -39,9 +39,6 @@ final class PackedKeys {
     private int[] hashes = {};
     private final int[] oneGroup = new int[1];
 
-    /** The packed key in {@link #findInteger}. */
-    private final long[] single = new long[2];
-
     @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
     private long touched;
 
@@ -69,8 +66,15 @@ final class PackedKeys {
         return Math.max(keys[0].length, HashSlots.roundedUp(size + more));
     }
 
+    /** Returns the exact size for {@code more == 0}, and otherwise a bound that allows for a change to the array. */
     long bytes(int more) {
-        return (long) capacity(more) * (Long.BYTES * packing.words() + Integer.BYTES * ARRAY_ENTRIES_PER_KEY);
+        if (more == 0) {
+            return (long) Long.BYTES * (keys.length * (long) keys[0].length + slots.length)
+                    + (long) Integer.BYTES * array.length;
+        }
+        return Math.max(
+                bytes(0),
+                (long) capacity(more) * (Long.BYTES * packing.words() + Integer.BYTES * ARRAY_ENTRIES_PER_KEY));
     }
 
     void add(Vector[] columns, int count, int[] groups) {
@@ -98,12 +102,7 @@ final class PackedKeys {
             }
             addToArray(1, oneGroup);
         } else {
-            boolean isShort = packing.bits() <= Integer.SIZE;
-            int hash = isShort ? hashShort(packed[0][0]) : 0;
-            for (int word = 0; !isShort && word < packed.length; word++) {
-                hash = hash(hash, packed[word][0]);
-            }
-            return probe(hash, 0, isShort, true);
+            return probeFirst(true);
         }
         return oneGroup[0];
     }
@@ -120,28 +119,23 @@ final class PackedKeys {
         }
     }
 
-    /** Returns the group of one integer. The table has one column, or two of which the first is 1 where a key is not null. */
-    int findInteger(long value) {
-        if (!packing.packInteger(value, single)) {
+    /** Returns the group id of one tuple, or {@code NONE}. */
+    int find(long[] tuple) {
+        makeScratch(1);
+        if (!packing.pack(tuple, packed)) {
             return GroupByHash.NONE;
-        } else if (array.length > 0) {
-            return array[(int) single[0]] - 1;
         }
-        boolean isShort = packing.bits() <= Integer.SIZE;
-        int hash = isShort ? hashShort(single[0]) : 0;
-        for (int word = 0; !isShort && word < keys.length; word++) {
-            hash = hash(hash, single[word]);
-        }
-        for (int at = hash >>> HashSlots.shift(slots); ; at = (at + 1) & (slots.length - 1)) {
-            int group = (int) slots[at] - 1;
-            if (group < 0 || (HashSlots.hash(slots[at]) == hash && (isShort || isSingleKey(group)))) {
-                return group;
-            }
-        }
+        return array.length > 0 ? array[(int) packed[0][0]] - 1 : probeFirst(false);
     }
 
-    private boolean isSingleKey(int group) {
-        return keys[0][group] == single[0] && (keys.length == 1 || keys[1][group] == single[1]);
+    /** Looks up the first row of the scratch arrays in the slots. */
+    private int probeFirst(boolean adds) {
+        boolean isShort = packing.bits() <= Integer.SIZE;
+        int hash = isShort ? hashShort(packed[0][0]) : 0;
+        for (int word = 0; !isShort && word < packed.length; word++) {
+            hash = hash(hash, packed[word][0]);
+        }
+        return probe(hash, 0, isShort, adds);
     }
 
     /** Unpacks one column of the keys of some groups. */
@@ -150,11 +144,15 @@ final class PackedKeys {
     }
 
     private boolean pack(Vector[] columns, int count) {
+        makeScratch(count);
+        return packing.pack(columns, count, packed);
+    }
+
+    private void makeScratch(int count) {
         if (hashes.length < count || packed.length != packing.words()) {
             hashes = new int[HashSlots.roundedUp(count)];
             packed = new long[packing.words()][hashes.length];
         }
-        return packing.pack(columns, count, packed);
     }
 
     /** Changes the packing or the capacity. Group ids stay the same. */

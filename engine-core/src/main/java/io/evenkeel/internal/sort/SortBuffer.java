@@ -47,7 +47,7 @@ final class SortBuffer {
         this.order = order;
         this.values = context.newContainer(valueType);
         this.keys = order.isExact() ? null : new SortKeys(order);
-        this.distinct = order.isExact() ? null : GroupByHash.ofEncodings(new Batch(order.keyType()));
+        this.distinct = order.isExact() ? null : GroupByHash.ofEncodings(order.keyType());
     }
 
     int size() {

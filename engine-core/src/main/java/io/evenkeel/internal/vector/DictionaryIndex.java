@@ -79,6 +79,12 @@ final class DictionaryIndex {
         return lookUp(0, from, id, true);
     }
 
+    /** Returns the id here of one entry of another dictionary, or {@link #MISSING}. */
+    int find(Dictionary from, int id) {
+        loadKey(from, id, 0);
+        return lookUp(0, from, id, false);
+    }
+
     /** Returns the id of the entry that was just appended to the dictionary, and removes that if an equal one exists. */
     int internLast() {
         int last = dictionary.size() - 1;

@@ -116,6 +116,11 @@ public final class DistinctValues {
         return index.add(from, id);
     }
 
+    /** Returns the id here of one entry of another dictionary, or -1 if it is absent. */
+    public int find(Dictionary from, int id) {
+        return index.find(from, id);
+    }
+
     /** Returns the id of the entry that was just added to the dictionary. It is removed again if an equal one exists. */
     int internLast() {
         return index.internLast();

@@ -93,7 +93,7 @@ final class GroupByHashTest {
             Random random = new Random(new SplittableRandom(seed).nextLong());
             Supplier<Key> keys = keys(random);
             Batch rows = new Batch(RowType.of(codecs.forValue(keys.get())));
-            GroupByHash table = new GroupByHash(rows);
+            GroupByHash table = new GroupByHash(rows.rowType());
             Map<Key, Integer> expected = new LinkedHashMap<>();
             int[] groups = new int[Batch.MAX_ROWS];
             for (int round = 0; round < 25; round++) {

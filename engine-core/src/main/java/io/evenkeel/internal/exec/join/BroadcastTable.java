@@ -1,6 +1,5 @@
 package io.evenkeel.internal.exec.join;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.exec.project.BatchView;
 import io.evenkeel.internal.hash.GroupByHash;
@@ -16,10 +15,6 @@ final class BroadcastTable {
     private final Lookup.Rows rows;
     private final long bytes;
 
-    /** The same groups for tasks that probe row by row; built when the first one does. */
-    @GuardedBy("this")
-    private @Nullable GroupByHash singleKeys;
-
     /** Takes over a table to which all rows have been added. */
     BroadcastTable(JoinTable table) {
         table.finish();
@@ -27,37 +22,22 @@ final class BroadcastTable {
         long valueBytes = values.freeze();
         BatchView.Shared shared = BatchView.share(values);
         this.keys = table.keys();
-        this.bytes = valueBytes
-                + shared.bytes()
-                + (long) Integer.BYTES * table.starts().length
-                + keys.bytes(0)
-                + keys.bytesForSingleKeys();
+        this.bytes = valueBytes + shared.bytes() + (long) Integer.BYTES * table.starts().length + keys.bytes(0);
         this.rows = new Lookup.Rows(table.starts(), shared.columns(), shared.form());
     }
 
-    /** Returns the memory that it takes, including what is built on demand. */
+    /** Returns the memory that it takes. */
     long bytes() {
         return bytes;
     }
 
-    private synchronized GroupByHash singleKeys() {
-        if (singleKeys == null) {
-            singleKeys = keys.view().forSingleKeys();
-        }
-        return singleKeys;
-    }
-
     Lookup newLookup() {
         return new Lookup() {
-            private final GroupByHash batches = keys.view();
-            private @Nullable GroupByHash single;
+            private final GroupByHash view = keys.view();
 
             @Override
             public int find(@Nullable Object key) {
-                if (single == null) {
-                    single = singleKeys().view();
-                }
-                return single.find(key);
+                return view.find(key);
             }
 
             @Override
@@ -67,7 +47,7 @@ final class BroadcastTable {
 
             @Override
             public void find(Batch probeKeys, int[] groups) {
-                batches.find(probeKeys, groups);
+                view.find(probeKeys, groups);
             }
 
             @Override
