@@ -132,7 +132,9 @@ public final class CodecRegistry {
         }
         Codec<Object> codec = forClass(value.getClass());
         if (splitsBeans && codec == fallback) {
-            return beans.computeIfAbsent(value.getClass(), this::forBean);
+            // A bean's codec rejects it if a field holds a subclass, such as one of BigDecimal.
+            Codec<Object> ofBean = beans.computeIfAbsent(value.getClass(), this::forBean);
+            return ofBean.accepts(value) ? ofBean : fallback;
         }
         return codec instanceof RecordCodec ofRecord ? narrowed(ofRecord, value, depth, splitsBeans) : codec;
     }

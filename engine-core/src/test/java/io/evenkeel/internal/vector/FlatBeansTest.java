@@ -57,6 +57,14 @@ final class FlatBeansTest {
 
     static final class Special extends Order {}
 
+    static final class Amount extends BigDecimal {
+        private static final long serialVersionUID = 1;
+
+        Amount(long value) {
+            super(value);
+        }
+    }
+
     static final class Nested {
         final List<String> names = new ArrayList<>();
     }
@@ -144,6 +152,25 @@ final class FlatBeansTest {
         builder.add(new Special());
         assertThat(builder.build().value(0)).isExactlyInstanceOf(Order.class);
         assertThat(builder.build().value(1)).isExactlyInstanceOf(Special.class);
+    }
+
+    @Test
+    void aSubclassInAFieldWidensTheType() {
+        Order order = new Order();
+        order.amount = new Amount(5);
+        for (int before = 0; before < 2; before++) {
+            BatchBuilder beans = BatchBuilder.ofValues(codecs);
+            BatchBuilder pairs = BatchBuilder.ofValues(codecs);
+            for (int row = 0; row <= before; row++) {
+                beans.add(row == before ? order : new Order());
+                pairs.add(Pair.of(row, row == before ? order : new Order()));
+            }
+
+            Order alone = (Order) beans.build().value(before);
+            Order inPair = (Order) ((Pair<?, ?>) pairs.build().value(before)).value();
+            assertThat(alone.state()).isEqualTo(order.state());
+            assertThat(inPair.state()).isEqualTo(order.state());
+        }
     }
 
     @Test
