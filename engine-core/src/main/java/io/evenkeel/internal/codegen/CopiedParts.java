@@ -31,9 +31,20 @@ public record CopiedParts(int key, Class<?> keyType, int[] inputs, Class<?>[] ty
             if (inputs[input] != NONE && into.longs(input).length > 0) {
                 columns[inputs[input]].gather(into.positions, 0, into.size, into.longs(input));
             } else if (inputs[input] != NONE) {
-                columns[inputs[input]].gather(into.positions, 0, into.size, into.scratch());
-                PrimitiveKind.of(types[inputs[input]]).toDoubles(into.scratch(), into.size, into.doubles(input));
+                copyDoubles(columns[inputs[input]], PrimitiveKind.of(types[inputs[input]]), into, input);
             }
+        }
+    }
+
+    /** The selected positions ascend, so they have no gaps if the last is as far from the first as their number says. */
+    private static void copyDoubles(Vector column, PrimitiveKind kind, RowValues into, int input) {
+        int[] positions = into.positions;
+        int count = into.size;
+        if (count > 0 && positions[count - 1] - positions[0] == count - 1 && !column.isConstant()) {
+            kind.toDoubles(column.words(positions[0] + count), positions[0], count, into.doubles(input));
+        } else {
+            column.gather(positions, 0, count, into.scratch());
+            kind.toDoubles(into.scratch(), 0, count, into.doubles(input));
         }
     }
 

@@ -22,6 +22,9 @@ final class DictionaryKeyTable implements KeyTable {
     private final DistinctValues values;
     private @Nullable SingleRow oneKey;
 
+    /** Whether the last batch had a new key, so that the next one probably has one too. */
+    private boolean grew;
+
     DictionaryKeyTable(RowType type) {
         this(type, new DistinctValues(type.ownCodec()));
     }
@@ -64,7 +67,11 @@ final class DictionaryKeyTable implements KeyTable {
     @Override
     public void add(Batch keys, int[] groups) {
         int count = keys.size();
-        int next = size();
+        if (!grew && values.knownIndexes(keys.column(0), count, groups)) {
+            return;
+        }
+        int before = size();
+        int next = before;
         int signs = 0;
         long[] ids = values.ids(keys.column(0), count, true).words(count);
         for (int row = 0; row < count; row++) {
@@ -74,6 +81,7 @@ final class DictionaryKeyTable implements KeyTable {
             next -= isNew;
             signs |= group;
         }
+        grew = next > before;
         if (signs < 0) {
             throw new IllegalStateException("a key of " + type.ownCodec().descriptor() + " has no value");
         }

@@ -78,6 +78,25 @@ public final class DistinctValues {
         return translated;
     }
 
+    /**
+     * Writes each row's id minus 1 in a single pass, if all values were translated before and none is null. Returns false
+     * otherwise, and the array is then undefined.
+     */
+    public boolean knownIndexes(Vector values, int rows, int[] into) {
+        int[] all = known;
+        if (values.dictionary() != source || all.length < values.dictionary().size()) {
+            return false;
+        }
+        long[] words = values.words(rows);
+        int signs = 0;
+        for (int row = 0; row < rows; row++) {
+            int index = all[(int) words[row]] - (KNOWN + 1);
+            into[row] = index;
+            signs |= index;
+        }
+        return signs >= 0;
+    }
+
     private void forgetMissing() {
         if (knowsMissing) {
             source = null;

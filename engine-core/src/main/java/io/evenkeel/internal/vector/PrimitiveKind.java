@@ -99,15 +99,15 @@ public enum PrimitiveKind {
         };
     }
 
-    /** Converts the first words of an array to doubles. */
-    public void toDoubles(long[] words, int count, double[] into) {
+    /** Converts a range of words to doubles. */
+    public void toDoubles(long[] words, int from, int count, double[] into) {
         if (this == DOUBLE) {
             for (int row = 0; row < count; row++) {
-                into[row] = Double.longBitsToDouble(words[row]);
+                into[row] = Double.longBitsToDouble(words[from + row]);
             }
         } else {
             for (int row = 0; row < count; row++) {
-                into[row] = this == FLOAT ? Float.intBitsToFloat((int) words[row]) : (double) words[row];
+                into[row] = this == FLOAT ? Float.intBitsToFloat((int) words[from + row]) : (double) words[from + row];
             }
         }
     }

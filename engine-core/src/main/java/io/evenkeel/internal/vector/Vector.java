@@ -196,6 +196,24 @@ public final class Vector {
         }
     }
 
+    /** Picks dictionary ids at one or more positions as {@link #pick} does, and returns whether one of them is null. */
+    public boolean pickIds(Vector source, int[] positions, int count) {
+        if (source.isConstant()) {
+            pick(source, positions, 0, count);
+            return words[0] == 0;
+        }
+        use(source.dictionary());
+        long[] all = source.words;
+        long[] picked = open(count);
+        long signs = 0;
+        for (int i = 0; i < count; i++) {
+            long id = all[positions[i]];
+            picked[i] = id;
+            signs |= id - 1;
+        }
+        return signs < 0;
+    }
+
     /** Does the same as {@link #pick}, except that a negative position yields a row without a value. */
     void pickPresent(Vector source, int[] positions, int count) {
         use(source.dictionary());

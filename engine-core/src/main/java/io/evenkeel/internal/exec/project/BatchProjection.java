@@ -145,24 +145,14 @@ final class BatchProjection {
             return false;
         }
         Vector ids = into.column(into.columns() - 1);
-        ids.pick(source, positions, 0, count);
-        long[] words = ids.words(count);
-        boolean hasNull = hasZero(words, count);
+        boolean hasNull = ids.pickIds(source, positions, count);
         if (isNullable() && hasNull) {
-            markPresent(words, count, into.column(0).open(count));
+            markPresent(ids.words(count), count, into.column(0).open(count));
             into.settle();
         } else if (isNullable()) {
             into.column(0).fill(1);
         }
         return isNullable() || !hasNull;
-    }
-
-    private static boolean hasZero(long[] ids, int count) {
-        long all = 0;
-        for (int row = 0; row < count; row++) {
-            all |= ids[row] - 1;
-        }
-        return all < 0;
     }
 
     private static void markPresent(long[] ids, int count, long[] into) {
