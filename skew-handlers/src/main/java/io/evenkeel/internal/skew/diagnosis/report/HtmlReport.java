@@ -103,7 +103,6 @@ public final class HtmlReport {
         html.element(
                 "p class=\"verdict " + severity.key() + "\"",
                 application.headline() + (severity == Severity.NONE ? "" : " [" + severity.key() + "]"));
-        application.rewrites().forEach(line -> html.element("p", line));
         List<Finding> findings = application.findings();
         application.failure().ifPresent(failure -> failure(failure, findings.get(0)));
         if (!application.stages().isEmpty()) {

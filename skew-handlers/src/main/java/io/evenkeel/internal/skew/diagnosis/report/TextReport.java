@@ -117,7 +117,6 @@ public final class TextReport {
                 paragraph(INDENT, Estimates.of(application));
             }
         }
-        application.rewrites().forEach(line -> paragraph(INDENT, line));
         List<Finding> findings = application.findings();
         for (int i = 0; i < Math.min(findings.size(), FINDINGS_IN_FULL + FINDINGS_IN_LINES); i++) {
             if (i <= FINDINGS_IN_FULL) {
