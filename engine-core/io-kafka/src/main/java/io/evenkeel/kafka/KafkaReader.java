@@ -122,7 +122,10 @@ public final class KafkaReader {
         return with(new Manner(IsolationLevel.READ_UNCOMMITTED, manner.lost(), manner.badRows()));
     }
 
-    /** Reads on where Kafka has deleted records before they were read, and logs how many at most; unless said that is an error. */
+    /**
+     * Skips records that Kafka has deleted before they were read, and logs their offsets. By default they fail the job.
+     * The dataset is then {@link Dataset#indeterminate}, like one of a compacted topic.
+     */
     public KafkaReader allowLostRecords() {
         return with(new Manner(manner.isolation(), new LostRecords(true), manner.badRows()));
     }
@@ -194,7 +197,7 @@ public final class KafkaReader {
                     settings,
                     new KafkaSource.Reading<>(manner.isolation(), manner.lost(), manner.badRows(), maker),
                     KafkaSource.deal(ranges, wanted, cut.areCut()),
-                    position));
+ !manner.lost().areAllowed() && !CompactedTopics.mayAffect(admin, ranges), position));
         }
     }
 }

@@ -306,4 +306,29 @@ class KafkaReaderTest {
         assertThatThrownBy(() -> Kafka.topic("t").bootstrap("no port").records(session, Order.class))
                 .hasMessageContaining("no port");
     }
+
+    @Test
+    void inputThatMayLoseRecordsIsIndeterminate() throws Exception {
+        String plain = topic(1);
+        String compacted = "compacted-" + UUID.randomUUID();
+        broker.createTopic(compacted, 1, Map.of("cleanup.policy", "compact,delete"));
+        broker.write(List.of(
+                new ProducerRecord<>(plain, bytes("k"), bytes("1")),
+                new ProducerRecord<>(compacted, bytes("k"), bytes("1"))));
+        assertThat(plan(reader(plain))).doesNotContain("indeterminate");
+        assertThat(plan(reader(plain).allowLostRecords())).contains("indeterminate");
+        assertThat(plan(reader(compacted))).contains("indeterminate");
+        assertThat(plan(Kafka.topics(plain, compacted).bootstrap(broker.address())))
+                .contains("indeterminate");
+        try (Admin admin = broker.settings().admin()) {
+            OffsetRange unknown = new OffsetRange(new TopicPart("missing-" + UUID.randomUUID(), "id", 0), 0, 1);
+            assertThat(CompactedTopics.mayAffect(admin, List.of(unknown)))
+                    .as("a topic whose settings cannot be read")
+                    .isTrue();
+        }
+    }
+
+    private String plan(KafkaReader reader) {
+        return reader.values(session, KafkaFormat.text()).repartition(2).explain();
+    }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * Where rows come from. The source travels with the stage; what only one partition needs travels as its split, with
- * that partition's task alone. Immutable and thread-safe; reading a split again gives the same rows in the same order.
+ * that partition's task alone. Immutable and thread-safe.
  */
 public interface RowSource<T> extends Serializable {
 
@@ -39,6 +39,11 @@ public interface RowSource<T> extends Serializable {
     /** Returns the column types that the decimals in its rows fit. Called at the driver. */
     default DecimalTypes decimalTypes() {
         return DecimalTypes.NONE;
+    }
+
+    /** Returns whether reading a split again gives the same rows in the same order. */
+    default boolean isDeterminate() {
+        return true;
     }
 
     /** How many partitions it has; at least 1. */
