@@ -34,26 +34,38 @@ final class ReadSites {
     /** Whether rows are dealt out by their place in a task, which they would lose if siblings were cut anew. */
     private final boolean isDealtOut;
 
+    /** Whether tasks must not be merged. */
+    private final boolean keepsCount;
+
     private final boolean showsCount;
     private final KeptElsewhere kept;
     private final List<ReadSite> found = new ArrayList<>();
 
-    private ReadSites(boolean isDealtOut, boolean showsCount, KeptElsewhere kept) {
+    private ReadSites(boolean isDealtOut, boolean keepsCount, boolean showsCount, KeptElsewhere kept) {
+        this.keepsCount = keepsCount;
         this.isDealtOut = isDealtOut;
         this.showsCount = showsCount;
         this.kept = kept;
     }
 
-    /** Those of a stage that writes an exchange. */
-    static List<ReadSite> ofMaps(ExchangeNode exchange, KeptElsewhere kept) {
-        ReadSites sites = new ReadSites(exchange.partitioning() instanceof Partitioning.RoundRobin, false, kept);
+    /**
+     * Those of a stage that writes an exchange. If a row's target depends on its position in its task, the tasks are
+     * neither split nor merged: these decisions depend on the number of cores, and a restarted program that writes only
+     * its missing partitions relies on finding the same rows in them.
+     *
+     * @param spreadsNulls whether rows with a null key are distributed round-robin
+     */
+    static List<ReadSite> ofMaps(ExchangeNode exchange, boolean spreadsNulls, KeptElsewhere kept) {
+        boolean isDealtOut = exchange.partitioning() instanceof Partitioning.RoundRobin
+                || (spreadsNulls && exchange.determinism() == Determinism.DETERMINATE);
+        ReadSites sites = new ReadSites(isDealtOut, isDealtOut && exchange.partitions() > 1, false, kept);
         sites.collect(exchange.input(), Optional.empty());
         return sites.found;
     }
 
     /** Those of a stage that answers an action on all partitions. */
     static List<ReadSite> ofResult(PlanNode root, PartitionAction<?, ?> action, KeptElsewhere kept) {
-        ReadSites sites = new ReadSites(false, action.sight() == PartitionSight.COUNT, kept);
+        ReadSites sites = new ReadSites(false, false, action.sight() == PartitionSight.COUNT, kept);
         Optional<String> fixed = action.sight() == PartitionSight.NUMBERS
                 ? Optional.of("the action sees the numbers of partitions")
                 : Optional.empty();
@@ -190,7 +202,7 @@ final class ReadSites {
                 reduce.operator(),
                 reduce.partitions(),
                 isGiven && showsCount ? fixed.or(() -> Optional.of("the number of partitions was given")) : fixed,
-                isGiven || showsCount,
+                isGiven || showsCount || keepsCount,
                 splittable,
                 pinned,
                 singleKey(exchanges.get(0).partitioning()),

@@ -162,7 +162,7 @@ public final class StagePlanner {
                     new StageId(nextStage++),
                     exchange.input().partitions(),
                     steps.shufflesRead(),
-                    ReadSites.ofMaps(exchange, kept),
+                    ReadSites.ofMaps(exchange, nullKeys == NullKeys.SPREAD, kept),
                     exchange.determinism(),
                     exchange.callSite().toString(),
                     exchange.shuffle(),

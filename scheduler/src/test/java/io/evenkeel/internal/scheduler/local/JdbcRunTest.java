@@ -8,6 +8,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.JdbcWriter;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.record.Pair;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +37,7 @@ class JdbcRunTest {
 
     private static final int PARTITIONS = 4;
     private static final int ROWS = 400;
+    private static final AtomicInteger COMPUTED = new AtomicInteger();
 
     @TempDir
     private Path directory;
@@ -315,5 +319,44 @@ class JdbcRunTest {
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.appendTo(directory.resolve("log").toFile()))
                 .start();
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // null keys
+    void aRunResumesOnAnotherNumberOfCores() throws SQLException {
+        TestDatabase database = databases.get(0);
+        List<UnaryOperator<Dataset<Long>>> plans = List.of(
+                rows -> rows.keyBy(n -> n).reduceByKey(Long::sum).values().repartition(PARTITIONS),
+                rows -> rows.sortBy(n -> -n)
+                        .keyBy(n -> n % 3 == 0 ? Long.valueOf(n) : null)
+                        .leftOuterJoin(rows.keyBy(n -> n))
+                        .withPartitions(PARTITIONS)
+                        .values()
+                        .map(Pair::key));
+        for (UnaryOperator<Dataset<Long>> plan : plans) {
+            COMPUTED.set(0);
+            String run = "cores-" + plans.indexOf(plan);
+            database.execute("DELETE FROM numbers");
+            assertThatThrownBy(() -> writeOn(1, plan, database, run)).hasMessageContaining("the test's");
+            assertThat(database.number("SELECT count(*) FROM numbers")).isBetween(1L, ROWS - 1L);
+            writeOn(6, plan, database, run);
+            assertEachOnce(database);
+        }
+    }
+
+    /** On one core, the job fails after half of its rows. */
+    private static void writeOn(int cores, UnaryOperator<Dataset<Long>> plan, TestDatabase database, String run) {
+        try (EngineSession session = EngineSession.builder()
+                .master("local[" + cores + "]")
+                .config("evenkeel.default.parallelism", "12")
+                .build()) {
+            Dataset<Long> rows = plan.apply(session.range(0, ROWS)).map(n -> {
+                if (cores == 1 && COMPUTED.incrementAndGet() > ROWS / 2) {
+                    throw new EngineException(ErrorCode.MALFORMED_INPUT, "the test's");
+                }
+                return n;
+            });
+            write(rows, database, run).insert("numbers", Row.class);
+        }
     }
 }
