@@ -118,10 +118,10 @@ final class StoreOutput implements JobOutput {
                 "the output directory " + output + " exists; remove it, choose another, or ask to overwrite it");
     }
 
-    private static void requireNoInput(StorePath output, Collection<StoredFile> inputs) {
+    private static void requireNoInput(StorePath output, Collection<StoredFile> inputs) throws IOException {
         for (StoredFile input : inputs) { // which may be the directory itself
             if (input.path() instanceof StorePath file
-                    && file.resolve(OutputDirectory.SUCCESS).isBelow(output)) {
+                    && file.resolve(OutputDirectory.SUCCESS).resolvesBelow(output)) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
                         "the output directory " + output + " holds the input " + file

@@ -30,6 +30,11 @@ public interface RemoteStore extends FileStore {
      */
     void publish(Collection<PendingFile> files) throws IOException;
 
+    /** Returns the same string for all authorities that lead to one server, such as an alias or the default. */
+    default String canonicalAuthority(FilePath path) throws IOException {
+        return String.valueOf(path.uri().getAuthority());
+    }
+
     /** Creates an empty file and its parent directories, unless it exists. */
     void touch(FilePath file) throws IOException;
 

@@ -8,6 +8,7 @@ import io.evenkeel.internal.store.PendingFile;
 import io.evenkeel.internal.store.RangedFile;
 import io.evenkeel.internal.store.RemoteStore;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.ArrayList;
@@ -125,6 +126,14 @@ public final class HadoopStore implements RemoteStore {
                 RenamedFile.publish(system, file);
             }
         });
+    }
+
+    @Override
+    public String canonicalAuthority(FilePath path) throws IOException {
+        FileSystem system = systems.of(path);
+        URI uri = system.getUri();
+        // The service names of object stores do not tell buckets apart.
+        return String.valueOf("hdfs".equals(uri.getScheme()) ? system.getCanonicalServiceName() : uri.getAuthority());
     }
 
     @Override

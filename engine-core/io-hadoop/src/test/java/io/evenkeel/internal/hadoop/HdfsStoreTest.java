@@ -1,12 +1,14 @@
 package io.evenkeel.internal.hadoop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.SaveMode;
 import io.evenkeel.internal.store.FilePath;
 import io.evenkeel.internal.store.StoreContract;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
@@ -128,5 +130,26 @@ class HdfsStoreTest extends StoreContract {
     @EnumSource(names = {"OVERWRITE", "OVERWRITE_PARTITIONS", "APPEND"})
     void aDailyJobKilledAtAnyPointLeavesEveryDayOnce(SaveMode mode) throws Exception {
         checks.killAtEveryChange(mode, PROCESS);
+    }
+
+    @Test
+    void anInputIsNotOverwrittenUnderAnotherNameOfItsServer() {
+        String data = directory().toString();
+        URI named = URI.create(data);
+        String otherHost = named.getHost().equals("localhost") ? "127.0.0.1" : "localhost";
+        System.setProperty("spark.hadoop.fs.defaultFS", "hdfs://" + named.getAuthority());
+        try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
+            session.range(0, 3).saveAsTextFile(data + "/in");
+            for (String server : new String[] {"", otherHost + ":" + named.getPort()}) {
+                assertThatThrownBy(() -> session.textFile(data + "/in")
+                                .writeText("hdfs://" + server + named.getPath())
+                                .overwrite(true)
+                                .save())
+                        .hasMessageContaining("holds the input");
+            }
+            assertThat(session.textFile(data + "/in").count()).isEqualTo(3);
+        } finally {
+            System.clearProperty("spark.hadoop.fs.defaultFS");
+        }
     }
 }
