@@ -88,7 +88,9 @@ final class ClientSettings implements Serializable {
     ClientSettings with(Map<String, String> more) {
         more.forEach((name, value) -> {
             Ours ours = OURS.get(name);
-            if (ours != null && !ours.value().equalsIgnoreCase(value.strip())) {
+            boolean isAllAcks =
+                    name.equals(ProducerConfig.ACKS_CONFIG) && value.strip().equals("-1");
+            if (ours != null && !isAllAcks && !ours.value().equalsIgnoreCase(value.strip())) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT, "Kafka's setting " + name + " can't be changed: " + ours.instead());
             }

@@ -222,7 +222,8 @@ record PositionTopic(ClientSettings settings, String topic) implements Serializa
         return new EngineException(
                 ErrorCode.OUTPUT_NOT_WRITABLE,
                 "another run has gone on from the same position, which is kept in " + topic
-                        + ": this one has written nothing; start it again");
+                        + ": this one has written nothing; start it again. If the program has two readers with this name,"
+                        + " give each its own");
     }
 
     /** Fails if the producer would reject the position as too large. */

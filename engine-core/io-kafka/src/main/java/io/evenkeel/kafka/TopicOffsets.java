@@ -199,13 +199,13 @@ final class TopicOffsets {
         } else {
             names = ((WantedTopics.Named) topics).names();
         }
-        Map<String, TopicDescription> found = KafkaFailures.get(
-                "looking for " + topics.describe(), admin.describeTopics(names).allTopicNames());
         List<TopicPart> parts = new ArrayList<>();
-        found.values()
-                .forEach(topic -> topic.partitions()
-                        .forEach(partition -> parts.add(
-                                new TopicPart(topic.name(), topic.topicId().toString(), partition.partition()))));
+        admin.describeTopics(names).topicNameValues().forEach((name, described) -> {
+            TopicDescription topic = KafkaFailures.get("looking for " + name, described);
+            topic.partitions()
+                    .forEach(partition ->
+                            parts.add(new TopicPart(name, topic.topicId().toString(), partition.partition())));
+        });
         return parts;
     }
 

@@ -84,4 +84,12 @@ class ClientSettingsTest {
         assertThat(List.of(ClientVersion.current(), "4.10.0", "5.0.0", "")).noneMatch(ClientVersion::isOld);
         assertThat(List.of("3.4.1", "3.9.0", "4.1.0")).allMatch(ClientVersion::isOld);
     }
+
+    @Test
+    void bothSpellingsOfAllAcksAreAccepted() {
+        for (String all : new String[] {"all", "-1"}) {
+            assertThat(ClientSettings.none().with(Map.of("acks", all)).find("acks"))
+                    .contains(all);
+        }
+    }
 }

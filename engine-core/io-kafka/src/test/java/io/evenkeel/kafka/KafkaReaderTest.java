@@ -331,4 +331,10 @@ class KafkaReaderTest {
     private String plan(KafkaReader reader) {
         return reader.values(session, KafkaFormat.text()).repartition(2).explain();
     }
+
+    @Test
+    void theMissingOneOfSeveralTopicsIsNamed() throws Exception {
+        KafkaReader reader = Kafka.topics(topic(1), "misspelled").bootstrap(broker.address());
+        assertThatThrownBy(() -> read(reader)).hasMessageContaining("looking for misspelled failed");
+    }
 }
