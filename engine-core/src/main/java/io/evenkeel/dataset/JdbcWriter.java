@@ -81,8 +81,8 @@ public final class JdbcWriter<T> {
      * partitions; otherwise an interrupted run is rejected. The ledger retains one row per partition until the user
      * deletes it.
      *
-     * @param id a name such as {@code report-2026-12-18}; it is scoped to the table, or with {@link #execute} to the
-     *     statement
+     * @param id a name such as {@code report-2026-12-18}; each table has its own runs. All calls of {@link #execute}
+     *     share theirs, so each statement needs another id
      */
     public JdbcWriter<T> runId(String id) {
         if (id.isBlank()) {
@@ -135,6 +135,11 @@ public final class JdbcWriter<T> {
         }
         JdbcWrite write = write(target, sql);
         if (write.isFinished()) {
+            LoggerFactory.getLogger(JdbcWriter.class)
+                    .warn(
+                            "The run '{}' is already complete, so {} writes nothing",
+                            choices.run().orElse(""),
+                            site);
             return 0;
         }
         RowStatement<T> each = statement.get();

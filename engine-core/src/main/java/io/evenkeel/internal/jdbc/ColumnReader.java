@@ -82,7 +82,9 @@ record ColumnReader(
     /** How the value is read for a property. */
     Getter readerFor(RecordField field) {
         Class<?> type = field.type();
-        if (field.elements().isPresent()) {
+        if (field.elements().isPresent() && column.title().equals("_time")) {
+            return this::readJavaTime; // PostgreSQL's microseconds do not fit into java.sql.Time.
+        } else if (field.elements().isPresent()) {
             return result -> {
                 Object given = readAsGiven(result);
                 return given != null && given.getClass().isArray() && !(given instanceof byte[])
@@ -94,6 +96,9 @@ record ColumnReader(
                     type == Date.class
                             ? result.getDate(place)
                             : type == Time.class ? result.getTime(place) : result.getTimestamp(place));
+        }
+        if (times.database() == Database.POSTGRESQL && PostgresValues.isInterval(column) && type == Duration.class) {
+            return result -> PostgresValues.duration(result.getObject(place));
         }
         if (is(VendorColumn.Type.YEAR) && type == LocalDate.class) {
             return result -> times.date(result, place);

@@ -14,7 +14,9 @@ import java.sql.Types;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.MonthDay;
+import java.time.Year;
 import java.time.temporal.Temporal;
+import java.time.temporal.TemporalAmount;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +78,24 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
 
     private Object kept(Object value) {
         ColumnKind kind = column.kind();
+        if (database == Database.POSTGRESQL) {
+            if (value instanceof Object[] array && PostgresValues.needsLiteral(array)) {
+                return PostgresValues.literal(
+                        array, new ParameterValue(component, PostgresValues.elementsOf(column), database, zones)::kept);
+            }
+            if (value instanceof TemporalAmount) {
+                return value.toString();
+            }
+            if (value instanceof Boolean truth && column.title().equals("bit")) {
+                return truth ? "1" : "0";
+            }
+            if ((value instanceof Double || value instanceof Float) && column.type() == Types.NUMERIC) {
+                return value.toString(); // The server's cast would keep only 15 or 6 digits.
+            }
+        }
+        if (value instanceof Year year && column.title().equals("YEAR")) {
+            return year.getValue();
+        }
         if (value instanceof Enum<?> constant) {
             return constant.name();
         }

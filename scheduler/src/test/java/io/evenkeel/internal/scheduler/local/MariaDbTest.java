@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -238,5 +239,20 @@ class MariaDbTest {
                         .first()
                         .v())
                 .isGreaterThanOrEqualTo(600);
+    }
+
+    @Test
+    void aYearIsWritten() throws SQLException {
+        record Vintage(Year v) {}
+        for (String driver : List.of("mariadb", "mysql")) {
+            TestDatabase database = database(driver, "");
+            database.execute("create table years (v year)");
+            List<Vintage> rows = List.of(new Vintage(Year.of(2026)));
+            session.of(rows).writeJdbc(database.connections()).insert("years", Vintage.class);
+            assertThat(query(database, "select v from years")
+                            .records(Vintage.class)
+                            .collect())
+                    .isEqualTo(rows);
+        }
     }
 }

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -153,5 +154,56 @@ class PostgresTest {
             assertThatThrownBy(count::get).hasMessageContaining("cancelled");
             Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> database.number(running) == 0);
         }
+    }
+
+    enum Color {
+        RED
+    }
+
+    record Rich(
+            List<LocalDate> dates,
+            List<Instant> instants,
+            List<Instant> utc,
+            List<LocalDateTime> locals,
+            List<LocalTime> times,
+            List<Color> colors,
+            List<String> ids,
+            List<String> texts,
+            Duration duration,
+
+            double wide,
+            float narrow,
+            boolean flag) {}
+
+    @Test
+    void arraysIntervalsAndFloatsSurviveARoundTrip() throws SQLException {
+        database.execute(
+                "create type color as enum ('RED')",
+                "create table rich (dates date[], instants timestamptz[], utc timestamp[], locals timestamp[], times time[],"
+                        + " colors color[], ids uuid[], texts text[], duration interval,  wide numeric,"
+                        + " narrow numeric, flag bit(1))");
+        Instant instant = Instant.parse("2026-03-29T01:30:00.123456Z");
+        List<Rich> rows = Stream.of("PT30H1.000001S", "-PT1H0.5S", "-PT0.25S", "PT0S")
+                .map(duration -> new Rich(
+                        Arrays.asList(LocalDate.of(2026, 1, 2), null),
+                        List.of(instant),
+                        List.of(instant),
+                        List.of(LocalDateTime.parse("2026-01-02T02:30")),
+                        List.of(LocalTime.parse("01:02:03.456789")),
+                        List.of(Color.RED),
+                        List.of("aac94b8a-e004-4a35-aea9-f1feb97fe964"),
+                        Arrays.asList("a,\"b\\", null, "NULL", ""),
+                        Duration.parse(duration),
+                        0.1 + 0.2,
+                        1234567.9f,
+                        true))
+                .toList();
+        session.of(rows).writeJdbc(database.connections()).insert("rich", Rich.class);
+        assertThat(query("select * from rich").records(Rich.class).collect()).containsExactlyInAnyOrderElementsOf(rows);
+        record Length(Duration v) {}
+        assertThatThrownBy(() -> query("select interval '1 month' v")
+                        .records(Length.class)
+                        .collect())
+                .hasMessageContaining("which is no java.time.Duration");
     }
 }
