@@ -107,26 +107,23 @@ public abstract sealed class DatasetActions<T> permits Dataset {
      */
     public Stream<T> stream() {
         CallSite site = CallSites.of("stream");
-        return IntStream.range(0, node.partitions()).boxed().flatMap(partition -> part(site, partition).stream());
+        SuccessiveJobs jobs = new SuccessiveJobs(session, node, site);
+        return IntStream.range(0, node.partitions()).boxed().flatMap(partition -> part(jobs, site, partition).stream());
     }
 
     /** Returns the rows of {@link #stream} as an iterator. */
     public Iterator<T> toLocalIterator() {
         CallSite site = CallSites.of("toLocalIterator");
+        SuccessiveJobs jobs = new SuccessiveJobs(session, node, site);
         return IntStream.range(0, node.partitions())
                 .boxed()
-                .flatMap(partition -> part(site, partition).stream())
+                .flatMap(partition -> part(jobs, site, partition).stream())
                 .iterator();
     }
 
-    private List<T> part(CallSite site, int partition) {
+    private List<T> part(SuccessiveJobs jobs, CallSite site, int partition) {
         List<List<T>> parts = new ArrayList<>();
-        session.run(
-                node,
-                Actions.<T>collect(),
-                List.of(new PartitionIndex(partition)),
-                site,
-                (index, part) -> parts.add(part));
+        jobs.run(Actions.<T>collect(), List.of(new PartitionIndex(partition)), (index, part) -> parts.add(part));
         return Results.toList(site, parts);
     }
 
@@ -199,6 +196,7 @@ public abstract sealed class DatasetActions<T> permits Dataset {
 
     private List<T> take(CallSite site, int rows) {
         requireNotNegative(site, rows);
+        SuccessiveJobs jobs = new SuccessiveJobs(session, node, site);
         List<List<T>> taken = new ArrayList<>();
         long found = 0;
         int next = 0;
@@ -208,7 +206,7 @@ public abstract sealed class DatasetActions<T> permits Dataset {
             List<PartitionIndex> some =
                     IntStream.range(next, end).mapToObj(PartitionIndex::new).toList();
             TreeMap<PartitionIndex, List<T>> parts = new TreeMap<>();
-            session.run(node, Actions.<T>take((int) (rows - found)), some, site, parts::put);
+            jobs.run(Actions.<T>take((int) (rows - found)), some, parts::put);
             for (List<T> part : parts.values()) {
                 if (found < rows) {
                     taken.add(part.size() <= rows - found ? part : part.subList(0, (int) (rows - found)));

@@ -494,15 +494,21 @@ public final class EngineSession implements AutoCloseable {
         execute(plan, optimized, action, allPartitions(optimized), site, results);
     }
 
-    /** Runs an action on some partitions, which the optimizer therefore preserves. */
-    <T, R> void run(
+    /** Runs an action on some partitions, which the optimizer therefore preserves. Returns the plan that ran. */
+    <T, R> PlanNode run(
             PlanNode plan,
             PartitionAction<T, R> action,
             List<PartitionIndex> partitions,
             CallSite site,
             ResultHandler<R> results) {
         prepare(plan, action, site);
-        execute(plan, optimizer.optimize(plan, action, true), action, partitions, site, results);
+        PlanNode optimized = optimizer.optimize(plan, action, true);
+        execute(plan, optimized, action, partitions, site, results);
+        return optimized;
+    }
+
+    long versionOf(ShuffleId shuffle) {
+        return runner.versionOf(shuffle);
     }
 
     /** Runs an action on all partitions of a plan that is already optimized. */

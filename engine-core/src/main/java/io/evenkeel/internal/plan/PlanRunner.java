@@ -53,6 +53,11 @@ public interface PlanRunner extends AutoCloseable {
      */
     void release(ShuffleId shuffle);
 
+    /** Returns a number that changes whenever output of an indeterminate shuffle is computed; 0 before that. */
+    default long versionOf(ShuffleId shuffle) {
+        return 0;
+    }
+
     /**
      * The rows of a {@link CacheNode} need not be kept any more: what is kept is removed, and nothing is kept from now.
      * Tasks that read it go on.

@@ -256,6 +256,11 @@ public abstract class DriverRunner implements PlanRunner {
         loop.tell(new DriverMessage.Event(new SchedulerEvent.ShuffleReleased(shuffle)));
     }
 
+    @Override
+    public long versionOf(ShuffleId shuffle) {
+        return blocks.versionOf(shuffle);
+    }
+
     private void trackIndeterminateCaches(PlanNode plan) {
         if (plan.determinism() != Determinism.INDETERMINATE) {
             return;

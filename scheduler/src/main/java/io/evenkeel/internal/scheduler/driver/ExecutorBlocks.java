@@ -47,6 +47,9 @@ public final class ExecutorBlocks {
     @GuardedBy("this")
     private final Map<ShuffleId, Set<NodeId>> dependents = new HashMap<>();
 
+    @GuardedBy("this")
+    private final Map<ShuffleId, Long> outputs = new HashMap<>();
+
     /** The datasets of which a block was published since they were last dropped. */
     @GuardedBy("this")
     private final RoaringBitmap filled = new RoaringBitmap();
@@ -101,6 +104,7 @@ public final class ExecutorBlocks {
 
     /** Drops the blocks that were computed from an earlier version of a shuffle: they would not fit recomputed ones. */
     synchronized void written(ShuffleId shuffle) {
+        outputs.merge(shuffle, 1L, Long::sum);
         for (NodeId dataset : dependents.getOrDefault(shuffle, Set.of())) {
             if (isRepeatable(dataset) && filled.checkedRemove(dataset.value())) {
                 stores.values().forEach(store -> store.remove(dataset));
@@ -108,7 +112,13 @@ public final class ExecutorBlocks {
         }
     }
 
+    /** Returns how many map outputs a shuffle has received, including replaced ones. */
+    synchronized long versionOf(ShuffleId shuffle) {
+        return outputs.getOrDefault(shuffle, 0L);
+    }
+
     synchronized void released(ShuffleId shuffle) {
+        outputs.remove(shuffle);
         dependents.remove(shuffle);
     }
 

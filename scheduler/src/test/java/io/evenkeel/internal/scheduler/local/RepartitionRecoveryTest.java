@@ -1,6 +1,7 @@
 package io.evenkeel.internal.scheduler.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.event.EngineEvent;
@@ -9,6 +10,7 @@ import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -105,6 +107,21 @@ class RepartitionRecoveryTest {
             List<Long> recomputed = rows.collect();
             assertThat(recomputed).isNotEqualTo(first).containsExactlyInAnyOrderElementsOf(expected);
             assertThat(rows.collect()).isEqualTo(recomputed);
+        }
+    }
+
+    @Test
+    void anIteratorDoesNotMixVersionsOfAnIndeterminateShuffle() {
+        try (TestCluster cluster = TestCluster.of(2, 1, directory)) {
+            Dataset<Long> rows = cluster.session().range(0, 900).indeterminate().repartition(3);
+            assertThat(rows.stream().distinct().count()).isEqualTo(900);
+            Iterator<Long> iterator = rows.toLocalIterator();
+            iterator.next();
+
+            cluster.kill(cluster.executors().get(0));
+
+            assertThatThrownBy(() -> iterator.forEachRemaining(row -> {}))
+                    .hasMessageContaining("some partitions were returned");
         }
     }
 }

@@ -1,0 +1,59 @@
+package io.evenkeel.dataset;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
+import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.id.ShuffleId;
+import io.evenkeel.internal.operator.PartitionAction;
+import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.plan.Determinism;
+import io.evenkeel.internal.plan.ExchangeNode;
+import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.plan.PlanOrder;
+import io.evenkeel.internal.plan.PlanRunner.ResultHandler;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The jobs of one action that computes a few partitions at a time. They must all read the same version of an
+ * indeterminate shuffle, because a recomputed one may have its rows in other partitions. Thread-safe: a concurrent map.
+ */
+final class SuccessiveJobs {
+
+    private final EngineSession session;
+    private final PlanNode plan;
+    private final CallSite site;
+    private final Map<ShuffleId, Long> versions = new ConcurrentHashMap<>();
+
+    SuccessiveJobs(EngineSession session, PlanNode plan, CallSite site) {
+        this.session = session;
+        this.plan = plan;
+        this.site = site;
+    }
+
+    /** Runs the next job. Its results must be discarded if this fails. */
+    <T, R> void run(PartitionAction<T, R> action, List<PartitionIndex> partitions, ResultHandler<R> results) {
+        PlanNode optimized = session.run(plan, action, partitions, site, results);
+        if (optimized.determinism() != Determinism.INDETERMINATE) {
+            return;
+        }
+        for (PlanNode node : PlanOrder.of(optimized)) {
+            if (node instanceof ExchangeNode exchange && exchange.determinism() == Determinism.INDETERMINATE) {
+                requireSameVersion(exchange.shuffle());
+            }
+        }
+    }
+
+    private void requireSameVersion(ShuffleId shuffle) {
+        long version = session.versionOf(shuffle);
+        Long earlier = version == 0 ? null : versions.putIfAbsent(shuffle, version);
+        if (earlier != null && earlier != version) {
+            throw new EngineException(
+                    ErrorCode.JOB_FAILED,
+                    site + " failed: shuffle output was lost after some partitions were returned, and it cannot be"
+                            + " recomputed consistently because its input is indeterminate, as the rows of a query are."
+                            + " Start again, or call checkpoint() on that input.");
+        }
+    }
+}
