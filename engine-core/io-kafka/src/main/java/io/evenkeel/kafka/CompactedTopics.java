@@ -17,7 +17,8 @@ final class CompactedTopics {
     static boolean mayAffect(Admin admin, List<OffsetRange> ranges) {
         List<ConfigResource> topics = ranges.stream()
                 .filter(range -> !range.isEmpty())
-                .map(range -> new ConfigResource(ConfigResource.Type.TOPIC, range.part().topic()))
+                .map(range -> new ConfigResource(
+                        ConfigResource.Type.TOPIC, range.part().topic()))
                 .distinct()
                 .toList();
         return !topics.isEmpty()

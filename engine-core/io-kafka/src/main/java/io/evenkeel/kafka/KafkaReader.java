@@ -197,7 +197,8 @@ public final class KafkaReader {
                     settings,
                     new KafkaSource.Reading<>(manner.isolation(), manner.lost(), manner.badRows(), maker),
                     KafkaSource.deal(ranges, wanted, cut.areCut()),
- !manner.lost().areAllowed() && !CompactedTopics.mayAffect(admin, ranges), position));
+                    !manner.lost().areAllowed() && !CompactedTopics.mayAffect(admin, ranges),
+                    position));
         }
     }
 }

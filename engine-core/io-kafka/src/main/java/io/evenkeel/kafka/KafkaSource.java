@@ -40,7 +40,7 @@ final class KafkaSource<R> implements RowSource<R> {
     private final ClientSettings settings;
     private final Reading<R> reading;
     private final int partitions;
- private final boolean isDeterminate;
+    private final boolean isDeterminate;
     private final transient @Nullable List<List<OffsetRange>> splits;
     private final transient @Nullable KafkaPosition position;
 
@@ -55,8 +55,10 @@ final class KafkaSource<R> implements RowSource<R> {
             String input,
             ClientSettings settings,
             Reading<R> reading,
-            List<List<OffsetRange>> splits, boolean isDeterminate, @Nullable KafkaPosition position) {
- this.isDeterminate = isDeterminate;
+            List<List<OffsetRange>> splits,
+            boolean isDeterminate,
+            @Nullable KafkaPosition position) {
+        this.isDeterminate = isDeterminate;
         this.input = input;
         this.settings = settings;
         this.reading = reading;

@@ -21,7 +21,12 @@ public final class SourceNode extends PlanNode {
      * @param positions those of the sources that they were first read from
      */
     public SourceNode(NodeId id, CallSite callSite, RowSource<?> source, List<SourcePosition> positions) {
-        super(id, callSite, List.of(), source.partitions(), source.isDeterminate() ? Determinism.DETERMINATE : Determinism.INDETERMINATE);
+        super(
+                id,
+                callSite,
+                List.of(),
+                source.partitions(),
+                source.isDeterminate() ? Determinism.DETERMINATE : Determinism.INDETERMINATE);
         this.source = source;
         this.positions = List.copyOf(positions);
     }

@@ -17,13 +17,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.apache.spark.MapOutputTrackerMaster;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkEnv;
 import org.apache.spark.api.java.JavaSparkContext;
@@ -31,6 +35,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs jobs with Kryo, I/O encryption, Spark's sorting shuffle writer and about 7 MB of memory for each task. */
@@ -293,5 +298,48 @@ class ConfiguredSparkTest {
 
     private static SessionSide side(long session, List<Long> closed) {
         return new SessionSide(session, 0, new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>(), closed);
+    }
+
+    /** Holds the tasks of one job while others run. Spark is local, so tasks see these. */
+    private static final Semaphore ENTERED = new Semaphore(0);
+
+    private static final Semaphore RELEASED = new Semaphore(0);
+
+    @Test
+    @Timeout(120)
+    void aJobDoesNotDependOnAnotherThatSharesItsInput() throws Exception {
+        Dataset<Long> shuffled = session.range(0, 100).repartition(2).repartition(3);
+        Dataset<Long> cached = shuffled.map(n -> n).cache().repartition(2).cache();
+        Dataset<Long> failing = session.range(0, 1)
+                .coalesce(1)
+                .filter(n -> {
+                    ENTERED.release();
+                    RELEASED.acquireUninterruptibly();
+                    throw new IllegalStateException("the test's");
+                })
+                .repartition(2)
+                .cache();
+        CompletableFuture<Long> first = failing.union(cached).countAsync();
+        ENTERED.acquire();
+        try {
+            assertThat(cached.repartition(2).union(shuffled).count()).isEqualTo(200);
+        } finally {
+            RELEASED.release(1_000);
+        }
+        assertThatThrownBy(first::join).hasMessageContaining("the test's");
+        assertThat(cached.count()).isEqualTo(100);
+    }
+
+    @Test
+    void anIteratorDoesNotMixVersionsOfAnIndeterminateShuffle() {
+        Iterator<Long> rows =
+                session.range(0, 90).indeterminate().repartition(3).toLocalIterator();
+        for (int i = 0; i < 45; i++) {
+            rows.next();
+        }
+        MapOutputTrackerMaster tracker = (MapOutputTrackerMaster) SparkEnv.get().mapOutputTracker();
+        tracker.removeOutputsOnExecutor("driver");
+        assertThatThrownBy(() -> rows.forEachRemaining(row -> {}))
+                .hasMessageContaining("some partitions were returned");
     }
 }

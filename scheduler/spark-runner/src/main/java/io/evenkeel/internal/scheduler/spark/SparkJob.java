@@ -21,8 +21,9 @@ import io.evenkeel.internal.scheduler.task.StageReads;
 import io.evenkeel.internal.task.JavaBytes;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -119,7 +120,6 @@ final class SparkJob implements Runnable {
             end = new RunningJob.Failed(failure);
         } finally {
             setInterruptible(false);
-            kept.forEach(dataset -> spark.kept().failed(dataset.node().id()));
         }
         try {
             if (cancelReason != null && !spark.context().sc().isStopped()) {
@@ -162,64 +162,40 @@ final class SparkJob implements Runnable {
 
     private void keep(Kept dataset) {
         write(dataset.rows());
-        PlannedStage stage = result(dataset.rows());
-        StageReads reads = spark.reported().decide(stage.spec());
-        RDD<byte[]> rows = spark.rdds()
-                .rowsToCache(job.id(), stage, reads)
-                .persist(StorageLevels.of(dataset.node().level()));
-        spark.kept().made(dataset.node().id(), rows);
+        spark.kept().computeIfAbsent(dataset.node().id(), id -> {
+            PlannedStage stage = result(dataset.rows());
+            return spark.rdds()
+                    .rowsToCache(job.id(), stage, spark.reported().decide(stage.spec()))
+                    .persist(StorageLevels.of(dataset.node().level()));
+        });
     }
 
     private static PlannedStage result(PlannedJob job) {
         return job.stages().get(job.stages().size() - 1);
     }
 
-    /** Has the shuffles written that are not: in turns, each time all that have their inputs. */
+    /**
+     * Writes the missing shuffles in rounds, each time all whose inputs are complete. Jobs never wait for each other:
+     * each submits all that it needs, and Spark runs a shared stage once, for as long as any job needs it.
+     */
     private void write(PlannedJob part) {
-        List<PlannedStage> left = new ArrayList<>();
-        List<ShuffleId> ofOthers = new ArrayList<>();
+        Map<ShuffleId, PlannedStage> missing = new LinkedHashMap<>();
         for (PlannedStage stage : part.stages()) {
             if (stage.spec() instanceof ShuffleMapStage map) {
-                if (spark.shuffles().begin(map.output())) {
-                    left.add(stage);
+                if (spark.reported().isWritten(map.output())) {
+                    skipped(stage);
                 } else {
-                    ofOthers.add(map.output());
-                    if (!stage.isAhead()) {
-                        events.publish(new EngineEvent.StageSkipped(map.id(), map.tasks()));
-                    }
+                    missing.put(map.output(), stage);
                 }
             }
         }
-        Set<ShuffleId> own = new LinkedHashSet<>();
-        left.forEach(stage -> own.add(output(stage)));
-        try {
-            while (!left.isEmpty()) {
-                checkCancelled();
-                List<PlannedStage> ready = left.stream()
-                        .filter(stage -> stage.spec().inputs().stream().noneMatch(own::contains))
-                        .toList();
-                ready.forEach(stage -> stage.spec().inputs().forEach(this::await));
-                write(ready);
-                ready.forEach(stage -> own.remove(output(stage)));
-                left.removeAll(ready);
-            }
-        } finally {
-            own.forEach(spark.shuffles()::failed);
-        }
-        ofOthers.forEach(this::await);
-    }
-
-    private void await(ShuffleId shuffle) {
-        if (!spark.shuffles().await(shuffle)) {
-            throw new EngineException(
-                    ErrorCode.JOB_FAILED,
-                    "another job that was to write " + shuffle + " failed; this one needs it too. Run it again");
-        }
-        if (!spark.reported().isWritten(shuffle)) {
-            // Another job is at it, or has failed at it: Spark runs the tasks that are missing, once for both.
+        while (!missing.isEmpty()) {
             checkCancelled();
-            spark.rdds().write(List.of(shuffle));
-            spark.reported().written(shuffle);
+            List<PlannedStage> ready = missing.values().stream()
+                    .filter(stage -> stage.spec().inputs().stream().noneMatch(missing::containsKey))
+                    .toList();
+            write(ready);
+            ready.forEach(stage -> missing.remove(output(stage)));
         }
     }
 
@@ -228,20 +204,32 @@ final class SparkJob implements Runnable {
     }
 
     private void write(List<PlannedStage> ready) {
+        List<PlannedStage> others = new ArrayList<>(ready);
         List<PlannedStage> started = new ArrayList<>();
         for (PlannedStage stage : ready) {
             ShuffleMapStage map = (ShuffleMapStage) stage.spec();
-            StageReads reads = spark.reported().decide(map);
-            if (reads.tasks() > 0) { // a stage that combines hot keys has none unless a key is hot
-                started(stage, reads.tasks());
-                started.add(stage);
-            }
-            spark.shuffles().made(map.output(), spark.rdds().shuffle(job.id(), stage, reads, map.reducers()));
+            spark.shuffles().computeIfAbsent(map.output(), id -> {
+                others.removeIf(other -> output(other).equals(id));
+                StageReads reads = spark.reported().decide(map);
+                if (reads.tasks() > 0) { // a stage that combines hot keys has none unless a key is hot
+                    started(stage, reads.tasks());
+                    started.add(stage);
+                }
+                return spark.rdds().shuffle(job.id(), stage, reads, map.reducers());
+            });
         }
+        others.forEach(this::skipped);
         spark.rdds().write(ready.stream().map(SparkJob::output).toList());
         spark.reported().await();
         ready.forEach(stage -> spark.reported().written(output(stage)));
         started.forEach(this::ended);
+    }
+
+    private void skipped(PlannedStage stage) {
+        if (!stage.isAhead()) {
+            events.publish(
+                    new EngineEvent.StageSkipped(stage.spec().id(), stage.spec().tasks()));
+        }
     }
 
     private void started(PlannedStage stage, int tasks) {

@@ -46,14 +46,18 @@ import io.evenkeel.internal.task.JavaBytes;
 import io.evenkeel.internal.task.Step;
 import io.evenkeel.storage.StorageLevel;
 import java.lang.ref.Reference;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -103,6 +107,10 @@ public final class SparkRunner implements PlanRunner {
     private final Map<BroadcastId, String> destroyed = new ConcurrentHashMap<>();
     private final Set<NodeId> unpersisted = ConcurrentHashMap.newKeySet();
     private final Map<NodeId, StageId> keptBy = new ConcurrentHashMap<>();
+
+    /** Cached datasets that are planned and not yet handed to Spark. Changed under the planner's lock. */
+    private final Map<NodeId, SparkJob.Kept> plannedCaches = new ConcurrentHashMap<>();
+
     private final Map<JobId, SparkJob> running = new ConcurrentHashMap<>();
     private final AtomicInteger nextJob = new AtomicInteger();
     private final AtomicLong nextVersion = new AtomicLong();
@@ -134,9 +142,16 @@ public final class SparkRunner implements PlanRunner {
                 events, stages, codecs, loader, SketchSettings.from(configuration), rules, readings, this::slots);
         this.reports = new TaskReports(reported::take);
         context.sc().register(reports);
-        Pending<ShuffleId, ShuffleDependency<Integer, Frame, Frame>> shuffles = new Pending<>();
-        Pending<NodeId, RDD<byte[]>> kept = new Pending<>();
-        StageRdds rdds = new StageRdds(context, stages, this::side, reports, reported, shuffles::get, kept::get);
+        ConcurrentMap<ShuffleId, ShuffleDependency<Integer, Frame, Frame>> shuffles = new ConcurrentHashMap<>();
+        ConcurrentMap<NodeId, RDD<byte[]>> kept = new ConcurrentHashMap<>();
+        StageRdds rdds = new StageRdds(
+                context,
+                stages,
+                this::side,
+                reports,
+                reported,
+                id -> Objects.requireNonNull(shuffles.get(id), id::toString),
+                id -> Objects.requireNonNull(kept.get(id), id::toString));
         this.spark = new SparkSide(session, context, reported, rdds, new LocalPathCheck(context), shuffles, kept);
         events.publish(new EngineEvent.ExecutorAdded(new ExecutorId("spark"), slots(), 0));
     }
@@ -171,7 +186,7 @@ public final class SparkRunner implements PlanRunner {
 
     /** A persisted dataset as stages read it where Spark keeps it. */
     private Optional<RowSource<?>> source(CacheNode node) {
-        return isKept(node.id()) && spark.kept().has(node.id())
+        return isKept(node.id()) && isPlanned(node.id())
                 ? Optional.of(new KeptSource(session, node.id(), node.partitions()))
                 : Optional.empty();
     }
@@ -186,16 +201,15 @@ public final class SparkRunner implements PlanRunner {
         JobId id = new JobId(nextJob.getAndIncrement());
         @SuppressWarnings("unchecked") // the plan's rows are T, as the dataset's type says
         PartitionAction<Object, Object> untyped = (PartitionAction<Object, Object>) (PartitionAction<?, ?>) action;
-        List<SparkJob.Kept> kept = new ArrayList<>();
         RunningJob job;
         SparkJob onSpark;
         synchronized (planner) {
             planner.forgetIf(this::readsUnpersisted);
-            keep(id, plan, kept);
+            planCaches(id, plan);
             PlannedJob planned = planner.plan(id, plan, untyped, partitions, callSite);
             planned.stages().forEach(stages::add);
             job = RunningJob.of(planned, callSite, configuration);
-            onSpark = new SparkJob(spark, events, job, kept, cachedStages(plan), planned);
+            onSpark = new SparkJob(spark, events, job, missingCaches(planned), cachedStages(plan), planned);
             running.put(id, onSpark);
         }
         Thread thread = new Thread(onSpark, "evenkeel-" + id.toString().replace(' ', '-'));
@@ -213,25 +227,56 @@ public final class SparkRunner implements PlanRunner {
     }
 
     /** Plans the persisted datasets that a plan reads and that Spark does not keep yet, inner ones first. */
-    private void keep(JobId job, PlanNode plan, List<SparkJob.Kept> kept) {
+    private void planCaches(JobId job, PlanNode plan) {
         KeptElsewhere known = this::source;
         for (PlanNode node : PlanOrder.of(plan, known::inputs)) {
             if (node instanceof CacheNode cache
                     && cache.level() != StorageLevel.NONE
                     && isKept(cache.id())
-                    && !spark.kept().has(cache.id())) {
+                    && !isPlanned(cache.id())) {
                 PlannedJob rows = planner.plan(
                         job,
                         cache.input(),
                         new KeepRows(session, cache.id()),
                         StageRdds.all(cache.partitions()),
                         cache.callSite());
-                spark.kept().begin(cache.id());
+
                 rows.stages().forEach(stages::add);
                 keptBy.put(cache.id(), rows.graph().result().id());
-                kept.add(new SparkJob.Kept(cache, rows));
+                plannedCaches.put(cache.id(), new SparkJob.Kept(cache, rows));
             }
         }
+    }
+
+    private boolean isPlanned(NodeId cached) {
+        return plannedCaches.containsKey(cached) || spark.kept().containsKey(cached);
+    }
+
+    /** Returns the cached datasets that a job reads and Spark does not have yet, whoever planned them; inner ones first. */
+    private List<SparkJob.Kept> missingCaches(PlannedJob job) {
+        Map<NodeId, SparkJob.Kept> missing = new HashMap<>();
+        Deque<PlannedStage> open = new ArrayDeque<>(job.stages());
+        while (!open.isEmpty()) {
+            cachedInputs(open.pop())
+                    .filter(cached -> !spark.kept().containsKey(cached))
+                    .flatMap(cached -> Stream.ofNullable(plannedCaches.get(cached)))
+                    .forEach(cache -> {
+                        if (missing.put(cache.node().id(), cache) == null) {
+                            open.addAll(cache.rows().stages());
+                        }
+                    });
+        }
+        return missing.values().stream()
+                .sorted(Comparator.comparingInt(
+                        cache -> cache.rows().graph().result().id().value()))
+                .toList();
+    }
+
+    private static Stream<NodeId> cachedInputs(PlannedStage stage) {
+        return stage.program().steps().stream()
+                .flatMap(step -> step instanceof Step.SourceStep read && read.source() instanceof KeptSource source
+                        ? Stream.of(source.dataset())
+                        : Stream.empty());
     }
 
     private List<StageId> cachedStages(PlanNode plan) {
@@ -243,11 +288,8 @@ public final class SparkRunner implements PlanRunner {
     /** Whether a stage was planned to read a dataset that has been unpersisted since, and never wrote its shuffle. */
     private boolean readsUnpersisted(PlannedStage stage) {
         return stage.spec() instanceof ShuffleMapStage map
-                && !spark.shuffles().has(map.output())
-                && stage.program().steps().stream()
-                        .anyMatch(step -> step instanceof Step.SourceStep read
-                                && read.source() instanceof KeptSource source
-                                && !isKept(source.dataset()));
+                && !spark.shuffles().containsKey(map.output())
+                && cachedInputs(stage).anyMatch(cached -> !isKept(cached));
     }
 
     @Override
@@ -297,21 +339,28 @@ public final class SparkRunner implements PlanRunner {
     }
 
     @Override
+    public long versionOf(ShuffleId shuffle) {
+        return spark.reported().version(List.of(shuffle));
+    }
+
+    @Override
     public void unpersist(NodeId cached) {
         unpersisted.add(cached);
-        spark.kept().made(cached).ifPresent(rows -> rows.unpersist(false));
+        Optional.ofNullable(spark.kept().get(cached)).ifPresent(rows -> rows.unpersist(false));
         forgetUnpersisted();
     }
 
     /** Jobs that run were planned to read datasets that they find by name: Spark computes anew what it keeps no more. */
     private void forgetUnpersisted() {
         synchronized (planner) {
+            plannedCaches.keySet().removeIf(spark.kept()::containsKey);
             if (!running.isEmpty()) {
                 return;
             }
-            for (NodeId cached : spark.kept().names()) {
-                if (!isKept(cached)) {
-                    spark.kept().remove(cached).ifPresent(rows -> rows.unpersist(false));
+            plannedCaches.clear(); // their jobs have failed
+            for (NodeId cached : Set.copyOf(keptBy.keySet())) {
+                if (!isKept(cached) || !spark.kept().containsKey(cached)) {
+                    Optional.ofNullable(spark.kept().remove(cached)).ifPresent(rows -> rows.unpersist(false));
                     StageId stage = keptBy.remove(cached);
                     if (stage != null) {
                         stages.remove(stage);
@@ -335,8 +384,7 @@ public final class SparkRunner implements PlanRunner {
     }
 
     private Optional<RDDInfo> storage(NodeId cached) {
-        return spark.kept()
-                .made(cached)
+        return Optional.ofNullable(spark.kept().get(cached))
                 .flatMap(rows -> Arrays.stream(context.sc().getRDDStorageInfo())
                         .filter(info -> info.id() == rows.id())
                         .findFirst());
@@ -394,7 +442,7 @@ public final class SparkRunner implements PlanRunner {
         if (ownsContext) {
             context.close();
         } else {
-            spark.kept().names().forEach(this::unpersist);
+            spark.kept().keySet().forEach(this::unpersist);
             broadcasts.values().forEach(value -> value.unpersist(false));
         }
     }

@@ -2,6 +2,7 @@ package io.evenkeel.internal.scheduler.spark;
 
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.ShuffleId;
+import java.util.concurrent.ConcurrentMap;
 import org.apache.spark.ShuffleDependency;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.rdd.RDD;
@@ -13,8 +14,8 @@ import org.apache.spark.rdd.RDD;
  * @param reported what tasks reported
  * @param rdds makes what Spark computes
  * @param paths checks that executors see local paths
- * @param shuffles those that are written, or will be
- * @param kept the persisted datasets that Spark keeps, or will
+ * @param shuffles those that were handed to Spark; the first job that needs one adds it
+ * @param kept the same for persisted datasets
  */
 record SparkSide(
         long session,
@@ -22,5 +23,5 @@ record SparkSide(
         ReportedTasks reported,
         StageRdds rdds,
         LocalPathCheck paths,
-        Pending<ShuffleId, ShuffleDependency<Integer, Frame, Frame>> shuffles,
-        Pending<NodeId, RDD<byte[]>> kept) {}
+        ConcurrentMap<ShuffleId, ShuffleDependency<Integer, Frame, Frame>> shuffles,
+        ConcurrentMap<NodeId, RDD<byte[]>> kept) {}
