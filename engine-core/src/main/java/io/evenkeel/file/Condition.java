@@ -2,8 +2,11 @@ package io.evenkeel.file;
 
 import io.evenkeel.internal.file.ConditionNode;
 import java.io.Serializable;
+import java.lang.reflect.Array;
 import java.util.Arrays;
-import java.util.List;
+import java.util.Collection;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A predicate on columns that is pushed down to a file reader. Files and parts of files whose paths or statistics rule
@@ -32,12 +35,12 @@ public interface Condition extends Serializable {
 
     /** Returns the conjunction (AND) of this predicate and another. */
     default Condition and(Condition other) {
-        return new ConditionNode.AllOf(List.of(this, other));
+        return ConditionNode.AllOf.of(this, other);
     }
 
     /** Returns the disjunction (OR) of this predicate and another. */
     default Condition or(Condition other) {
-        return new ConditionNode.AnyOf(List.of(this, other));
+        return ConditionNode.AnyOf.of(this, other);
     }
 
     /**
@@ -85,10 +88,24 @@ public interface Condition extends Serializable {
             return atLeast(lowest).and(atMost(highest));
         }
 
-        /** Matches rows in which the column equals one of the values. An empty list matches no row. */
+        /**
+         * Matches rows in which the column equals one of the values. A collection, or an array other than
+         * {@code byte[]}, stands for its elements. An empty list matches no row.
+         */
         public Condition in(Object... values) {
-            return new ConditionNode.AnyOf(
-                    Arrays.stream(values).map(this::equalTo).toList());
+            return new ConditionNode.AnyOf(Arrays.stream(values)
+                    .<Object>flatMap(Column::elements)
+                    .map(this::equalTo)
+                    .toList());
+        }
+
+        private static Stream<?> elements(Object value) {
+            if (value instanceof Collection<?> collection) {
+                return collection.stream();
+            }
+            return value instanceof byte[] || value == null || !value.getClass().isArray()
+                    ? Stream.of(value)
+                    : IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i));
         }
 
         /** Matches rows in which the column is null. */

@@ -71,6 +71,12 @@ record FileCondition(Condition condition, List<String> columns, Map<String, Valu
                         && (compared.value() instanceof String || compared.value() instanceof LocalDateTime);
                 if (mayLieBetween && ConditionRewrites.typed(leaf, name -> type) instanceof ConditionNode.Typed typed) {
                     return typed;
+                } else if (mayLieBetween
+                        && type == LocalDate.class
+                        && compared.comparison() == ConditionNode.Comparison.EQUAL) {
+                    // A time of day equals no date.
+                    return bound(
+                            Condition.column(compared.column()).between(compared.value(), compared.value()), types);
                 }
                 return new ConditionNode.Compared(
                         compared.column(),

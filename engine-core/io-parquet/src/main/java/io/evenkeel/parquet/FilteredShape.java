@@ -38,6 +38,26 @@ record FilteredShape<R>(RowShape<R> shape, Condition condition) implements RowSh
                                 + first.file().path() + " has not; its columns are "
                                 + RecordColumns.shown(first.names()));
             }
+            if (shape instanceof RowShape.OfRecords) {
+                requireOneCase(files, column);
+            }
+        }
+    }
+
+    /** Rejects a column that only some files spell in another case, where it would be null. */
+    private void requireOneCase(Footers files, String column) {
+        for (Footer file : files.read()) {
+            for (String other : file.names()) {
+                if (other.equalsIgnoreCase(column)
+                        && !has(file, column)
+                        && files.read().stream().noneMatch(each -> each.names().containsAll(List.of(column, other)))) {
+                    throw new EngineException(
+                            ErrorCode.INVALID_ARGUMENT,
+                            "the predicate names the column '" + column + "', which "
+                                    + file.file().path() + " calls '" + other
+                                    + "'; add a component for it, which matches both names");
+                }
+            }
         }
     }
 

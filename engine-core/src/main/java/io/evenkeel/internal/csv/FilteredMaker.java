@@ -31,7 +31,8 @@ public record FilteredMaker<R>(RowMaker<R> maker, Condition where) implements Ro
         List<String> fields = Outcomes.columns(where).stream()
                 .filter(column -> !path.containsKey(column))
                 .toList();
-        return fields.isEmpty()
+        // A predicate without columns, such as an empty in(), prunes no unpartitioned file.
+        return fields.isEmpty() && !path.isEmpty()
                 ? rows // A file that is read has wanted rows only.
                 : new Filtered<>(
                         rows,

@@ -2,9 +2,11 @@ package io.evenkeel.internal.file;
 
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.record.TypeMapping;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a condition is made of. Immutable. */
 public sealed interface ConditionNode extends Condition {
@@ -32,10 +34,14 @@ public sealed interface ConditionNode extends Condition {
     /** The column's value, on the left, lies so to a value. */
     record Compared(String column, Comparison comparison, Object value) implements ConditionNode {
 
-        /** Refuses null, to which nothing can be compared. */
+        /** Rejects null and collections, with which nothing can be compared. */
         public Compared {
             Objects.requireNonNull(value, "a column is compared with a value; say isNull() for null");
             value = Objects.requireNonNull(TypeMapping.storedForm(value), "an empty optional is null; use isNull()");
+            if (value instanceof Collection || (value.getClass().isArray() && !(value instanceof byte[]))) {
+                throw new IllegalArgumentException(
+                        "column '" + column + "' is compared with several values; use in(…)");
+            }
         }
 
         @Override
@@ -61,6 +67,13 @@ public sealed interface ConditionNode extends Condition {
             conditions = List.copyOf(conditions);
         }
 
+        /** Returns a flat conjunction, so that a long chain does not overflow the stack. */
+        public static AllOf of(Condition left, Condition right) {
+            return new AllOf(Stream.of(left, right)
+                    .flatMap(side -> side instanceof AllOf all ? all.conditions().stream() : Stream.of(side))
+                    .toList());
+        }
+
         @Override
         public String toString() {
             return conditions.stream().map(String::valueOf).collect(Collectors.joining(" and ", "(", ")"));
@@ -73,6 +86,13 @@ public sealed interface ConditionNode extends Condition {
         /** Copies the list. */
         public AnyOf {
             conditions = List.copyOf(conditions);
+        }
+
+        /** Returns a flat disjunction, so that a long chain does not overflow the stack. */
+        public static AnyOf of(Condition left, Condition right) {
+            return new AnyOf(Stream.of(left, right)
+                    .flatMap(side -> side instanceof AnyOf any ? any.conditions().stream() : Stream.of(side))
+                    .toList());
         }
 
         @Override

@@ -96,7 +96,7 @@ final class WantedLines {
     void startFile(List<PathColumn> columns) {
         path.clear();
         columns.forEach(column -> path.put(column.name(), new Values.Stored(column)));
-        isDecidedByPath = path.keySet().containsAll(named);
+        isDecidedByPath = !path.isEmpty() && path.keySet().containsAll(named);
         for (String name : named) {
             for (PathColumn column : columns) {
                 if (componentOf(name) != NONE && componentOf(name) == componentOf(column.name())) {

@@ -40,8 +40,10 @@ final class TypedComparisons {
                     .orElseGet(() ->
                             with(compared, ValueOrder.comparable(compared.value(), type, compared.column()), type));
         } catch (EngineException | DateTimeException e) {
-            // The stored value may still be comparable with it, as an epoch number is with a long.
-            return compared;
+            return new ConditionNode.Compared(
+                    compared.column(),
+                    compared.comparison(),
+                    new MismatchedConstant(compared.value(), type, Objects.requireNonNull(times.zone())));
         }
     }
 

@@ -31,6 +31,8 @@ public final class ValueOrder {
     public static Object comparable(Object value, Class<?> type, String column) {
         if (value instanceof LooseConstant loose) {
             return comparable(loose.forStored(type), type, column);
+        } else if (value instanceof MismatchedConstant mismatched) {
+            return comparable(mismatched.forStored(type), type, column);
         }
         Object given = value instanceof Enum<?> constant ? constant.name() : value;
         if (type == Void.class || type.isInstance(given) || (isInstant(type) && isInstant(given.getClass()))) {
@@ -139,6 +141,7 @@ public final class ValueOrder {
         Class<?> type = other instanceof Number number && !isFloating(number) ? BigDecimal.class : other.getClass();
         return reading.read(type, text)
                 .or(() -> other instanceof Number ? reading.read(Double.class, text) : Optional.empty())
+                .or(() -> type == LocalDate.class ? reading.read(LocalDateTime.class, text) : Optional.empty())
                 .or(() -> isInstant(type) ? reading.read(ZonedDateTime.class, text) : Optional.empty())
                 .orElseThrow(() -> new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
@@ -179,6 +182,9 @@ public final class ValueOrder {
         }
         if (isInstant(value.getClass()) && isInstant(other.getClass())) {
             return Instant.from((TemporalAccessor) value).compareTo(Instant.from((TemporalAccessor) other));
+        }
+        if (value instanceof LocalDateTime time && other instanceof LocalDate day) {
+            return time.compareTo(day.atStartOfDay());
         }
         return ((Comparable<Object>) value).compareTo(other);
     }

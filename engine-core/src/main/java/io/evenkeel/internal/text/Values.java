@@ -1,6 +1,11 @@
 package io.evenkeel.internal.text;
 
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.file.PathColumn;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZonedDateTime;
 import java.util.IdentityHashMap;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -105,6 +110,9 @@ public sealed interface Values {
         private boolean isNullIfInvalid;
         private boolean isPaddedNullWord;
 
+        /** Whether it was found to be no value of its component. */
+        private boolean isInvalid;
+
         /**
          * A value of a column.
          *
@@ -157,6 +165,7 @@ public sealed interface Values {
             }
             Optional<Object> parsed = reading.read(type, text);
             if (parsed.isEmpty()) {
+                isInvalid = true;
                 return isNullIfInvalid || text.isBlank() ? NONE : this;
             }
             return ValueOrder.isComparedAsString(type)
@@ -168,8 +177,36 @@ public sealed interface Values {
             if (other instanceof LooseConstant loose && here instanceof String text) {
                 return loose.matches(text, column, reading) ? EQUAL : APART;
             }
-            Object there = here instanceof String ? other : ValueOrder.comparable(other, here.getClass(), column);
-            return ValueOrder.side(ValueOrder.stored(here, there, column, reading), there);
+            Object constant = other instanceof MismatchedConstant mismatched ? mismatched.value() : other;
+            try {
+                Object there =
+                        here instanceof String ? constant : ValueOrder.comparable(constant, here.getClass(), column);
+                return ValueOrder.side(ValueOrder.stored(here, there, column, reading), there);
+            } catch (EngineException e) {
+                if (e.code() != ErrorCode.INVALID_ARGUMENT) {
+                    throw e;
+                } else if (other instanceof MismatchedConstant mismatched) {
+                    Object valid =
+                            reading.read(mismatched.type(), here.toString()).orElseThrow(() -> e);
+                    return ValueOrder.side(valid, mismatched.localTime().orElseThrow(() -> wrongType(here, constant)));
+                }
+                throw !isInvalid && areTimes(here.toString(), constant) ? wrongType(here, constant) : e;
+            }
+        }
+
+        private boolean areTimes(String text, Object constant) {
+            return (constant instanceof LocalDate || TimeFormats.isTimestamp(constant.getClass()))
+                    && (reading.read(LocalDateTime.class, text).isPresent()
+                            || reading.read(ZonedDateTime.class, text).isPresent());
+        }
+
+        /** An error of the predicate. As a bad row it could be skipped, together with all other rows. */
+        private EngineException wrongType(Object here, Object constant) {
+            return new EngineException(
+                    ErrorCode.MALFORMED_INPUT,
+                    "column '" + column + "' has values such as '" + here + "', which can't be compared with "
+                            + constant + " (" + constant.getClass().getSimpleName()
+                            + "); use a constant of the column's type");
         }
 
         @Override
