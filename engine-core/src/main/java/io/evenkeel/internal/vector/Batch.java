@@ -344,7 +344,7 @@ public final class Batch {
 
     /**
      * Prepares the rows to be read by several threads, which may only {@link #pick} from them. Each dictionary entry then has
-     * one object, which all rows share even if it is mutable. Equal immutable values get one entry.
+     * one object, which all readers share even if it is mutable. Equal immutable values get one entry, and other values one per row.
      *
      * @return the memory that the rows take, including an estimate for these objects
      */
@@ -358,6 +358,8 @@ public final class Batch {
                 DistinctValues distinct = new DistinctValues(leaf.part().ownCodec());
                 System.arraycopy(distinct.ids(column, size, true).words(size), 0, column.open(size), 0, size);
                 column.use(distinct.dictionary());
+            } else if (!leaf.part().isImmutable() && column.dictionary().size() > 1) {
+                column.separateEntries(size);
             }
             Dictionary values = column.dictionary();
             column.settle(size);

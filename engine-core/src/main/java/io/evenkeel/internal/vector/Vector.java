@@ -173,6 +173,18 @@ public final class Vector {
         copyValues(before, 0, rows);
     }
 
+    /** Gives each of the first rows a dictionary entry of its own. {@link #append} may have merged equal ones. */
+    void separateEntries(int rows) {
+        Dictionary shared = dictionary();
+        Dictionary separate = Dictionary.flat(shared.codec(), rows, shared.length());
+        words(rows);
+        long[] ids = open(rows);
+        for (int row = 0; row < rows; row++) {
+            ids[row] = ids[row] == 0 ? 0 : separate.add(shared, (int) ids[row]);
+        }
+        own(separate);
+    }
+
     /** Copies the words at some positions into an array. */
     public void gather(int[] positions, int from, int to, long[] into) {
         preload();

@@ -97,6 +97,18 @@ final class StreamingProbeTest {
         assertThat(matches(mixed, 1)).isEmpty();
     }
 
+    @Test
+    void equalBuildRowsHaveMutableValuesOfTheirOwn() throws Exception {
+        List<Pair<Object, Object>> build = List.of(new Pair<>(0, new long[1]), new Pair<>(1, new long[1]));
+        Lookup lookup = table(JoinType.INNER, build, 1).newLookup();
+        List<Object> values =
+                read(StreamingProbe.open(objects(build), new JoinSpec(JoinType.INNER, false), lookup), 1).stream()
+                        .map(row -> (Object) ((Pair<?, ?>) ((Pair<?, ?>) row).value()).value())
+                        .toList();
+        assertThat(values).containsExactly(new long[1], new long[1]);
+        assertThat(values.get(0)).isNotSameAs(values.get(1));
+    }
+
     private List<Object> matches(List<?> keys, Object key) throws Exception {
         List<Pair<Object, Object>> build = IntStream.range(0, keys.size())
                 .mapToObj(row -> new Pair<Object, Object>(keys.get(row), row))
