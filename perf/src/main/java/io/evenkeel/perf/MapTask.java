@@ -29,7 +29,7 @@ import io.evenkeel.internal.shuffle.ShuffleWriterSelector;
 import io.evenkeel.internal.shuffle.format.ShuffleFiles;
 import io.evenkeel.internal.shuffle.read.MapOutputFiles;
 import io.evenkeel.internal.sketch.SketchSettings;
-import io.evenkeel.internal.spill.SortSettings;
+import io.evenkeel.internal.spill.SpillSettings;
 import io.evenkeel.internal.storage.BlockFiles;
 import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.internal.storage.LocalDirectories;
@@ -115,7 +115,7 @@ final class MapTask implements AutoCloseable {
                 groups,
                 ShuffleSettings.from(configuration),
                 RawQuota.from(configuration, 1, 1),
-                SortSettings.from(configuration),
+                SpillSettings.from(configuration),
                 ColumnRules.DEFAULT,
                 new ShuffleWriterSelector(writers, ShuffleSettings.from(configuration)),
                 new MapOutputFiles(ignored -> files, ShuffleSettings.from(configuration)),

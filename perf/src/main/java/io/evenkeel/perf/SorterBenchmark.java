@@ -15,7 +15,7 @@ import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.sort.SortOrder;
 import io.evenkeel.internal.sort.Sorter;
-import io.evenkeel.internal.spill.SortSettings;
+import io.evenkeel.internal.spill.SpillSettings;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.internal.storage.LocalDirectories;
@@ -104,7 +104,7 @@ public class SorterBenchmark {
                     Objects.requireNonNull(directories),
                     new LocalBlockFiles(),
                     new TaskCounters(),
-                    SortSettings.from(Configuration.empty()));
+                    SpillSettings.from(Configuration.empty()));
             long count = 0;
             try (Sorter sorter = new Sorter(context, SortOrder.natural(RowType.LONG, false), arrays)) {
                 for (Batch pairs : input) {

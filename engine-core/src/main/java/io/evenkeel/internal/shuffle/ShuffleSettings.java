@@ -4,7 +4,7 @@ import io.evenkeel.config.ByteSize;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.internal.config.Alias;
 import io.evenkeel.internal.config.Setting;
-import io.evenkeel.internal.spill.SortSettings;
+import io.evenkeel.internal.spill.SpillSettings;
 import java.time.Duration;
 
 /**
@@ -141,6 +141,6 @@ public record ShuffleSettings(
                 configuration.get(MAX_SIZE_IN_FLIGHT),
                 configuration.get(MAX_RETRIES),
                 configuration.get(RETRY_WAIT),
-                configuration.get(SortSettings.BATCH_SIZE));
+                configuration.get(SpillSettings.BATCH_SIZE));
     }
 }

@@ -4,7 +4,7 @@ import io.evenkeel.error.Cleanup;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.memory.MemoryConsumer;
 import io.evenkeel.internal.memory.MemoryLease;
-import io.evenkeel.internal.spill.SortSettings;
+import io.evenkeel.internal.spill.SpillSettings;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The sorter can be asked to spill at any time, also while its result is being read, and the result is the same. If not even one
  * batch fits, that batch becomes a run of its own. The only memory that the sorter requires is that for reading two runs; if there are
- * more runs than {@link SortSettings#mergeFactor} or the memory allow, it merges them in several passes.
+ * more runs than {@link SpillSettings#mergeFactor} or the memory allow, it merges them in several passes.
  *
  * <p>Call {@link #add} for each batch and then {@link #sorted} or {@link #sortedValues} once. Confined to the task's thread.
  */

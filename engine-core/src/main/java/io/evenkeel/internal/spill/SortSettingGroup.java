@@ -4,7 +4,7 @@ import io.evenkeel.internal.config.Setting;
 import io.evenkeel.internal.config.SettingGroup;
 import java.util.List;
 
-/** Lists {@link SortSettings}. Immutable. */
+/** Lists {@link SpillSettings}. Immutable. */
 public final class SortSettingGroup implements SettingGroup {
 
     @Override
@@ -15,10 +15,10 @@ public final class SortSettingGroup implements SettingGroup {
     @Override
     public List<Setting<?>> settings() {
         return List.of(
-                SortSettings.MERGE_FACTOR,
-                SortSettings.PAGE_SIZE,
-                SortSettings.BLOCK_SIZE,
-                SortSettings.COMPRESS,
-                SortSettings.BATCH_SIZE);
+                SpillSettings.MERGE_FACTOR,
+                SpillSettings.PAGE_SIZE,
+                SpillSettings.BLOCK_SIZE,
+                SpillSettings.COMPRESS,
+                SpillSettings.BATCH_SIZE);
     }
 }

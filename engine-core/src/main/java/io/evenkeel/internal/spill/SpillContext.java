@@ -24,7 +24,7 @@ public final class SpillContext {
     private final LocalDirectories directories;
     private final BlockFiles files;
     private final TaskCounters counters;
-    private final SortSettings settings;
+    private final SpillSettings settings;
 
     private final AtomicInteger nextFile = new AtomicInteger();
     private final ByteWriter compressed = new ByteWriter(0);
@@ -35,7 +35,7 @@ public final class SpillContext {
             LocalDirectories directories,
             BlockFiles files,
             TaskCounters counters,
-            SortSettings settings) {
+            SpillSettings settings) {
         this.attempt = attempt;
         this.memory = memory;
         this.directories = directories;
@@ -48,7 +48,7 @@ public final class SpillContext {
         return memory;
     }
 
-    public SortSettings settings() {
+    public SpillSettings settings() {
         return settings;
     }
 

@@ -16,7 +16,7 @@ import io.evenkeel.internal.shuffle.ShuffleSettings;
 import io.evenkeel.internal.shuffle.ShuffleWriterSelector;
 import io.evenkeel.internal.shuffle.read.ChunkSource;
 import io.evenkeel.internal.sketch.SketchSettings;
-import io.evenkeel.internal.spill.SortSettings;
+import io.evenkeel.internal.spill.SpillSettings;
 import io.evenkeel.internal.storage.BlockFiles;
 import io.evenkeel.internal.storage.LocalDirectories;
 import io.evenkeel.internal.storage.block.BlockStore;
@@ -57,7 +57,7 @@ public record ExecutorServices(
         FileGroups groups,
         ShuffleSettings shuffleSettings,
         RawQuota raw,
-        SortSettings sortSettings,
+        SpillSettings sortSettings,
         ColumnRules columnRules,
         ShuffleWriterSelector writers,
         ChunkSource chunks,
@@ -108,7 +108,7 @@ public record ExecutorServices(
                     new FileGroups(directories, taskFiles),
                     ShuffleSettings.from(configuration),
                     RawQuota.from(configuration, size.executors(), size.slots()),
-                    SortSettings.from(configuration),
+                    SpillSettings.from(configuration),
                     ColumnRules.from(configuration),
                     writers,
                     links.chunks(),

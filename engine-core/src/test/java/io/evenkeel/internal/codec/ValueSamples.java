@@ -75,7 +75,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Values of many classes, each with a probe of the behaviour that a copy must share. Probes may change the value. */
+/**
+ * Values of many classes, each with a probe of the behaviour that a copy must share. Probes may change the value.
+ *
+ * <p>This file is long because it is one table of sample values.
+ */
 @SuppressWarnings({"JavaUtilDate", "JdkObsolete", "NullAway", "ClassCanBeStatic", "UnusedMethod", "ReferenceEquality"
 }) // what is tested
 final class ValueSamples {

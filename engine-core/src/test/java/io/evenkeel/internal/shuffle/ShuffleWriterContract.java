@@ -30,7 +30,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What every shuffle writer has to do. A writer's test extends it. */
+/**
+ * What every shuffle writer has to do. A writer's test extends it.
+ *
+ * <p>This file is long because every writer inherits all of its tests.
+ */
 public abstract class ShuffleWriterContract {
 
     /** Memory that is enough for every test's records. */

@@ -11,7 +11,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.memory.MemoryMode;
-import io.evenkeel.internal.spill.SortSettings;
+import io.evenkeel.internal.spill.SpillSettings;
 import io.evenkeel.internal.spill.SpillScene;
 import io.evenkeel.internal.spill.TestBatches;
 import io.evenkeel.internal.storage.FaultyBlockFiles;
@@ -120,7 +120,7 @@ final class SorterTest {
             Comparator<Object> comparator = NaturalOrder.of(isDescending);
             SortOrder order =
                     random.nextInt(6) == 0 ? SortOrder.of(type, comparator) : SortOrder.natural(type, isDescending);
-            SortSettings settings = new SortSettings(
+            SpillSettings settings = new SpillSettings(
                     2 + random.nextInt(6),
                     new ByteSize(2048),
                     new ByteSize(64 + random.nextInt(2000)),
@@ -187,7 +187,7 @@ final class SorterTest {
     void keepsRunsOffHeapIfThatIsEnabled() throws IOException {
         List<Long> keys = new Random(1).longs(40_000).boxed().toList();
         for (MemoryMode mode : MemoryMode.values()) {
-            try (SpillScene scene = new SpillScene(temp, 1 << 20, SortSettings.from(Configuration.empty()), mode)) {
+            try (SpillScene scene = new SpillScene(temp, 1 << 20, SpillSettings.from(Configuration.empty()), mode)) {
                 Sorter sorter = new Sorter(scene.context(), SortOrder.natural(RowType.LONG, false), INTS);
                 add(sorter, RowType.LONG, keys, 1000, () -> {});
                 assertThat(TestBatches.drain(sorter.sortedValues())).isEqualTo(expected(keys, Long::compare));
@@ -237,7 +237,7 @@ final class SorterTest {
 
     @Test
     void sortsAndSpillsRowsOfManyMegabytes() throws IOException {
-        SortSettings settings = SortSettings.from(Configuration.empty());
+        SpillSettings settings = SpillSettings.from(Configuration.empty());
         int[] sizes = {20 << 20, 10, 3 << 20, 0, 17 << 20};
         RowType arrays = TestBatches.typeOf(new byte[0]);
         try (SpillScene scene = new SpillScene(temp, 150L << 20, settings)) {

@@ -37,16 +37,16 @@ public final class SpillScene implements AutoCloseable {
     private final TaskCounters counters = new TaskCounters();
     private final FailingDisk disk = new FailingDisk();
     private final TaskAttemptId attempt;
-    private final SortSettings settings;
+    private final SpillSettings settings;
     private final SpillContext context;
 
     /** A task whose pages lie on the heap. */
-    public SpillScene(Path root, long memoryBytes, SortSettings settings) throws IOException {
+    public SpillScene(Path root, long memoryBytes, SpillSettings settings) throws IOException {
         this(root, memoryBytes, settings, MemoryMode.ON_HEAP);
     }
 
     /** @param pages where pages lie; outside the heap, there is as much memory besides */
-    public SpillScene(Path root, long memoryBytes, SortSettings settings, MemoryMode pages) throws IOException {
+    public SpillScene(Path root, long memoryBytes, SpillSettings settings, MemoryMode pages) throws IOException {
         this.attempt =
                 new TaskAttemptId(new StageId(3), new StageAttempt(0), new PartitionIndex(1), new AttemptNumber(0));
         this.manager = new MemoryManager(
@@ -64,8 +64,8 @@ public final class SpillScene implements AutoCloseable {
     }
 
     /** Small pages and blocks, so that little data crosses many of their borders. */
-    public static SortSettings small(int mergeFactor) {
-        return new SortSettings(mergeFactor, new ByteSize(2048), new ByteSize(256), true, 50);
+    public static SpillSettings small(int mergeFactor) {
+        return new SpillSettings(mergeFactor, new ByteSize(2048), new ByteSize(256), true, 50);
     }
 
     public SpillContext context() {

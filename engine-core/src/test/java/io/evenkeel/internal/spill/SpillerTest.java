@@ -27,15 +27,15 @@ final class SpillerTest {
     @TempDir
     Path temp;
 
-    private static SortSettings settings(int blockBytes, boolean compress, int batchSize) {
-        return new SortSettings(2, new ByteSize(64), new ByteSize(blockBytes), compress, batchSize);
+    private static SpillSettings settings(int blockBytes, boolean compress, int batchSize) {
+        return new SpillSettings(2, new ByteSize(64), new ByteSize(blockBytes), compress, batchSize);
     }
 
     @Test
     void returnsTheRowsOfEachPartitionInOrder() {
         Seeds.each("SpillerTest", 15, seed -> {
             Random random = new Random(seed);
-            SortSettings settings = settings(64 + random.nextInt(9000), random.nextBoolean(), 1 + random.nextInt(300));
+            SpillSettings settings = settings(64 + random.nextInt(9000), random.nextBoolean(), 1 + random.nextInt(300));
             List<List<String>> expected = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
             try (SpillScene scene = new SpillScene(temp, 1000, settings)) {
                 try (Spiller spiller = new Spiller(scene.context(), STRINGS, expected.size())) {

@@ -38,7 +38,7 @@ import io.evenkeel.internal.shuffle.ShuffleSpec;
 import io.evenkeel.internal.shuffle.ShuffleWriterSelector;
 import io.evenkeel.internal.shuffle.read.MapOutputFiles;
 import io.evenkeel.internal.sketch.SketchSettings;
-import io.evenkeel.internal.spill.SortSettings;
+import io.evenkeel.internal.spill.SpillSettings;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.storage.FaultyBlockFiles;
 import io.evenkeel.internal.storage.LocalDirectories;
@@ -70,7 +70,7 @@ final class ReduceScene implements AutoCloseable {
     ReduceScene(Path root, long memoryBytes) throws IOException {
         Configuration defaults = Configuration.empty();
         ShuffleSettings shuffle = ShuffleSettings.from(defaults);
-        SortSettings sort = new SortSettings(4, new ByteSize(2048), new ByteSize(256), true, 100);
+        SpillSettings sort = new SpillSettings(4, new ByteSize(2048), new ByteSize(256), true, 100);
         manager = new MemoryManager(memoryBytes);
         memory = manager.forTask(task.attempt());
         directories = new LocalDirectories(List.of(root), "scene");

@@ -11,7 +11,7 @@ import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.operator.RecordedTask;
 import io.evenkeel.internal.plan.JoinType;
-import io.evenkeel.internal.spill.SortSettings;
+import io.evenkeel.internal.spill.SpillSettings;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.storage.FaultyBlockFiles;
 import io.evenkeel.internal.storage.LocalDirectories;
@@ -154,7 +154,7 @@ final class HashJoinTest {
         RowType keys = typeOf(task, Stream.concat(left.stream(), right.stream()).map(Pair::key));
         try (TaskMemory memory = new MemoryManager(4 * PLENTY).forTask(task.attempt());
                 LocalDirectories directories = new LocalDirectories(List.of(temp), "join")) {
-            SortSettings settings = new SortSettings(4, new ByteSize(2048), new ByteSize(256), true, 100);
+            SpillSettings settings = new SpillSettings(4, new ByteSize(2048), new ByteSize(256), true, 100);
             SpillContext context =
                     new SpillContext(task.attempt(), memory, directories, files, task.counters(), settings);
             List<Object> rows = new ArrayList<>();

@@ -38,7 +38,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An impure function runs once per row, whichever operation follows it and whichever jobs the engine adds. */
+/**
+ * An impure function runs once per row, whichever operation follows it and whichever jobs the engine adds.
+ *
+ * <p>This file is long because it has a case for each operation that could call a function twice.
+ */
 class CallCountsTest {
 
     private static final int ROWS = 1_200;

@@ -9,6 +9,8 @@ import java.util.Map;
 /**
  * Reads lines of an event log into applications. A line changes the application only once it was read to its end, so a
  * damaged one leaves no half-read values. Confined to one thread.
+ *
+ * <p>This file is long because it has a method for each type of event.
  */
 @SuppressWarnings("EnumOrdinal") // compact columns are kept by ordinal, within one run only
 final class EventReader {

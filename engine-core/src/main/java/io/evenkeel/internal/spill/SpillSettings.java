@@ -14,7 +14,7 @@ import io.evenkeel.internal.config.Setting;
  * @param compress whether those blocks are compressed
  * @param batchSize the maximum number of rows in a block
  */
-public record SortSettings(int mergeFactor, ByteSize pageSize, ByteSize blockSize, boolean compress, int batchSize) {
+public record SpillSettings(int mergeFactor, ByteSize pageSize, ByteSize blockSize, boolean compress, int batchSize) {
 
     public static final Setting<Integer> MERGE_FACTOR = Setting.integer(
             "evenkeel.sort.mergeFactor",
@@ -56,8 +56,8 @@ public record SortSettings(int mergeFactor, ByteSize pageSize, ByteSize blockSiz
                             + " encode large records is released.")
             .withAliases("spark.shuffle.spill.batchSize");
 
-    public static SortSettings from(Configuration configuration) {
-        return new SortSettings(
+    public static SpillSettings from(Configuration configuration) {
+        return new SpillSettings(
                 configuration.get(MERGE_FACTOR),
                 configuration.get(PAGE_SIZE),
                 configuration.get(BLOCK_SIZE),
