@@ -127,8 +127,8 @@ final class HotWindow {
                 total.add(Expressions.ascending(Expressions.cast(column, DataTypes.StringType)));
             }
         }
-        boolean needsPeers = functions.isOrdered()
-                && region.operators(Operator.WINDOW).stream().anyMatch(this::needsPeers);
+        // A window without an order needs no peers itself, but its chunks for (k, t) also suit "by k order by t".
+        boolean needsPeers = region.operators(Operator.WINDOW).stream().anyMatch(this::needsPeers);
         Partitioning ranges =
                 Reflection.create(RangePartitioning.class, needsPeers ? required : total, rows.partitions());
         return Plans.sorted(Plans.shuffled(rows.plan(), ranges), total);

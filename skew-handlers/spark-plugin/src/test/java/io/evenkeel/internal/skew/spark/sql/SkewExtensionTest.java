@@ -12,6 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.apache.spark.MapOutputTrackerMaster;
+import org.apache.spark.SparkEnv;
+import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.SparkSessionExtensions;
@@ -125,6 +128,65 @@ class SkewExtensionTest {
                 .singleElement()
                 .asString()
                 .contains("keeps Spark's plan", reason);
+    }
+
+    @Test
+    void tiesStayInOneChunkThatAnUnorderedWindowLeavesForTheNext() {
+        String query = "select id, sum(c) over (partition by k order by t)"
+                + " from (select a.k, a.t, a.id, count(*) over (partition by a.k, a.t) c"
+                + " from (select k, id, t % 5 t from hot) a join dim b on a.k = b.k)";
+
+        assertThat(sessions.compare(query, Map.of()).rewrites())
+                .singleElement()
+                .asString()
+                .contains("Window");
+    }
+
+    /** Spark generates code by default; the other tests switch that off to save time. */
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "select * from hot a full join warm b on a.k = b.k and a.v < b.v - 20",
+                "select a.k, b.k, a.t from (select k, t % 2 t from hot) a full join (select k, t % 3 t from warm) b"
+                        + " on a.k = b.k and a.t > b.t",
+                "select * from nulls a full join dim b on a.k <=> b.k",
+                "select * from (select *, if(k = 0, null, id) j from hot) a full join dim b on a.k = b.k and a.j = b.id",
+                "select a.id, b.id from (select id, if(k = 0, if(id % 2 = 0, double('NaN'), -double('NaN')), k) k"
+                        + " from hot) a full join (select id, if(k = 0, double('NaN'), k) k from dim) b on a.k = b.k",
+                "select a.id, b.id from hot a full join dim b on a.k = b.k and a.v > (select avg(v) from even)",
+                "select id, rank() over (partition by k order by x) from (select k, id, case id % 7 when 0 then"
+                        + " double('NaN') when 1 then double('-0.0') when 2 then 0d else v end x from hot)",
+                "select id, lag(array(v, t), 2) over w, lead(named_struct('a', string(v)), 100) over w,"
+                        + " lag(v, -3) over w, ntile(1000) over w from hot window w as (partition by k order by id)"
+            })
+    void edgeCasesWithGeneratedCode(String query) {
+        Map<String, String> generated =
+                Map.of("spark.sql.codegen.wholeStage", "true", "spark.sql.codegen.factoryMode", "FALLBACK");
+
+        assertThat(sessions.compare(query, generated).rewrites()).isNotEmpty();
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "select * from hot a full join warm b on a.k = b.k and a.v < b.v - 20",
+                "select k, t, row_number() over (partition by k order by t) from hot",
+                RUNNING_SUM + "hot",
+                "select * from hot order by k"
+            })
+    void aRewrittenStageReturnsTheSameRowsAfterAllShufflesAreLost(String query) {
+        TwoSessions.Result result = sessions.actual(Map.of(), () -> {
+            JavaRDD<Row> rows = sessions.extended().sql(query).javaRDD();
+            rows.collect();
+            var tracker = (MapOutputTrackerMaster) SparkEnv.get().mapOutputTracker();
+            tracker.removeOutputsOnExecutor(SparkEnv.get().executorId());
+            return rows.collect().stream().map(row -> row.mkString("|")).toList();
+        });
+
+        assertThat(result.rewrites()).hasSize(1);
+        assertThat(result.sortedRows()).isEqualTo(sessions.expected(query).sortedRows());
     }
 
     @Test
