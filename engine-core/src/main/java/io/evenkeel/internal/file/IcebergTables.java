@@ -4,7 +4,6 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.store.FilePath;
 import io.evenkeel.internal.store.FileStatus;
-import io.evenkeel.internal.store.LocalPath;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.util.List;
@@ -26,10 +25,13 @@ final class IcebergTables {
 
     /** Rejects the {@code data} directory of a table and the partition directories below it. */
     static void rejectData(FilePath directory) throws IOException {
-        Optional<FilePath> above = Optional.of(
-                directory instanceof LocalPath local
-                        ? new LocalPath(local.path().toAbsolutePath().normalize())
-                        : directory);
+        for (FilePath alias : PathAliases.of(directory)) {
+            rejectData(alias, directory);
+        }
+    }
+
+    private static void rejectData(FilePath absolute, FilePath directory) throws IOException {
+        Optional<FilePath> above = Optional.of(absolute);
         while (above.flatMap(path -> PathColumn.of(path.name())).isPresent()) {
             above = above.flatMap(FilePath::parent);
         }

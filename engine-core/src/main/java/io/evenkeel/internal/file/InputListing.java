@@ -78,7 +78,9 @@ public final class InputListing {
                 FileStatus named =
                         path.store().look(path).orElseThrow(() -> notFound("no such file or directory:", element));
                 if (named.isDirectory()) {
-                    requireNoLogAbove(path);
+                    for (FilePath alias : PathAliases.of(path)) {
+                        requireNoLogAbove(alias);
+                    }
                 }
                 addNamed(named);
                 return;
@@ -271,11 +273,8 @@ public final class InputListing {
     }
 
     /** Rejects a partition directory of a Delta Lake or Hudi table. */
-    private static void requireNoLogAbove(FilePath directory) throws IOException {
-        Optional<FilePath> above = Optional.of(
-                directory instanceof LocalPath local
-                        ? new LocalPath(local.path().toAbsolutePath().normalize())
-                        : directory);
+    private static void requireNoLogAbove(FilePath absolute) throws IOException {
+        Optional<FilePath> above = Optional.of(absolute);
         if (PathColumn.of(above.get().name()).isEmpty()) {
             return;
         }

@@ -4,7 +4,6 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.store.FilePath;
 import io.evenkeel.internal.store.FileStatus;
-import io.evenkeel.internal.store.LocalPath;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -36,11 +35,18 @@ final class StreamSinkOutputs {
 
     /** Returns the committed files of a partition directory; empty if it is not below a directory that has a log. */
     Optional<List<CommittedFile>> filesOfPartition(FilePath directory) throws IOException {
+        for (FilePath alias : PathAliases.of(directory)) {
+            Optional<List<CommittedFile>> files = filesOfPartition(alias, directory);
+            if (files.isPresent()) {
+                return files;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<List<CommittedFile>> filesOfPartition(FilePath absolute, FilePath directory) throws IOException {
         List<String> partition = new ArrayList<>();
-        Optional<FilePath> above = Optional.of(
-                directory instanceof LocalPath local
-                        ? new LocalPath(local.path().toAbsolutePath().normalize())
-                        : directory);
+        Optional<FilePath> above = Optional.of(absolute);
         while (above.isPresent() && PathColumn.of(above.get().name()).isPresent()) {
             partition.add(0, above.get().name());
             above = above.get().parent();

@@ -58,12 +58,11 @@ final class UnfinishedCommits {
 
     /** Completes the commits of the tables that a path is a partition of. The path need not exist. */
     void completeAbove(FilePath path) throws IOException {
-        FilePath absolute = path instanceof LocalPath local
-                ? new LocalPath(local.path().toAbsolutePath().normalize())
-                : path;
-        Optional<FilePath> parent = absolute.parent();
-        if (parent.isPresent() && PathColumn.of(absolute.name()).isPresent()) {
-            completeAt(parent.get());
+        for (FilePath absolute : PathAliases.of(path)) {
+            Optional<FilePath> parent = absolute.parent();
+            if (parent.isPresent() && PathColumn.of(absolute.name()).isPresent()) {
+                completeAt(parent.get());
+            }
         }
     }
 

@@ -66,6 +66,28 @@ class StreamSinkOutputsTest {
     }
 
     @Test
+    void aLinkToAPartitionIsReadByTheLogAndSoIsAPartitionThatIsALink() throws IOException {
+        files("t/k=a/p", "t/k=a/failed", "disk/q", "disk/failed");
+        batch("t/_spark_metadata/0", "t/k=a/p", "t/k=b/q");
+        Files.createSymbolicLink(directory.resolve("latest"), Path.of("t/k=a"));
+        Files.createSymbolicLink(directory.resolve("t/k=b"), directory.resolve("disk"));
+
+        assertThat(list("latest")).containsExactly("p[]");
+        assertThat(list("late*")).containsExactly("p[]");
+        assertThat(list("t/k=b")).containsExactly("q[]");
+    }
+
+    @Test
+    void aLinkIntoATableFormatIsRejected() throws IOException {
+        files("d/_delta_log/0.json", "d/k=a/p", "i/metadata/v1.metadata.json", "i/data/k=a/p");
+        Files.createSymbolicLink(directory.resolve("delta"), Path.of("d/k=a"));
+        Files.createSymbolicLink(directory.resolve("iceberg"), Path.of("i/data/k=a"));
+
+        assertThatThrownBy(() -> list("delta")).hasMessageContaining("Delta Lake");
+        assertThatThrownBy(() -> list("iceberg")).hasMessageContaining("Apache Iceberg");
+    }
+
+    @Test
     void anIncompleteLogOrOutputIsAnError() throws IOException {
         files("out/a");
         Files.createDirectory(directory.resolve("out/_spark_metadata"));

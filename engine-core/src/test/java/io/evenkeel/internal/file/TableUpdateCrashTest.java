@@ -186,6 +186,18 @@ class TableUpdateCrashTest {
     }
 
     @Test
+    void aReadThroughALinkToAPartitionCompletesTheCommitOfItsTableFirst() throws Exception {
+        Path table = directory.resolve("table");
+        create(table.toString());
+        write(OutputDirectory.prepare(table.toString(), update(true), recording(table, -1)), ADDED);
+        for (int i = 0; i < images.size(); i++) {
+            Path link = Files.createSymbolicLink(
+                    directory.resolve("latest" + i), images.get(i).resolve("dt=2/c=a"));
+            assertThat(read(link.toString())).containsExactly(i > 0 ? "dt=2/c=a;new" : "dt=2/c=a;old");
+        }
+    }
+
+    @Test
     void aWriteToOnePartitionCompletesTheCommitOfItsTableFirst() throws Exception {
         Path table = directory.resolve("table");
         create(table.toString());
