@@ -20,8 +20,9 @@ import java.nio.ByteOrder;
 public final class BatchSerde {
     private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    private static final int MIN_COLUMNAR_ROWS = 16;
+    static final int MIN_COLUMNAR_ROWS = 16;
 
+    private final BlockDecoder decoder = new BlockDecoder();
     private final Vector picked = new Vector();
     private final Vector lengths = new Vector();
 
@@ -63,7 +64,7 @@ public final class BatchSerde {
     public void deserialize(ByteReader in, Batch into) {
         int count = in.readVarInt();
         if (count >= MIN_COLUMNAR_ROWS) {
-            read(in, count, into);
+            decoder.read(in, count, into);
             return;
         }
         int start = in.position();
@@ -128,22 +129,21 @@ public final class BatchSerde {
 
     private int measure(Dictionary dictionary, long[] used, int values, long[] into) {
         int length = 0;
-        int touched = 0;
         for (int i = 0; i < values; i++) {
             int number = (int) used[i];
             inBlock[number] = 0;
-            touched += dictionary.prefetch(number);
             into[i] = dictionary.length(number);
             length += dictionary.length(number);
         }
-        prefetched = touched;
         return length;
     }
 
-    private static void copy(Dictionary dictionary, long[] used, int values, byte[] into, int start) {
+    private void copy(Dictionary dictionary, long[] used, int values, byte[] into, int start) {
         int at = start;
-        for (int i = 0; i < values; i++) {
-            at = dictionary.copy((int) used[i], into, at);
+        for (int from = 0; from < values; from += Dictionary.PREFETCHED) {
+            int to = Math.min(values, from + Dictionary.PREFETCHED);
+            prefetched = dictionary.prefetch(used, from, to);
+            at = dictionary.copy(used, from, to, into, at);
         }
     }
 
@@ -181,40 +181,6 @@ public final class BatchSerde {
         long low = least;
         for (int row = 0; row < count; row++) {
             WORD.set(into, start + row * width, (words[row] - low) >>> shift);
-        }
-    }
-
-    private void read(ByteReader in, int rows, Batch into) {
-        for (int column = 0; column < into.columns(); column++) {
-            if (into.isEncoded(column)) {
-                int values = in.readVarInt();
-                readNumbers(in, values, lengths);
-                int length = in.readInt();
-                boolean isFlat = values > rows - rows / 4;
-                into.column(column)
-                        .own(Dictionary.read(into.codecOf(column), in, length, lengths.words(values), values, isFlat));
-            }
-            readNumbers(in, rows, into.column(column));
-        }
-        in.skip(Long.BYTES);
-        into.size(rows);
-    }
-
-    private static void readNumbers(ByteReader in, int rows, Vector into) {
-        int width = in.readByte();
-        int shift = in.readByte();
-        long low = in.readVarLong();
-        if (width == 0) {
-            into.fill(low);
-        } else {
-            unpack(in.array(), in.skip(width * rows), width, shift, low, into.open(rows), rows);
-        }
-    }
-
-    private static void unpack(byte[] bytes, int start, int width, int shift, long low, long[] into, int count) {
-        long mask = -1L >>> (Long.SIZE - Byte.SIZE * width);
-        for (int row = 0; row < count; row++) {
-            into[row] = low + (((long) WORD.get(bytes, start + row * width) & mask) << shift);
         }
     }
 }

@@ -27,6 +27,9 @@ public final class Dictionary {
     /** The dictionary of a vector that holds numbers, or only nulls. Nothing is ever added to it. */
     static final Dictionary EMPTY = new Dictionary(null, 0, 0, 0);
 
+    /** Values are prefetched in groups of this size, which stay in the first-level cache until they are copied. */
+    static final int PREFETCHED = 64;
+
     /** The estimated size of an entry's object, in addition to the length of its encoding. */
     private static final int OBJECT_BYTES = 48;
 
@@ -156,21 +159,26 @@ public final class Dictionary {
         return (all & Words.HIGH_BITS) == 0 ? endEntry(start + length) : -1;
     }
 
-    /** Returns a dictionary of {@code count} encoded values that follow each other in a reader and take {@code length} bytes. */
-    static Dictionary read(Codec<Object> codec, ByteReader in, int length, long[] lengths, int count, boolean isFlat) {
-        int[] offsets = new int[count + 3];
-        int longest = 0;
-        for (int i = 0; i < count; i++) {
-            offsets[i + 2] = offsets[i + 1] + (int) lengths[i];
-            longest = Math.max(longest, (int) lengths[i]);
+    /** Returns an empty dictionary with room for a number of entries and bytes. */
+    static Dictionary sized(Codec<Object> codec, int entries, int length, boolean isFlat) {
+        return new Dictionary(codec, entries + 1, length, isFlat ? 0 : UNACCOUNTED_BYTES);
+    }
+
+    /** Adds {@code count} encoded values that follow each other in a reader and take {@code length} bytes. */
+    void read(ByteReader in, int length, long[] lengths, int count) {
+        int end = reserve(length);
+        System.arraycopy(in.array(), in.skip(length), bytes, end, length);
+        if (offsets.length <= size + count) {
+            offsets = Arrays.copyOf(offsets, size + count + 1);
         }
-        int start = in.skip(length);
-        byte[] bytes = Arrays.copyOfRange(in.array(), start, start + Math.max(2 * Long.BYTES, length));
-        Dictionary read = new Dictionary(codec, bytes, offsets, isFlat ? 0 : UNACCOUNTED_BYTES);
-        read.out.skip(length);
-        read.size = count + 1;
-        read.longest = longest;
-        return read;
+        int max = longest;
+        for (int i = 0; i < count; i++) {
+            end += (int) lengths[i];
+            offsets[size + i + 1] = end;
+            max = Math.max(max, (int) lengths[i]);
+        }
+        longest = max;
+        size += count;
     }
 
     /** Copies all encoded entries of another dictionary, and returns by how much their ids are larger here. */
@@ -298,10 +306,32 @@ public final class Dictionary {
         return offset + length;
     }
 
+    /** Copies the entries with {@code ids[from..to)} one after the other, and returns the offset after them. */
+    int copy(long[] ids, int from, int to, byte[] target, int offset) {
+        int at = offset;
+        for (int i = from; i < to; i++) {
+            at = copy((int) ids[i], target, at);
+        }
+        return at;
+    }
+
     /** Loads an entry into the CPU cache, as {@link HashSlots#fetch} does. The result is meaningless. */
     int prefetch(int id) {
-        int end = offsets[id + 1];
-        return end == offsets[id] ? 0 : bytes[offsets[id]] + bytes[end - 1];
+        return prefetch(bytes, offsets[id], length(id));
+    }
+
+    /** Prefetches the entries with {@code ids[from..to)}. */
+    int prefetch(long[] ids, int from, int to) {
+        int sum = 0;
+        for (int i = from; i < to; i++) {
+            sum += prefetch((int) ids[i]);
+        }
+        return sum;
+    }
+
+    /** Loads the first, middle and last byte of a value, which covers all cache lines of one of up to 128 bytes. */
+    static int prefetch(byte[] array, int offset, int length) {
+        return length == 0 ? 0 : array[offset] + array[offset + (length >>> 1)] + array[offset + length - 1];
     }
 
     /** Returns the value of an entry. Calls may return the same object, so the values must be immutable, unencoded or shared. */

@@ -21,6 +21,9 @@ public final class RowContainer {
     private static final int PAGE_BITS = 12;
     private static final int PAGE_ROWS = 1 << PAGE_BITS;
 
+    /** Rows are read in groups that stay in the first-level cache from their first column to their last. */
+    private static final int GROUP_ROWS = 128;
+
     /** The offset of each column in a row, in bytes, followed by the width of a row. */
     private final int[] starts;
 
@@ -122,30 +125,37 @@ public final class RowContainer {
 
     /** Replaces the rows of a batch with those at the given positions. The batch does not refer to any page afterwards. */
     public void take(int[] positions, int count, Batch into) {
-        for (int column = 0; column < values.length; column++) {
-            Vector vector = into.column(column);
-            if (isLong(column)) {
-                takeLongs(positions, count, starts[column], vector.open(count));
-            } else {
-                takeInts(positions, count, starts[column], vector.open(count));
+        int from = 0;
+        do {
+            int to = Math.min(count, from + GROUP_ROWS);
+            for (int column = 0; column < values.length; column++) {
+                long[] words = into.column(column).open(count);
+                if (isLong(column)) {
+                    takeLongs(positions, from, to, starts[column], words);
+                } else {
+                    takeInts(positions, from, to, starts[column], words);
+                }
             }
+            from = to;
+        } while (from < count);
+        for (int column = 0; column < values.length; column++) {
             StoredValues stored = values[column];
             if (stored != null) {
-                stored.resolve(vector, count);
+                stored.resolve(into.column(column), count);
             }
         }
         into.size(count);
         into.settle();
     }
 
-    private void takeInts(int[] positions, int count, int start, long[] into) {
-        for (int row = 0; row < count; row++) {
+    private void takeInts(int[] positions, int from, int to, int start, long[] into) {
+        for (int row = from; row < to; row++) {
             into[row] = (int) INT.get(pages[positions[row] >>> PAGE_BITS], offset(positions[row]) + start);
         }
     }
 
-    private void takeLongs(int[] positions, int count, int start, long[] into) {
-        for (int row = 0; row < count; row++) {
+    private void takeLongs(int[] positions, int from, int to, int start, long[] into) {
+        for (int row = from; row < to; row++) {
             into[row] = Words.get(pages[positions[row] >>> PAGE_BITS], offset(positions[row]) + start);
         }
     }

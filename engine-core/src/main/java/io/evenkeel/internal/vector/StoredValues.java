@@ -27,9 +27,6 @@ final class StoredValues {
     /** The dictionary takes no more batches beyond this size, at which a lookup costs more than a copy. */
     private static final long MAX_DICTIONARY_BYTES = 1 << 22;
 
-    /** Values are prefetched in groups that stay in the first-level cache until they are copied. */
-    private static final int PREFETCHED = 64;
-
     private final Codec<Object> codec;
     private final IntFunction<byte[]> allocator;
     private final int maxPageBytes;
@@ -159,22 +156,21 @@ final class StoredValues {
             return;
         }
         Dictionary copies = Dictionary.flat(codec, count + 1, Math.toIntExact(length));
-        for (int from = 0; from < count; from += PREFETCHED) {
-            int to = Math.min(count, from + PREFETCHED);
+        for (int from = 0; from < count; from += Dictionary.PREFETCHED) {
+            int to = Math.min(count, from + Dictionary.PREFETCHED);
             prefetched = prefetch(ids, from, to);
             copy(ids, from, to, shared, copies);
         }
         column.own(copies);
     }
 
-    /** Loads the first and the last byte of some values. The loads are independent, so their cache misses overlap. */
+    /** Loads some values into the CPU cache. The loads are independent, so their cache misses overlap. */
     private int prefetch(long[] ids, int from, int to) {
         int sum = 0;
         for (int row = from; row < to; row++) {
             long word = ids[row];
             if (word < 0) {
-                byte[] page = page(word);
-                sum += page[offset(word)] + page[offset(word) + Math.max(0, length(word) - 1)];
+                sum += Dictionary.prefetch(page(word), offset(word), length(word));
             }
         }
         return sum;

@@ -13,6 +13,7 @@ import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +102,71 @@ final class BatchSerdeTest {
         assertThat(Arrays.copyOf(new BatchHasher().of(rows), values.size()))
                 .isEqualTo(values.stream().mapToLong(StructuralHash::hash).toArray());
         return values;
+    }
+
+    @Test
+    void adjacentBlocksAreReadAsOneBatch() {
+        RowType rowType = RowType.of(codecs.forValue(row(0)));
+        int[] joined = {0};
+        Seeds.each("BatchSerdeTest.adjacent", 100, seed -> {
+            SplittableRandom random = new SplittableRandom(seed);
+            List<Object> expected = new ArrayList<>();
+            ByteWriter out = new ByteWriter(0);
+            int blocks = 1 + random.nextInt(random.nextInt(10) == 0 ? 100 : 6);
+            for (int block = 0; block < blocks; block++) {
+                int different = random.nextBoolean() ? 1 : 1 << random.nextInt(10);
+                long first = 100 * seed + random.nextInt(2);
+                List<Row> rows = random.ints(14 + random.nextInt(60), 0, different)
+                        .mapToObj(offset -> row(first + offset))
+                        .toList();
+                serialize(rowType, rows, out);
+                expected.addAll(rows);
+            }
+            List<Object> actual = new ArrayList<>();
+            ByteReader in = new ByteReader(out.toByteArray());
+            BatchSerde serde = new BatchSerde();
+            Batch batch = new Batch(rowType);
+            joined[0] += blocks;
+            for (; in.remaining() > 0; joined[0]--) {
+                serde.deserialize(in, batch);
+                IntStream.range(0, batch.size()).mapToObj(batch::value).forEach(actual::add);
+            }
+            assertThat(actual).isEqualTo(expected);
+        });
+        assertThat(joined[0]).isPositive();
+    }
+
+    @Test
+    void joinedBlocksKeepConstantsAndTheLimitsOfABatch() {
+        RowType rowType = RowType.of(codecs.forValue(""));
+        for (int length : new int[] {1, 10_000}) {
+            String text = "x".repeat(length);
+            ByteWriter out = new ByteWriter(0);
+            for (int block = 0; block < 30; block++) {
+                serialize(rowType, Collections.nCopies(200, text), out);
+            }
+            Batch batch = new Batch(rowType);
+            new BatchSerde().deserialize(out, batch);
+            assertThat(batch.size()).isEqualTo(length == 1 ? 4_000 : 400);
+            assertThat(batch.column(batch.columns() - 1).isConstant()).isTrue();
+            assertThat(batch.value(batch.size() - 1)).isEqualTo(text);
+        }
+    }
+
+    private static void serialize(RowType rowType, List<?> values, ByteWriter out) {
+        Batch rows = new Batch(rowType);
+        ByteWriter scratch = new ByteWriter(0);
+        for (int row = 0; row < values.size(); row++) {
+            rows.add(values.get(row), scratch);
+        }
+        for (int column = 0; column < rows.columns(); column++) {
+            Vector vector = rows.column(column);
+            if (rows.isEncoded(column) && values.stream().distinct().count() == 1) {
+                vector.fill(vector.get(0));
+            }
+        }
+        rows.settle();
+        new BatchSerde().serialize(rows, IntStream.range(0, rows.size()).toArray(), 0, rows.size(), out);
     }
 
     @Test
