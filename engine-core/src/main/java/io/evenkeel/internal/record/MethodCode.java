@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.Handle;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -39,12 +40,28 @@ final class MethodCode {
 
     /** Returns whether a method uses one field, computes nothing, and calls nothing but null checks. */
     static boolean onlyAccesses(Method method, String field) {
+        return onlyAccesses(method, field, true);
+    }
+
+    /** Returns whether a getter returns a field as it is, and not a value that it chooses by it, such as {@code !field}. */
+    static boolean returnsField(Method getter, String field) {
+        return onlyAccesses(getter, field, false);
+    }
+
+    private static boolean onlyAccesses(Method method, String field, boolean mayBranch) {
         Set<String> used = new HashSet<>();
         MethodVisitor uses = new MethodVisitor(Opcodes.ASM9) {
             @Override
             public void visitInsn(int opcode) {
                 if (opcode >= Opcodes.IADD && opcode <= Opcodes.I2S) {
                     used.add("<arithmetic>");
+                }
+            }
+
+            @Override
+            public void visitJumpInsn(int opcode, Label target) {
+                if (!mayBranch) {
+                    used.add("<branch>");
                 }
             }
 

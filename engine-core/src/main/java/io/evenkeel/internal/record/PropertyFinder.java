@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the properties of a row class. Those of a class that is no record are its instance fields that are not private or have an
- * accessor, followed by the other pairs of getter and setter in alphabetical order. Transient fields are none. Stateless.
+ * accessor, followed by the other pairs of getter and setter in alphabetical order, and by private fields that a getter
+ * of another name returns. Transient fields are none. Stateless.
  */
 final class PropertyFinder {
 
@@ -136,7 +137,31 @@ final class PropertyFinder {
             }
         }
         pairs.forEach(found::putIfAbsent);
+        hierarchy(type).stream()
+                .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
+                .forEach(field -> addRenamedField(field, methods, found));
         return found;
+    }
+
+    /** Adds a private field that only a getter of another name exposes, as {@code getName} does for {@code nm}. */
+    private static void addRenamedField(Field field, List<Method> methods, Map<String, Members> found) {
+        int modifiers = field.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.TRANSIENT);
+        if (modifiers != Modifier.PRIVATE
+                || field.isSynthetic()
+                || found.values().stream().anyMatch(members -> field.equals(members.field()))) {
+            return;
+        }
+        List<Method> getters = methods.stream()
+                .filter(method -> !stemOfGetter(method).equals(method.getName())
+                        && method.getParameterCount() == 0
+                        && method.getReturnType() == field.getType()
+                        && method.getDeclaringClass() == field.getDeclaringClass()
+                        && MethodCode.returnsField(method, field.getName()))
+                .toList();
+        if (!getters.isEmpty()
+                && found.values().stream().map(Members::getter).noneMatch(new HashSet<>(getters)::contains)) {
+            found.putIfAbsent(decapitalized(stemOfGetter(getters.get(0))), new Members(field, getters.get(0), null));
+        }
     }
 
     /** @param taken collects the names of the getters that belong to fields */

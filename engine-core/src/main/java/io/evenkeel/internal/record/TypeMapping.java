@@ -11,6 +11,8 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.temporal.ChronoField;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Date;
@@ -70,7 +72,7 @@ public record TypeMapping(
                             null,
                             java.sql.Date::toLocalDate,
                             java.sql.Date::valueOf),
-                    converted(Time.class, LocalTime.class, null, Time::toLocalTime, Time::valueOf))
+                    converted(Time.class, LocalTime.class, null, TypeMapping::localTime, TypeMapping::sqlTime))
             .collect(Collectors.toUnmodifiableMap(TypeMapping::declaredClass, mapping -> mapping));
 
     /**
@@ -232,6 +234,16 @@ public record TypeMapping(
                         value -> toStored.apply(declared.cast(value)),
                         value -> fromStored.apply(stored.cast(value)),
                         absent));
+    }
+
+    @SuppressWarnings("JavaUtilDate") // toLocalTime() drops the milliseconds
+    private static LocalTime localTime(Time time) {
+        return time.toLocalTime().plus(Math.floorMod(time.getTime(), 1000L), ChronoUnit.MILLIS);
+    }
+
+    @SuppressWarnings("JavaUtilDate") // valueOf() drops the milliseconds
+    private static Time sqlTime(LocalTime time) {
+        return new Time(Time.valueOf(time).getTime() + time.get(ChronoField.MILLI_OF_SECOND));
     }
 
     @SuppressWarnings("JavaUtilDate") // toInstant() throws for the subclasses in java.sql

@@ -3,7 +3,9 @@ package io.evenkeel.internal.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.sql.Time;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -197,6 +199,43 @@ class RowClassTest {
         Object row = rows.create(new Object[] {true, 250L, 2L, "Bo"});
         assertThat(rows.properties().stream().map(property -> String.valueOf(property.get(row))))
                 .containsExactly("true", "250", "2", "Bo");
+    }
+
+    static final class Renamed {
+        private final String nm;
+        private long qty;
+        private boolean hidden;
+
+        Renamed(String name) {
+            nm = name;
+        }
+
+        public String getName() {
+            return nm;
+        }
+
+        public long getQuantity() {
+            return qty;
+        }
+
+        public boolean isVisible() {
+            return !hidden;
+        }
+    }
+
+    @Test
+    void aGetterNamesThePrivateFieldThatItReturns() throws Exception {
+        RowClass rows = RowClass.of(Renamed.class);
+        assertThat(rows.properties()).map(Property::name).containsExactly("name", "quantity");
+        Renamed row = (Renamed) rows.create(new Object[] {"Bo", 3L});
+        assertThat(List.<Object>of(row.getName(), row.getQuantity())).containsExactly("Bo", 3L);
+    }
+
+    @Test
+    void anSqlTimeKeepsItsMilliseconds() {
+        TypeMapping mapping = TypeMapping.of(Time.class);
+        LocalTime time = LocalTime.parse("00:10:00.123");
+        assertThat(mapping.toStored(mapping.fromStored(time))).isEqualTo(time);
     }
 
     @Test
