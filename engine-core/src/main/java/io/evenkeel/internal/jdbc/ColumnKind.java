@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.Year;
 import java.time.ZonedDateTime;
 import java.util.Collection;
 import java.util.Date;
@@ -88,7 +89,8 @@ enum ColumnKind {
         return switch (this) {
             case ANY -> ColumnValue.isReadable(type);
             case TEXT -> ColumnValue.isReadable(type) && type != byte[].class;
-            case TRUTH, NUMBER -> isNumber || type == Boolean.class || type == String.class;
+            case TRUTH -> isNumber || type == Boolean.class || type == String.class;
+            case NUMBER -> TRUTH.holds(type) || type == Year.class;
             case BYTES -> type == byte[].class || type == java.util.UUID.class;
             case UUID -> type == java.util.UUID.class || type == String.class;
             case DATE -> type == LocalDate.class || type == String.class;

@@ -10,8 +10,10 @@ import java.sql.Array;
 import java.sql.Date;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.sql.Types;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -82,11 +84,10 @@ record ColumnReader(
     /** How the value is read for a property. */
     Getter readerFor(RecordField field) {
         Class<?> type = field.type();
-        if (field.elements().isPresent() && column.title().equals("_time")) {
-            return this::readJavaTime; // PostgreSQL's microseconds do not fit into java.sql.Time.
-        } else if (field.elements().isPresent()) {
+        if (field.elements().isPresent()) {
+            boolean isForDriver = field.hasLegacyInstants() || column.type() != Types.ARRAY;
             return result -> {
-                Object given = readAsGiven(result);
+                Object given = isForDriver ? readAsGiven(result) : readJavaTime(result);
                 return given != null && given.getClass().isArray() && !(given instanceof byte[])
                         ? TypeMapping.of(given.getClass()).toStored(given)
                         : given;
@@ -99,6 +100,12 @@ record ColumnReader(
         }
         if (times.database() == Database.POSTGRESQL && PostgresValues.isInterval(column) && type == Duration.class) {
             return result -> PostgresValues.duration(result.getObject(place));
+        }
+        if (times.database() == Database.H2 && column.title().startsWith("INTERVAL") && type == Duration.class) {
+            return result -> result.getObject(place, Duration.class);
+        }
+        if (times.database().isBinaryJson(column) && type == String.class) {
+            return result -> result.getString(place);
         }
         if (is(VendorColumn.Type.YEAR) && type == LocalDate.class) {
             return result -> times.date(result, place);
@@ -138,7 +145,11 @@ record ColumnReader(
             return value;
         }
         Object elements = listOf(array.getArray());
-        return hasSqlTimes(elements) ? javaTimesOf(array) : elements;
+        try {
+            return hasSqlTimes(elements) ? javaTimesOf(array) : elements;
+        } catch (SQLFeatureNotSupportedException e) {
+            return storedForms(elements); // DuckDB's driver does not describe the elements.
+        }
     }
 
     private static @Nullable Object listOf(@Nullable Object value) throws SQLException {
@@ -151,6 +162,15 @@ record ColumnReader(
             list.add(listOf(element));
         }
         return list;
+    }
+
+    private @Nullable Object storedForms(@Nullable Object value) {
+        if (value instanceof List<?> list) {
+            return list.stream().map(this::storedForms).toList();
+        }
+        return value instanceof Timestamp timestamp && column.elements().kind() != ColumnKind.MOMENT
+                ? timestamp.toLocalDateTime()
+                : TypeMapping.storedForm(value);
     }
 
     private static boolean hasSqlTimes(@Nullable Object value) {

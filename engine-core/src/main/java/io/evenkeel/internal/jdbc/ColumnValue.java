@@ -10,7 +10,6 @@ import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.sql.Timestamp;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -20,7 +19,6 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * @param zones for times where only one side has a time zone
  */
 record ColumnValue(RecordField field, Class<?> type, SqlColumn column, Zones zones) {
+
+    /** Decimals up to this scale, the largest that PostgreSQL declares, become strings without an exponent. */
+    private static final int MAX_PLAIN_SCALE = 1_000;
 
     ColumnValue(RecordField field, SqlColumn column, Zones zones) {
         this(field, MethodType.methodType(field.stored().javaClass()).wrap().returnType(), column, zones);
@@ -72,8 +73,9 @@ record ColumnValue(RecordField field, Class<?> type, SqlColumn column, Zones zon
         if (type == List.class) {
             ColumnValue element = new ColumnValue(field.elements().orElseThrow(), column, zones);
             return value instanceof List<?> list
-                    ? Optional.of(
-                            list.stream().map(each -> element.of(element(each))).toList())
+                    ? Optional.of(list.stream()
+                            .map(each -> element.of(TypeMapping.storedForm(each)))
+                            .toList())
                     : Optional.empty();
         }
         if (value instanceof Instant instant) {
@@ -100,15 +102,6 @@ record ColumnValue(RecordField field, Class<?> type, SqlColumn column, Zones zon
         return ofText(value.toString(), type);
     }
 
-    /** Drivers give the timestamps of an array in the local time zone. */
-    private @Nullable Object element(@Nullable Object given) {
-        boolean isLocal = given instanceof Timestamp
-                && column.title().toUpperCase(Locale.ROOT).matches("_?TIMESTAMP(\\(\\d\\))?( ARRAY|\\[\\])?");
-        return isLocal && given instanceof Timestamp timestamp
-                ? timestamp.toLocalDateTime()
-                : TypeMapping.storedForm(given);
-    }
-
     private static Optional<?> number(Number value, Class<?> type) {
         if (type == Double.class) {
             return Optional.of(value.doubleValue());
@@ -118,7 +111,10 @@ record ColumnValue(RecordField field, Class<?> type, SqlColumn column, Zones zon
             return isTooLarge ? Optional.empty() : Optional.of(value.floatValue());
         }
         if (type == String.class) {
-            return Optional.of(value.toString());
+            return Optional.of(
+                    value instanceof BigDecimal decimal && decimal.scale() > 0 && decimal.scale() <= MAX_PLAIN_SCALE
+                            ? decimal.toPlainString()
+                            : value.toString());
         }
         BigDecimal exact;
         try {

@@ -144,4 +144,9 @@ enum Database {
     boolean has(Trait trait) {
         return traits.contains(trait);
     }
+
+    /** Whether the driver exchanges the documents of a column as UTF-8 bytes, and would store a string as a JSON string. */
+    boolean isBinaryJson(SqlColumn column) {
+        return this == H2 && column.title().equals("JSON");
+    }
 }

@@ -7,6 +7,7 @@ import java.io.Serializable;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Timestamp;
@@ -16,7 +17,9 @@ import java.time.Duration;
 import java.time.MonthDay;
 import java.time.Year;
 import java.time.temporal.Temporal;
+import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +84,8 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
         if (database == Database.POSTGRESQL) {
             if (value instanceof Object[] array && PostgresValues.needsLiteral(array)) {
                 return PostgresValues.literal(
-                        array, new ParameterValue(component, PostgresValues.elementsOf(column), database, zones)::kept);
+                        array,
+                        new ParameterValue(component, PostgresValues.elementsOf(column), database, zones)::element);
             }
             if (value instanceof TemporalAmount) {
                 return value.toString();
@@ -93,7 +97,18 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
                 return value.toString(); // The server's cast would keep only 15 or 6 digits.
             }
         }
-        if (value instanceof Year year && column.title().equals("YEAR")) {
+        if (value instanceof Object[] array && column.type() == Types.ARRAY && hasTimes(array)) {
+            // HSQLDB takes single times as strings, but rejects these in an array.
+            ParameterValue elements = new ParameterValue(component, column.elements(), Database.OTHER, zones);
+            return Arrays.stream(array)
+                    .map(each -> each == null ? null : elements.element(each))
+                    .toArray();
+        }
+        if (value instanceof String json && database.isBinaryJson(column)) {
+            return json.getBytes(StandardCharsets.UTF_8);
+        }
+        if (value instanceof Year year
+                && (kind == ColumnKind.NUMBER || column.title().equals("YEAR"))) {
             return year.getValue();
         }
         if (value instanceof Enum<?> constant) {
@@ -126,6 +141,20 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
             return value.toString();
         }
         return value instanceof Number number ? number(number) : value;
+    }
+
+    private static boolean hasTimes(Object[] array) {
+        Class<?> element = array.getClass().getComponentType();
+        return TemporalAccessor.class.isAssignableFrom(element) || element == Duration.class;
+    }
+
+    /** Converts an element of an array. A {@link Timestamp} is in the JVM's zone, as drivers store a single one. */
+    private Object element(Object value) {
+        if (value instanceof Timestamp timestamp) {
+            boolean isLocal = column.kind() == ColumnKind.TIMESTAMP || column.kind() == ColumnKind.DATE;
+            return kept(isLocal ? timestamp.toLocalDateTime() : timestamp.toInstant());
+        }
+        return kept(value);
     }
 
     private Object number(Number value) {

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.jdbc;
 
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.Duration;
 import java.time.temporal.Temporal;
@@ -23,6 +24,7 @@ final class PostgresValues {
     static boolean needsLiteral(Object[] array) {
         Class<?> element = array.getClass().getComponentType();
         return element == String.class
+                || element == Timestamp.class
                 || Temporal.class.isAssignableFrom(element)
                 || TemporalAmount.class.isAssignableFrom(element);
     }

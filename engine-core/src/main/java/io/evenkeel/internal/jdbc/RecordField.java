@@ -8,6 +8,7 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.sql.Timestamp;
 import java.sql.Types;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
@@ -51,6 +52,11 @@ record RecordField(Property property, ValueType stored) {
         return Date.class.isAssignableFrom(declared) || (stored instanceof ValueType.ListOf && declared.isArray());
     }
 
+    /** Whether it or its elements are instants of the classes that precede {@code java.time}, which are stored in the JVM's zone. */
+    boolean hasLegacyInstants() {
+        return property.declares(Timestamp.class) || property.declares(Date.class);
+    }
+
     /** The class of the values that are bound, never a primitive one. */
     Class<?> type() {
         return isForDriver()
@@ -77,6 +83,11 @@ record RecordField(Property property, ValueType stored) {
         if (value instanceof List<?> list && stored instanceof ValueType.ListOf type) {
             Class<?> element =
                     MethodType.methodType(type.element().javaClass()).wrap().returnType();
+            if (hasLegacyInstants()) {
+                return list.stream()
+                        .map(each -> each instanceof Instant instant ? Timestamp.from(instant) : null)
+                        .toArray(Timestamp[]::new);
+            }
             boolean isName = element.isEnum() || element == Character.class;
             Object[] array = (Object[]) Array.newInstance(isName ? String.class : element, list.size());
             Arrays.setAll(
@@ -91,8 +102,13 @@ record RecordField(Property property, ValueType stored) {
 
     /** Whether a column can hold its values. */
     boolean fits(SqlColumn column) {
-        return isArrayOfScalars(column)
-                || ((isForDriver() || elements().isEmpty()) && column.kind().holds(type()));
+        if (isArrayOfScalars(column)) {
+            ColumnKind kind = column.elements().kind();
+            return (kind != ColumnKind.TIMESTAMP && kind != ColumnKind.DATE)
+                    || hasLegacyInstants()
+                    || kind.holds(elements().orElseThrow().stored().javaClass());
+        }
+        return (isForDriver() || elements().isEmpty()) && column.kind().holds(type());
     }
 
     private boolean isArrayOfScalars(SqlColumn column) {

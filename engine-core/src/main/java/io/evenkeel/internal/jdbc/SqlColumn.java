@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,6 +86,22 @@ record SqlColumn(String name, int type, String title, ColumnKind kind, int secon
     /** The same column under another name. */
     SqlColumn withName(String label) {
         return new SqlColumn(label, type, title, kind, secondDigits, isNullable);
+    }
+
+    /** Describes the elements of an array column by the name of its type, such as {@code TIMESTAMP ARRAY}. */
+    SqlColumn elements() {
+        if (title.startsWith("_")) {
+            return PostgresValues.elementsOf(this);
+        }
+        String element = title.toUpperCase(Locale.ROOT).replaceAll("\\(\\d+\\)| ARRAY|\\[\\d*]", "");
+        ColumnKind elementKind = switch (element) {
+            case "DATE" -> ColumnKind.DATE;
+            case "TIME" -> ColumnKind.TIME;
+            case "TIMESTAMP" -> ColumnKind.TIMESTAMP;
+            case "TIMESTAMP WITH TIME ZONE" -> ColumnKind.MOMENT;
+            default -> element.contains("CHAR") ? ColumnKind.TEXT : ColumnKind.OTHER;
+        };
+        return new SqlColumn(name, Types.OTHER, element, elementKind, NANOSECONDS, true);
     }
 
     /** A column of which only the name is known. */

@@ -9,8 +9,10 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -85,6 +87,20 @@ public final class Property {
     /** Returns its declared type, for messages. */
     public String typeName() {
         return members.genericType().getTypeName();
+    }
+
+    /** Returns whether its declared type is this class, or an array, collection or optional of it. */
+    public boolean declares(Class<?> type) {
+        return contains(members.genericType(), type);
+    }
+
+    private static boolean contains(Type declared, Class<?> type) {
+        if (declared instanceof ParameterizedType generic) {
+            return Stream.of(generic.getActualTypeArguments()).anyMatch(argument -> contains(argument, type));
+        } else if (declared instanceof WildcardType wildcard) {
+            return contains(wildcard.getUpperBounds()[0], type);
+        }
+        return declared.equals(type) || declared.equals(type.arrayType());
     }
 
     /** Returns its declared precision and scale. */
