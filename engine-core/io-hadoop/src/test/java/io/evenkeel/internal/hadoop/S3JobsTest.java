@@ -211,8 +211,12 @@ class S3JobsTest {
         } finally {
             program.destroyForcibly().waitFor();
         }
-        assertThat(names("killed")).allMatch(name -> name.startsWith("_temporary/"));
-        assertThat(server.files().listMultipartUploads("bucket")).isNotEmpty();
+        // The server may still be handling a request of the dead program, and its listings fail on a half-written
+        // object.
+        Awaitility.await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> {
+            assertThat(names("killed")).allMatch(name -> name.startsWith("_temporary/"));
+            assertThat(server.files().listMultipartUploads("bucket")).isNotEmpty();
+        });
         session.range(0, 100).saveAsTextFile(output);
         assertThat(session.textFile(output).count()).isEqualTo(100);
         assertThat(server.files().listMultipartUploads("bucket")).isEmpty();
