@@ -87,11 +87,11 @@
 
     <!-- Which JVM runs the tests; the profile jdk25 points it elsewhere. -->
     <test.jvm>${java.home}/bin/java</test.jvm>
-    <!-- Test groups left out of the ordinary build; each has a profile that runs it. -->
+    <!-- The tags of the long suites, which the default build omits. The profile suite runs one of them. -->
     <test.longGroups>slow,faults,fuzz,shared-logs,labelled,screenshots,hdfs,kafka,databases,installed,spark-versions,cluster,spark-speed</test.longGroups>
     <test.excludedGroups>integration,${test.longGroups}</test.excludedGroups>
     <test.groups/>
-    <!-- Short tests end before the C2 compiler pays off. The profiles of the long suites use it. -->
+    <!-- Short tests end before the C2 compiler pays off. The long suites use it. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
     <test.forks>2</test.forks>
     <test.argLine>-Xmx1g -XX:+UseParallelGC -XX:-OmitStackTraceInFastThrow</test.argLine>
@@ -563,127 +563,32 @@
       </properties>
     </profile>
     <profile>
-      <!-- The long runs of tests that have a short slice in the ordinary build: mvn verify -Pslow -->
-      <id>slow</id>
+      <!-- Runs the tests with one tag of test.longGroups in place of the default tests: mvn verify -Dsuite=fuzz -->
+      <id>suite</id>
+      <activation>
+        <property>
+          <name>suite</name>
+        </property>
+      </activation>
       <properties>
-        <test.groups>slow</test.groups>
+        <test.groups>${suite}</test.groups>
         <test.jit/>
         <test.forks>1</test.forks>
         <test.excludedGroups/>
       </properties>
     </profile>
     <profile>
-      <!-- Lets every call to the file system of every shuffle writer fail, in every way: mvn verify -Pfaults -->
-      <id>faults</id>
-      <properties>
-        <test.groups>faults</test.groups>
-        <test.jit/>
-        <test.forks>1</test.forks>
-        <test.excludedGroups/>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Kills programs that read and write Kafka, and its broker, 20 times: mvn verify -Pkafka -->
-      <id>kafka</id>
-      <properties>
-        <test.groups>kafka</test.groups>
-        <test.jit/>
-        <test.forks>1</test.forks>
-        <test.excludedGroups/>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Reads and writes PostgreSQL and MariaDB servers that it starts: mvn verify -Pdatabases -->
-      <id>databases</id>
-      <properties>
-        <test.groups>databases</test.groups>
-        <test.jit/>
-        <test.forks>1</test.forks>
-        <test.excludedGroups/>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Runs programs on Spark clusters in Linux namespaces; needs root: mvn test -Pcluster -->
-      <id>cluster</id>
-      <properties>
-        <test.groups>cluster</test.groups>
-        <test.jit/>
-        <test.forks>1</test.forks>
-        <test.excludedGroups/>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Measures workloads on such a cluster, against Spark's RDDs and SQL: mvn test -Pspark-speed -->
-      <id>spark-speed</id>
-      <properties>
-        <test.groups>spark-speed</test.groups>
-        <test.jit/>
-        <test.forks>1</test.forks>
-        <test.excludedGroups/>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Installs the artifacts, and builds and runs a project that uses them: mvn verify -Pinstalled -->
-      <id>installed</id>
-      <properties>
-        <test.groups>installed</test.groups>
-        <test.jit/>
-        <test.forks>1</test.forks>
-        <test.excludedGroups/>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Runs Apache Spark's jobs with the plugin and without it, on each Spark that it is for. -->
-      <id>spark-versions</id>
-      <properties>
-        <test.groups>spark-versions</test.groups>
-        <test.jit/>
-        <test.forks>1</test.forks>
-        <test.excludedGroups/>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Random rows and plans against an oracle, at length: mvn verify -Pfuzz -->
-      <id>fuzz</id>
-      <properties>
-        <test.groups>fuzz</test.groups>
-        <test.jit/>
-        <test.forks>1</test.forks>
-        <test.excludedGroups/>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Reads the event logs of many Spark versions that lie beside the repository: -Devenkeel.shared.logs=/path. -->
-      <id>shared-logs</id>
-      <properties>
-        <test.groups>shared-logs</test.groups>
-        <test.jit/>
-        <test.forks>1</test.forks>
-        <test.excludedGroups>slow</test.excludedGroups>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Draws the page of the skew report with Chromium, into skew-handlers/target/screenshots. -->
-      <id>screenshots</id>
-      <properties>
-        <test.groups>screenshots</test.groups>
-        <test.jit/>
-        <test.forks>1</test.forks>
-        <test.excludedGroups>slow</test.excludedGroups>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Runs jobs in which a trouble is made to happen, and counts how often the skew report names it. -->
+      <!-- The suite that injects problems into jobs has a module of its own for the jobs on Spark. -->
       <id>labelled</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>labelled</value>
+        </property>
+      </activation>
       <modules>
         <module>scheduler/spark-runs</module>
       </modules>
-      <properties>
-        <test.groups>labelled</test.groups>
-        <test.jit/>
-        <test.forks>1</test.forks>
-        <test.excludedGroups>slow</test.excludedGroups>
-      </properties>
     </profile>
     <profile>
       <!-- Opens logs of this engine with Apache Spark's own History Server. -->

@@ -378,9 +378,13 @@
     <profile>
       <!-- Starts an HDFS, whose jars lie apart, as they have other versions of many classes in them. -->
       <id>hdfs</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>hdfs</value>
+        </property>
+      </activation>
       <properties>
-        <test.groups>hdfs</test.groups>
-        <test.excludedGroups/>
         <hdfs.directory>${project.basedir}/target/hdfs</hdfs.directory>
       </properties>
       <build>

@@ -157,6 +157,12 @@
     <profile>
       <!-- Generated programs run for milliseconds each, so the optimising compiler costs more time than it saves. -->
       <id>fuzz</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>fuzz</value>
+        </property>
+      </activation>
       <properties>
         <test.argLine>-Xms1g -Xmx1g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.argLine>
       </properties>

@@ -77,6 +77,12 @@
   <profiles>
     <profile>
       <id>databases</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>databases</value>
+        </property>
+      </activation>
       <dependencies>
         <dependency>
           <groupId>org.postgresql</groupId>

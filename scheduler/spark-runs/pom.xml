@@ -12,7 +12,7 @@
   </parent>
   <artifactId>evenkeel-spark-runs</artifactId>
   <name>Evenkeel: runs of Apache Spark whose trouble is known</name>
-  <description>Tests only, in the profile labelled: Apache Spark stays off everybody's class path.</description>
+  <description>Tests only, in the suite labelled: Apache Spark stays off everybody's class path.</description>
 
   <properties>
     <spark.version>4.2.0</spark.version>

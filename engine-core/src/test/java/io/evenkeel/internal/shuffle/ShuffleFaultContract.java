@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * What a shuffle writer has to do when the disk fails: report the first failure as it is, and leave no file, no memory
  * and no open file behind. Calls to the file system fail in turn, each in every way: some in the ordinary build, all of
- * them in the profile {@code faults}. A writer's fault test extends it.
+ * them in the suite {@code faults}. A writer's fault test extends it.
  */
 public abstract class ShuffleFaultContract {
 

@@ -88,7 +88,7 @@ class GeneratedProgramsTest {
                         .count()
                 + " programs differ from the oracle:\n"
                 + mismatches.stream().limit(REPORTED).map(Mismatch::toString).collect(Collectors.joining("\n"))
-                + "\nreplay: mvn -Pfuzz -pl engine-core/io-parquet -am test -Dtest='GeneratedProgramsTest#atLength'"
+                + "\nreplay: mvn -Dsuite=fuzz -pl engine-core/io-parquet -am test -Dtest='GeneratedProgramsTest#atLength'"
                 + " -Dsurefire.failIfNoSpecifiedTests=false -Devenkeel.test.seed=" + smallest.seed() + "\n"
                 + smallest.source();
     }

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Random plans give the rows that {@link NaiveRunner} gives, as multisets; a short slice in every build, the long run with
- * {@code mvn verify -Pfuzz}. With plenty of memory, with so little that every structure that can spill does, and on
+ * Random plans give the rows that {@link NaiveRunner} gives, as multisets; a short slice in every build, the long run in
+ * the suite {@code fuzz}. With plenty of memory, with so little that every structure that can spill does, and on
  * executors one of which is lost.
  */
 class RandomPlansTest {

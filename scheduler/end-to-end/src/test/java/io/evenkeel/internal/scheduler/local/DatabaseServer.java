@@ -93,7 +93,7 @@ final class DatabaseServer implements AutoCloseable {
             DriverManager.getDriver(url);
         } catch (SQLException e) {
             close();
-            throw new IllegalStateException("the drivers come with the Maven profile 'databases'", e);
+            throw new IllegalStateException("the drivers come with -Dsuite=databases", e);
         }
         Process started = launch(command, zone);
         process = started;

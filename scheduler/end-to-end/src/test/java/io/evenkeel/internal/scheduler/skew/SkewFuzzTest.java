@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Random rows, joins and strategies against an oracle; now and then an executor dies. The long run: {@code -Pfuzz}. */
+/** Random rows, joins and strategies against an oracle; now and then an executor dies. Longer in the suite {@code fuzz}. */
 final class SkewFuzzTest {
 
     private static final int SHORT = 800;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Random plans give on executors that are processes the rows that a naive runner gives; many in the profile {@code slow}. */
+/** Random plans give on executors that are processes the rows that a naive runner gives; many in the suite {@code slow}. */
 @Tag("integration")
 class ProcessPlansTest {
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Random plans give on Spark the rows that a naive runner gives; a few in every build, many in the profile {@code slow}. */
+/** Random plans give on Spark the rows that a naive runner gives; a few in every build, many in the suite {@code slow}. */
 @Tag("integration")
 class SparkPlansTest {
 
