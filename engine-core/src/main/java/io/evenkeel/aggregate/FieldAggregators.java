@@ -12,6 +12,7 @@ import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.DecimalCombiner;
 import io.evenkeel.internal.exec.aggregate.DistinctCount;
+import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.exec.aggregate.NumberCombiner;
 import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.exec.aggregate.ResultArguments;
@@ -43,7 +44,10 @@ public final class FieldAggregators {
 
     private FieldAggregators() {}
 
-    /** Returns a field to group by. Its values are compared like keys, and null is a group of its own. */
+    /**
+     * Returns a field to group by. Its values are compared as in SQL, so {@code 1.5} equals {@code 1.50}, and the group
+     * has the one with most digits. Null is a group of its own.
+     */
     public static <V, K> GroupKey<V, K> key(SerializableFunction<? super V, ? extends K> field) {
         return new GroupKey<>(field);
     }
@@ -64,11 +68,13 @@ public final class FieldAggregators {
     }
 
     /**
-     * Counts the distinct values of a field, comparing them like keys. The values of one group must fit in memory, except
+     * Counts the distinct values of a field, compared as by {@link #key}. The values of one group must fit in memory, except
      * for the first such column of {@code Dataset.aggregateBy}, which spills.
      */
     public static <V> Aggregator<V, Long> countDistinct(SerializableFunction<? super V, ?> field) {
-        return builtIn(field, DistinctCount.COMBINER, DistinctCount::size);
+        SerializableFunction<Object, Object> key = GroupKeys.conversion(field);
+        SerializableFunction<V, Object> keyOfField = value -> key.apply(field.apply(value));
+        return builtIn(key instanceof SameValue ? field : keyOfField, DistinctCount.COMBINER, DistinctCount::size);
     }
 
     /** Sums a field of integers. The job fails if the sum does not fit a {@code long}, or a value is not an integer. */

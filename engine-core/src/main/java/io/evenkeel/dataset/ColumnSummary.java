@@ -1,6 +1,8 @@
 package io.evenkeel.dataset;
 
+import io.evenkeel.aggregate.FieldAggregators;
 import io.evenkeel.internal.codec.NaturalOrder;
+import io.evenkeel.internal.codec.SqlKeys;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.record.TextTable;
 import io.evenkeel.record.ColumnType;
@@ -53,9 +55,7 @@ record ColumnSummary(
     static Dataset<Row> describe(Dataset<?> input, CallSite site) {
         Dataset<Row> rows = RowConversions.toRows(input, site);
         Schema schema = RowConversions.schema(rows, site);
-        Map<Integer, ColumnSummary> summaries = rows.<Pair<Integer, Object>>mapMulti(ColumnSummary::split)
-                .mapToPair(cell -> Pair.of(cell, 1L))
-                .reduceByKey(Long::sum)
+        Map<Integer, ColumnSummary> summaries = counts(rows, schema)
                 .mapToPair(cell -> Pair.of(
                         cell.key().key(),
                         of(
@@ -69,6 +69,19 @@ record ColumnSummary(
             result.add(summaries.getOrDefault(result.size(), EMPTY).row(column));
         }
         return RowConversions.toRows(input.session.of(result), RESULT, site);
+    }
+
+    /** Counts the values by column. A second aggregation merges those that only SQL treats as equal, if there can be any. */
+    private static Dataset<Pair<Pair<Integer, Object>, Long>> counts(Dataset<Row> rows, Schema schema) {
+        Dataset<Pair<Pair<Integer, Object>, Long>> counts = rows.<Pair<Integer, Object>>mapMulti(ColumnSummary::split)
+                .mapToPair(cell -> Pair.of(cell, 1L))
+                .reduceByKey(Long::sum);
+        boolean areFinal = schema.columns().stream()
+                .map(Schema.Column::type)
+                .noneMatch(type -> SqlKeys.isScalar(type.javaClass()) && type.precision() == 0);
+        return areFinal
+                ? counts
+                : counts.aggregateBy(FieldAggregators.key(Pair::key), FieldAggregators.sumLong(Pair::value), Pair::of);
     }
 
     @SuppressWarnings("NullAway") // a pair may hold null

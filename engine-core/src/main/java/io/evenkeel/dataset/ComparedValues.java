@@ -1,43 +1,35 @@
 package io.evenkeel.dataset;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.SqlOrder;
+import io.evenkeel.internal.exec.aggregate.GroupKeys;
+import io.evenkeel.internal.lambda.FieldType;
+import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.internal.plan.Projections;
-import java.time.OffsetDateTime;
-import java.time.ZonedDateTime;
-import java.util.Set;
 
 /**
- * Makes values equal that SQL treats as equal although {@code compareTo} does not: {@code -0.0} and {@code 0.0}, and
- * one instant at different offsets. That decides the matches of join conditions and the peers of windows. Stateless.
+ * Makes the values of a field equal that SQL treats as equal. A field whose class needs no conversion stays as it is.
+ * Stateless.
  */
 @SuppressWarnings("NullAway") // fields may be null
 final class ComparedValues {
 
-    private static final Set<Class<?>> NORMALIZED =
-            Set.of(Double.class, Float.class, OffsetDateTime.class, ZonedDateTime.class);
-
     private ComparedValues() {}
 
-    /** Returns the function of a field's normalized values, which is the field itself if its class needs none. */
+    /** Returns the function of the values by which a field is sorted or compared in a join condition. */
     static SerializableFunction<?, ?> of(SerializableFunction<?, ?> field) {
         FieldType result = FieldType.of(field);
         SerializableFunction<Object, Object> given = Projections.untyped(field);
-        if (result.isExact() && !NORMALIZED.contains(result.type())) {
+        if (!result.has(SqlOrder::converts)) {
             return field;
         }
         return result.type() == Double.class
                 ? row -> given.apply(row) instanceof Double number ? (Double) (number + 0.0) : null
-                : row -> normalized(given.apply(row));
+                : Projections.inTurn(given, new StateFunction(SqlOrder::of));
     }
 
-    private static Object normalized(Object value) {
-        if (value instanceof Double number) {
-            return number + 0.0;
-        } else if (value instanceof Float number) {
-            return number + 0.0f;
-        } else if (value instanceof OffsetDateTime time) {
-            return time.toInstant();
-        }
-        return value instanceof ZonedDateTime time ? time.toOffsetDateTime().toInstant() : value;
+    /** Returns the function of the keys by which a field is grouped. */
+    static SerializableFunction<Object, Object> keys(SerializableFunction<?, ?> field) {
+        return Projections.inTurn(Projections.untyped(field), GroupKeys.conversion(field));
     }
 }

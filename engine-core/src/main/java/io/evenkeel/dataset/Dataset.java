@@ -240,7 +240,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
 
     /**
      * Returns one row for each key, in unspecified order. Which of its rows is unspecified too; use
-     * {@link KeyedDataset#latestByKey} to choose. Null is a key like any other.
+     * {@link KeyedDataset#latestByKey} to choose. Keys are compared as in SQL, and null is a key like any other.
      */
     public Dataset<T> distinctBy(SerializableFunction<? super T, ?> key) {
         return new Dataset<>(session, Distinct.byKey(session, node, key, checked("distinctBy", key)));

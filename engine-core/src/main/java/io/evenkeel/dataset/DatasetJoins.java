@@ -23,9 +23,9 @@ abstract sealed class DatasetJoins<T> extends DatasetAggregates<T> permits Datas
      * Returns the inner join: the result of a function for each row of this dataset and each row of {@code other} with an
      * equal key, in unspecified order. Example: {@code orders.join(customers, Order::customerId, Customer::id, Line::of)}.
      *
-     * <p>In every join, keys are compared as in a {@link KeyedDataset}, and a null key matches nothing. Integers of
-     * different widths are compared as longs, also within a {@code Pair}, a list or a {@code Row}. For several fields use
-     * one of these or a record as the key; null components are equal.
+     * <p>In every join, keys are compared as in SQL: integers of different widths and decimals of different scales match,
+     * and a null key matches nothing. For several fields use a {@code Pair}, a record, a list or a {@code Row} as the key.
+     * It matches nothing if one of its components is null.
      *
      * @throws EngineException if the two key functions are known to return classes that are never equal; the job fails
      *     if only one of the classes is known

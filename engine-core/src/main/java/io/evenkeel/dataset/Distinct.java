@@ -38,7 +38,7 @@ final class Distinct {
     /** Returns the first row to arrive of each key. */
     static PlanNode byKey(EngineSession session, PlanNode node, SerializableFunction<?, ?> key, CallSite site) {
         Combiner<Object, Object> first = Aggregators.first().combiner();
-        Side side = new Side(node, Projections.untyped(key), SameValue.function(), Optional.of(first));
+        Side side = new Side(node, ComparedValues.keys(key), SameValue.function(), Optional.of(first));
         return new PipeNode(
                 session.newNode(),
                 site,

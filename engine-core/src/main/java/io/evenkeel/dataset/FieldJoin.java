@@ -5,6 +5,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
+import io.evenkeel.internal.lambda.FieldType;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;

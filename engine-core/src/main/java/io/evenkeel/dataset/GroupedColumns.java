@@ -8,6 +8,7 @@ import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.Combiners;
 import io.evenkeel.internal.exec.aggregate.DistinctCount;
+import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.exec.aggregate.PartsCombiner;
 import io.evenkeel.internal.exec.aggregate.ResultArguments;
@@ -24,6 +25,7 @@ import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.Projections;
+import io.evenkeel.internal.plan.Purity;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.record.Pair;
 import java.util.ArrayList;
@@ -48,20 +50,60 @@ final class GroupedColumns {
     private final List<SerializableFunction<?, ?>> keys = new ArrayList<>();
     private final List<PartsCombiner.Part> parts = new ArrayList<>();
 
+    /** The index of the part that keeps an original value of each key; -1 if the key is not converted. */
+    private final List<Integer> originals = new ArrayList<>();
+
+    /** Pairs a row with its keys, so that an impure key that is read twice is computed once; otherwise the identity. */
+    private final SerializableFunction<Object, Object> withKeys;
+
     GroupedColumns(EngineSession session, CallSite site, List<GroupColumn<?, ?>> columns) {
         this.session = session;
         this.site = site;
         this.columns = columns;
+        List<SerializableFunction<?, ?>> fields = columns.stream()
+                .<SerializableFunction<?, ?>>mapMulti((column, found) -> {
+                    if (column instanceof GroupKey<?, ?> key) {
+                        found.accept(key.field());
+                    }
+                })
+                .toList();
+        boolean areComputedFirst = fields.stream()
+                .anyMatch(field -> !(GroupKeys.conversion(field) instanceof SameValue) && !Purity.isPure(field));
+        this.withKeys = areComputedFirst
+                ? Projections.untyped(new Projections.ToPair<>(SortKey.tuple(fields), SameValue.function()))
+                : SameValue.function();
         for (GroupColumn<?, ?> column : columns) {
             if (column instanceof Aggregator<?, ?> aggregator) {
-                parts.add(new PartsCombiner.Part(aggregator.input(), aggregator.combiner()));
-            } else {
-                keys.add(((GroupKey<?, ?>) column).field());
+                parts.add(new PartsCombiner.Part(
+                        areComputedFirst ? then(VALUE, aggregator.input()) : aggregator.input(),
+                        aggregator.combiner()));
             }
+        }
+        for (SerializableFunction<?, ?> field : fields) {
+            addKey(
+                    areComputedFirst ? keyAt(keys.size(), fields.size()) : Projections.untyped(field),
+                    GroupKeys.conversion(field));
         }
         if (parts.isEmpty()) {
             parts.add(counting());
         }
+    }
+
+    private void addKey(SerializableFunction<Object, Object> field, SerializableFunction<Object, Object> conversion) {
+        keys.add(Projections.inTurn(field, conversion));
+        originals.add(conversion instanceof SameValue ? -1 : parts.size());
+        if (!(conversion instanceof SameValue)) {
+            parts.add(new PartsCombiner.Part(field, GroupKeys.ORIGINAL));
+        }
+    }
+
+    /** Returns the function from a pair whose key has some fields to one of them. */
+    private static SerializableFunction<Object, Object> keyAt(int index, int count) {
+        SerializableFunction<Object, Object> remaining = KEY;
+        for (int i = 0; i < index; i++) {
+            remaining = then(remaining, VALUE);
+        }
+        return index == count - 1 ? remaining : then(remaining, KEY);
     }
 
     private static SerializableFunction<Object, Object> element(int index) {
@@ -73,11 +115,15 @@ final class GroupedColumns {
     }
 
     /** Returns the results of the groups of some rows. */
-    PlanNode plan(PlanNode rows, ResultArguments.Call call) {
+    PlanNode plan(PlanNode input, ResultArguments.Call call) {
+        PlanNode rows = withKeys instanceof SameValue ? input : pipe(input, new MapOperator<>("keys", withKeys));
         SerializableFunction<Object, Object> key =
                 keys.isEmpty() ? new Projections.Constant<>(0).untyped() : SortKey.tuple(keys);
         int distinct = parts.stream().map(PartsCombiner.Part::combiner).toList().indexOf(DistinctCount.COMBINER);
         PlanNode groups = distinct < 0 ? aggregate(rows, key, parts, keys.isEmpty()) : inTwoSteps(rows, key, distinct);
+        if (originals.stream().anyMatch(part -> part >= 0)) {
+            groups = pipe(groups, new MapOperator<>("original keys", GroupKeys.restoring(originals)));
+        }
         PlanNode results = pipe(groups, new MapOperator<>(site.operation(), call.with(arguments())));
         if (!keys.isEmpty()) {
             return results;
@@ -129,15 +175,12 @@ final class GroupedColumns {
     /** Returns the functions that compute the columns from the pair of a key and its states. */
     private ResultArguments arguments() {
         List<SerializableFunction<Object, Object>> arguments = new ArrayList<>();
-        SerializableFunction<Object, Object> remainingKeys = KEY;
         int states = 0;
         for (GroupColumn<?, ?> column : columns) {
             if (column instanceof Aggregator<?, ?> aggregator) {
                 arguments.add(Projections.inTurn(Projections.inTurn(VALUE, element(states++)), aggregator.finish()));
             } else {
-                boolean isLast = arguments.size() - states == keys.size() - 1;
-                arguments.add(isLast ? remainingKeys : then(remainingKeys, KEY));
-                remainingKeys = then(remainingKeys, VALUE);
+                arguments.add(keyAt(arguments.size() - states, keys.size()));
             }
         }
         return ResultArguments.of(arguments);

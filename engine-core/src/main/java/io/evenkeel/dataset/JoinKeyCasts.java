@@ -3,21 +3,24 @@ package io.evenkeel.dataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.SqlKeys;
+import io.evenkeel.internal.lambda.FieldType;
 import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.record.Pair;
-import io.evenkeel.record.Row;
 import java.util.List;
 
 /**
- * The conversions that make the keys of a join's sides comparable. The compiler accepts keys of any two classes, which
- * would silently never match. So integers are widened to longs, also within pairs, lists and rows, and other mismatches
- * fail if the class of at least one side is known. Immutable.
+ * The conversions that make the keys of a join's sides match as in SQL. The compiler accepts keys of any two classes,
+ * which would silently never match. So integers are widened to longs, and other mismatches fail if the class of at least
+ * one side is known. Where it is not, the keys are {@link SqlKeys}. A key with a null component becomes null. Immutable.
  */
 @SuppressWarnings("NullAway") // keys may be null
 record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunction<Object, Object> right) {
 
-    private static final JoinKeyCasts NONE = new JoinKeyCasts(SameValue.function(), SameValue.function());
+    private static final SerializableFunction<Object, Object> ANY = new StateFunction(SqlKeys::ofJoin);
     private static final List<Class<?>> INTEGERS = List.of(Byte.class, Short.class, Integer.class, Long.class);
 
     static JoinKeyCasts of(CallSite site, FieldType left, FieldType right) {
@@ -26,20 +29,33 @@ record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunct
                 && !(left.sides().isEmpty() && right.sides().isEmpty())) {
             JoinKeyCasts keys = of(site, left.side(0), right.side(0));
             JoinKeyCasts values = of(site, left.side(1), right.side(1));
-            return new JoinKeyCasts(ofPair(keys.left, values.left), ofPair(keys.right, values.right));
+            return new JoinKeyCasts(ofPair(left, keys.left, values.left), ofPair(right, keys.right, values.right));
         } else if (left.excludes(right)) {
             if (!INTEGERS.contains(left.type()) || !INTEGERS.contains(right.type())) {
                 throw mismatch(site.toString(), left.type(), right.type());
             }
             return new JoinKeyCasts(toLong(left.type()), toLong(right.type()));
         } else if (isCompared(left) && isCompared(right)) {
-            return NONE;
+            return new JoinKeyCasts(ofClass(left.type()), ofClass(right.type()));
         } else if (isCompared(left)) {
-            return new JoinKeyCasts(toLong(left.type()), checked(site.toString(), left.type(), false));
+            return new JoinKeyCasts(toLong(left.type()), checked(site.toString(), left.type(), false)).then(left);
         } else if (isCompared(right)) {
-            return new JoinKeyCasts(checked(site.toString(), right.type(), true), toLong(right.type()));
+            return new JoinKeyCasts(checked(site.toString(), right.type(), true), toLong(right.type())).then(right);
         }
-        return new JoinKeyCasts(JoinKeyCasts::widened, JoinKeyCasts::widened);
+        return new JoinKeyCasts(ANY, ANY);
+    }
+
+    private JoinKeyCasts then(FieldType known) {
+        SerializableFunction<Object, Object> cast = ofClass(known.type());
+        return new JoinKeyCasts(Projections.inTurn(left, cast), Projections.inTurn(right, cast));
+    }
+
+    /** Returns the conversion of keys that are compared with others of their class. */
+    private static SerializableFunction<Object, Object> ofClass(Class<?> type) {
+        if (SqlKeys.isScalar(type)) {
+            return new StateFunction(SqlKeys::ofScalar);
+        }
+        return SqlKeys.convertsInJoin(type) ? ANY : SameValue.function();
     }
 
     /** Returns whether the class decides how values are compared; the sides of a pair may have any classes. */
@@ -48,12 +64,17 @@ record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunct
     }
 
     private static SerializableFunction<Object, Object> ofPair(
-            SerializableFunction<Object, Object> key, SerializableFunction<Object, Object> value) {
-        return key instanceof SameValue && value instanceof SameValue
+            FieldType pairs, SerializableFunction<Object, Object> key, SerializableFunction<Object, Object> value) {
+        boolean hasNoNulls = !pairs.side(0).isNullable() && !pairs.side(1).isNullable();
+        return hasNoNulls && key instanceof SameValue && value instanceof SameValue
                 ? key
                 : both -> both instanceof Pair<?, ?> pair
-                        ? new Pair<>(key.apply(pair.key()), value.apply(pair.value()))
+                        ? pairOrNull(key.apply(pair.key()), value.apply(pair.value()))
                         : null;
+    }
+
+    private static Object pairOrNull(Object key, Object value) {
+        return key == null || value == null ? null : new Pair<>(key, value);
     }
 
     private static SerializableFunction<Object, Object> toLong(Class<?> type) {
@@ -86,17 +107,6 @@ record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunct
             return number.longValue();
         }
         return key instanceof Byte number ? (Object) number.longValue() : key;
-    }
-
-    private static Object widened(Object key) {
-        if (key instanceof Pair<?, ?> pair) {
-            return new Pair<>(widened(pair.key()), widened(pair.value()));
-        } else if (key instanceof Row row) {
-            return widened(row.values());
-        } else if (key instanceof List<?> list) {
-            return list.stream().map(JoinKeyCasts::widened).toList();
-        }
-        return widenedInteger(key);
     }
 
     private static EngineException mismatch(String site, Class<?> left, Class<?> right) {

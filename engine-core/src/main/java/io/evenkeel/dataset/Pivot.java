@@ -1,10 +1,14 @@
 package io.evenkeel.dataset;
 
 import io.evenkeel.aggregate.Aggregator;
+import io.evenkeel.aggregate.FieldAggregators;
+import io.evenkeel.aggregate.GroupColumn;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.NaturalOrder;
+import io.evenkeel.internal.codec.SqlKeys;
+import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.lambda.SerializedLambdas;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Projections;
@@ -17,6 +21,7 @@ import io.evenkeel.internal.record.TextTable;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
+import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,11 +55,12 @@ final class Pivot {
             @Nullable List<?> given,
             Aggregator<? super T, ?> aggregator) {
         CallSite site = rows.checked("pivot", key);
-        SerializableFunction<T, Pair<Object, Object>> both =
-                new Projections.ToPair<>(Projections.<T, Object>untyped(key), Projections.<T, Object>untyped(column));
-        Dataset<Cell> cells = rows.keyBy(both)
-                .aggregate(aggregator)
-                .map(cell -> new Cell(cell.key().key(), cell.key().value(), cell.value()));
+        rows.checked("pivot", (Serializable) List.of(column, aggregator));
+        List<GroupColumn<?, ?>> parts = List.of(FieldAggregators.key(key), FieldAggregators.key(column), aggregator);
+        Dataset<Cell> cells = new Dataset<>(
+                rows.session,
+                new GroupedColumns(rows.session, site, parts)
+                        .plan(rows.node, of -> row -> new Cell(of.first(row), of.second(row), of.third(row))));
         cells = RowConversions.readTwice(cells, site);
         boolean findsValues = given == null;
         Survey all = new Survey(findsValues);
@@ -71,13 +77,14 @@ final class Pivot {
                 new ArrayList<>(all.keys.schema(nameOf(key)).columns());
         Map<@Nullable Object, Integer> indexes = new HashMap<>();
         for (Object value : values) {
-            if (indexes.put(value, columns.size()) != null) {
+            if (indexes.put(SqlKeys.of(value), columns.size()) != null) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT, site + ": the value " + RowText.of(value) + " is listed twice");
             }
             columns.add(new Schema.Column(TextTable.text(value), all.results.type()));
         }
-        return cells.groupBy(Cell::key)
+        SerializableFunction<Cell, Object> keyOfCell = Cell::key;
+        return cells.groupBy(Projections.inTurn(keyOfCell, GroupKeys.conversion(key)))
                 .map(new Spread(TableLayout.withUniqueNames(columns), all.keys, indexes, findsValues));
     }
 
@@ -91,7 +98,7 @@ final class Pivot {
                 .orElse("key");
     }
 
-    /** Returns a pivot value in a form whose {@code equals} agrees with the equality of keys. */
+    /** Returns a pivot value as it is shown, and rejects one that cannot name a column. */
     private static @Nullable Object normalized(@Nullable Object value) {
         if (value instanceof Double number) {
             return number + 0.0;
@@ -117,7 +124,11 @@ final class Pivot {
     private static final class Survey {
 
         private final boolean findsValues;
-        private final Set<@Nullable Object> values = new HashSet<>();
+
+        /** The pivot values by their keys. */
+        private final Map<@Nullable Object, @Nullable Object> values = new HashMap<>();
+
+        private int changesOfValues;
         private final Set<Class<?>> valueClasses = new HashSet<>();
         private TableLayout keys = TableLayout.empty();
         private ObservedType results = ObservedType.UNKNOWN;
@@ -141,13 +152,19 @@ final class Pivot {
         }
 
         private List<Object> state() {
-            return List.of(values.size(), valueClasses.size(), keys, results);
+            return List.of(changesOfValues, valueClasses.size(), keys, results);
         }
 
+        @SuppressWarnings("NullAway") // a value may be null
         void add(Cell cell) {
             Object value = normalized(cell.value());
             if (findsValues) {
-                values.add(value);
+                Object key = SqlKeys.of(value);
+                if (!values.containsKey(key)
+                        || !Objects.equals(values.get(key), SqlKeys.preferred(values.get(key), value))) {
+                    values.put(key, value);
+                    changesOfValues++;
+                }
             }
             if (value != null) {
                 valueClasses.add(classOf(value));
@@ -163,7 +180,7 @@ final class Pivot {
         List<@Nullable Object> sortedValues() {
             Comparator<@Nullable Object> byClass = Comparator.comparing(
                     value -> value == null ? "" : classOf(value).getName());
-            return values.stream()
+            return values.values().stream()
                     .sorted(byClass.thenComparing(NaturalOrder::compare).thenComparing(TextTable::text))
                     .toList();
         }
@@ -188,10 +205,13 @@ final class Pivot {
             implements SerializableFunction<Pair<Object, Iterable<Cell>>, Row>, RowProducer {
 
         @Override
+        @SuppressWarnings("NullAway") // keys and values may be null
         public Row apply(Pair<Object, Iterable<Cell>> group) {
-            @Nullable Object[] values = keys.values(group.key()).toArray(new Object[schema.size()]);
+            @Nullable Object[] values = new Object[schema.size()];
+            Object key = null;
             for (Cell cell : group.value()) {
-                Integer index = indexes.get(normalized(cell.value()));
+                key = SqlKeys.preferred(cell.key(), key);
+                Integer index = indexes.get(SqlKeys.of(cell.value()));
                 if (index != null) {
                     values[index] = cell.result();
                 } else if (hasAllValues) {
@@ -201,6 +221,8 @@ final class Pivot {
                                     + " was not in the input when the columns were determined; cache the input");
                 }
             }
+            Object[] ofKey = keys.values(key).toArray();
+            System.arraycopy(ofKey, 0, values, 0, ofKey.length);
             return Row.of(schema, values);
         }
     }

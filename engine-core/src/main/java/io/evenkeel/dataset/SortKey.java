@@ -13,20 +13,13 @@ import java.util.List;
  */
 record SortKey(SerializableFunction<Object, Object> function, KeyOrder order) {
 
-    /** Returns the key of a window, whose peers are equal as {@link ComparedValues}. */
-    static SortKey ofWindow(Ordering<?> ordering) {
-        List<SerializableFunction<?, ?>> fields = new ArrayList<>();
-        ordering.fields().forEach(field -> fields.add(ComparedValues.of(field.function())));
-        return new SortKey(tuple(fields), of(List.of(ordering)).order());
-    }
-
     /** Returns the key of the fields of several orderings, the most significant first. */
     static SortKey of(List<Ordering<?>> orderings) {
         List<Ordering.SortField<?>> fields = new ArrayList<>();
         orderings.forEach(ordering -> fields.addAll(ordering.fields()));
         return new SortKey(
                 tuple(fields.stream()
-                        .<SerializableFunction<?, ?>>map(Ordering.SortField::function)
+                        .<SerializableFunction<?, ?>>map(field -> ComparedValues.of(field.function()))
                         .toList()),
                 new KeyOrder(fields.stream()
                         .map(field -> new KeyOrder.Direction(field.isDescending(), field.nullsFirst()))

@@ -41,8 +41,8 @@ public final class WindowedDataset<T> {
     WindowedDataset(
             Dataset<T> rows, @Nullable SerializableFunction<? super T, ?> key, @Nullable Ordering<? super T> order) {
         this.rows = rows;
-        this.key = key == null ? new Projections.Constant<Object, Long>(0L).untyped() : Projections.untyped(key);
-        this.order = order == null ? null : SortKey.ofWindow(order);
+        this.key = key == null ? new Projections.Constant<Object, Long>(0L).untyped() : ComparedValues.keys(key);
+        this.order = order == null ? null : SortKey.of(List.of(order));
     }
 
     /** Returns the result of a function of each row and one window function. */

@@ -3,6 +3,7 @@ package io.evenkeel.sort;
 import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.KeyOrder;
+import io.evenkeel.internal.codec.SqlOrder;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +15,8 @@ import java.util.List;
  *
  * <p>A field is compared by its natural order. Pairs, records and lists that are not {@link Comparable} are compared by
  * their components. As in Spark, null is the smallest value unless {@link #nullsFirst} or {@link #nullsLast} is called.
+ *
+ * <p>As in SQL, {@code -0.0} ties with {@code 0.0}, and times with an offset or a zone are compared as instants.
  *
  * <p>An ordering can be passed wherever a comparator is expected. Sorts and windows extract its fields once per row and
  * compare them in binary form, which they cannot do with other comparators. Immutable.
@@ -100,8 +103,8 @@ public final class Ordering<T> implements SerializableComparator<T> {
         try {
             for (SortField<T> field : fields) {
                 int order = KeyOrder.compare(
-                        field.function().apply(left),
-                        field.function().apply(right),
+                        SqlOrder.of(field.function().apply(left)),
+                        SqlOrder.of(field.function().apply(right)),
                         field.isDescending(),
                         field.nullsFirst());
                 if (order != 0) {

@@ -69,17 +69,28 @@ public final class NaturalOrder {
     }
 
     private static int compareRecords(Object left, Object right) {
-        try {
-            for (Method accessor : ACCESSORS.get(left.getClass())) {
-                int order = compare(accessor.invoke(left), accessor.invoke(right));
-                if (order != 0) {
-                    return order;
-                }
+        for (Method accessor : ACCESSORS.get(left.getClass())) {
+            int order = compare(component(accessor, left), component(accessor, right));
+            if (order != 0) {
+                return order;
             }
-            return 0;
+        }
+        return 0;
+    }
+
+    /** Returns the components by which a record is ordered. */
+    static List<@Nullable Object> components(Object record) {
+        return ACCESSORS.get(record.getClass()).stream()
+                .<@Nullable Object>map(accessor -> component(accessor, record))
+                .toList();
+    }
+
+    private static @Nullable Object component(Method accessor, Object record) {
+        try {
+            return accessor.invoke(record);
         } catch (IllegalAccessException | InvocationTargetException e) {
             throw new IllegalStateException(
-                    "cannot read the components of " + left.getClass().getName(), e);
+                    "cannot read the components of " + record.getClass().getName(), e);
         }
     }
 

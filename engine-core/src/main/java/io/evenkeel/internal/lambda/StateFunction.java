@@ -3,8 +3,8 @@ package io.evenkeel.internal.lambda;
 import io.evenkeel.function.SerializableFunction;
 
 /**
- * A function of the engine that reads a finished aggregation state and changes nothing. It is pure, which the analysis
- * could not prove because states are arrays. Immutable.
+ * A function of the engine that reads a finished aggregation state or a key, and changes nothing. It is pure, which the
+ * analysis could not prove because it reads arrays or lists. Immutable.
  */
 public record StateFunction(SerializableFunction<Object, ?> function) implements SerializableFunction<Object, Object> {
 

@@ -2,6 +2,7 @@ package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.NodeId;
+import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.LimitOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
@@ -118,7 +119,7 @@ public final class DecimalLineage {
                 break;
             } else if (step instanceof Projections.ToPair<?, ?, ?> both) {
                 value = pair(applied(both.key(), value), applied(both.value(), value));
-            } else {
+            } else if (!GroupKeys.keepsValues(step)) {
                 Analysis analysis = LambdaAnalyzer.analyze(step, null);
                 value = evaluated(analysis.result(), analysis.isPure() ? value : value.withoutMutableParts());
             }

@@ -2,8 +2,10 @@ package io.evenkeel.perf.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.record.Row;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -64,8 +66,37 @@ final class DuckDbRows implements AutoCloseable {
         }
     }
 
+    /** Works like {@link #assertRows} for rows in any order. Numbers are compared in ten digits. */
+    void assertAnyOrder(List<?> actual, String sql) throws SQLException, ReflectiveOperationException {
+        List<String> found = sortedTexts(actual);
+        List<String> expected = sortedTexts(query(sql));
+        assertThat(found.size()).as("the number of rows of " + sql).isEqualTo(expected.size());
+        for (int row = 0; row < expected.size(); row++) {
+            assertThat(found.get(row)).as(sql).isEqualTo(expected.get(row));
+        }
+    }
+
+    private static List<String> sortedTexts(List<?> rows) throws ReflectiveOperationException {
+        List<String> texts = new ArrayList<>();
+        for (Object row : rows) {
+            texts.add(cells(row).stream().map(DuckDbRows::text).toList().toString());
+        }
+        Collections.sort(texts);
+        return texts;
+    }
+
+    private static String text(Object cell) {
+        return cell instanceof Number number && Double.isFinite(number.doubleValue())
+                ? new BigDecimal(number.toString(), new MathContext(10))
+                        .stripTrailingZeros()
+                        .toPlainString()
+                : String.valueOf(cell);
+    }
+
     private static List<?> cells(Object row) throws ReflectiveOperationException {
-        if (!(row instanceof Record)) {
+        if (row instanceof Row columns) {
+            return columns.values();
+        } else if (!(row instanceof Record)) {
             return row instanceof List<?> cells ? cells : Collections.singletonList(row);
         }
         List<Object> cells = new ArrayList<>();

@@ -2,7 +2,10 @@ package io.evenkeel.internal.scheduler.local;
 
 import static io.evenkeel.aggregate.FieldAggregators.averageDecimal;
 import static io.evenkeel.aggregate.FieldAggregators.count;
+import static io.evenkeel.aggregate.FieldAggregators.countDistinct;
+import static io.evenkeel.aggregate.FieldAggregators.key;
 import static io.evenkeel.dataset.WindowFunctions.over;
+import static io.evenkeel.dataset.WindowFunctions.overPartition;
 import static io.evenkeel.dataset.WindowFunctions.rank;
 import static io.evenkeel.dataset.WindowFunctions.rowNumber;
 import static io.evenkeel.sort.Ordering.ascending;
@@ -13,15 +16,20 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.Frame;
 import io.evenkeel.dataset.JoinCondition;
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
+import io.evenkeel.stats.LongAccumulator;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.OffsetDateTime;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -43,6 +51,8 @@ final class FieldComparisonsTest {
 
     record Box<K>(K content) {}
 
+    record Price(String item, BigDecimal amount) {}
+
     @BeforeAll
     static void start() {
         cluster = TestCluster.of(1, 2, directory, "evenkeel.default.parallelism", "2");
@@ -55,11 +65,11 @@ final class FieldComparisonsTest {
     }
 
     private static Dataset<Narrow> narrow() {
-        return session.of(List.of(new Narrow(1, "a"), new Narrow(2, null), new Narrow(3, "c")));
+        return session.of(List.of(new Narrow(1, "a"), new Narrow(2, "b"), new Narrow(3, "c")));
     }
 
     private static Dataset<Wide> wide() {
-        return session.of(List.of(new Wide(1, "a"), new Wide(2, null), new Wide(3 + (1L << 32), "c")));
+        return session.of(List.of(new Wide(1, "a"), new Wide(2, "b"), new Wide(3 + (1L << 32), "c")));
     }
 
     private static void assertTwoMatch(Dataset<?> matched) {
@@ -82,6 +92,73 @@ final class FieldComparisonsTest {
                 .semiJoin(wide(), pair -> pair, r -> Pair.of(r.name(), r.id())));
         assertTwoMatch(narrow().semiJoin(wide(), l -> List.of(l.id(), 7L), r -> List.of(r.id(), 7)));
         assertTwoMatch(narrow().toRows().semiJoin(wide().toRows(), l -> l.select("id", "name"), r -> r));
+    }
+
+    @Test
+    void aKeyWithANullComponentMatchesNothing() {
+        Dataset<Narrow> rows = session.of(List.of(new Narrow(1, "a"), new Narrow(2, null), new Narrow(3, "c")));
+        List<SerializableFunction<Narrow, ?>> keys = List.of(
+                row -> row,
+                row -> Pair.of(row.id(), row.name()),
+                row -> Pair.of(Pair.of(row.name(), 1), row.id()),
+                row -> Arrays.asList(row.id(), row.name()),
+                row -> new Box<>(row),
+                Row::from);
+        keys.forEach(key -> assertTwoMatch(rows.semiJoin(rows, key, key)));
+        SerializableFunction<Narrow, ?> nullSafe = row -> Pair.of(row.id(), Optional.ofNullable(row.name()));
+        assertThat(rows.semiJoin(rows, nullSafe, nullSafe).count()).isEqualTo(3);
+    }
+
+    private static Dataset<BigDecimal> decimals(String... texts) {
+        return session.of(Stream.of(texts).map(BigDecimal::new).toList());
+    }
+
+    @Test
+    void decimalsOfDifferentScalesMatch() {
+        Dataset<BigDecimal> left = decimals("1.50", "100", "7");
+        Dataset<BigDecimal> right = decimals("1.500", "1E+2", "7.001");
+        List<SerializableFunction<BigDecimal, ?>> keys =
+                List.of(d -> d, d -> Pair.of("a", d), d -> List.of(d), d -> new Box<>(d), d -> new Price("a", d));
+        keys.forEach(key -> assertTwoMatch(left.semiJoin(right, key, key)));
+        assertTwoMatch(left.semiJoin(right.toRows(), d -> d, row -> row.get("value")));
+        assertTwoMatch(left.toRows().semiJoin(session.of(List.of(1.5, 7.0, 0.1)).toRows(), row -> row, row -> row));
+        assertThat(left.keyBy(d -> d).semiJoin(right.keyBy(d -> d)).count()).isZero();
+    }
+
+    @Test
+    void aGroupOfDecimalsHasTheValueWithMostDigits() {
+        Dataset<BigDecimal> rows = decimals("1.5", "100", "1.500", "1E+2", "1.50");
+        assertThat(rows.aggregateBy(key(d -> d), count(), (d, count) -> d + ":" + count)
+                        .collect())
+                .containsExactlyInAnyOrder("1.500:3", "100:2");
+        LongAccumulator calls = session.longAccumulator("calls");
+        SerializableFunction<BigDecimal, Price> counted = d -> {
+            calls.add(1);
+            return new Price("a", d);
+        };
+        assertThat(rows.aggregateBy(
+                                key(d -> "k"),
+                                key(counted),
+                                countDistinct(d -> d),
+                                (k, price, count) -> k + price.amount().doubleValue() + count)
+                        .collect())
+                .containsExactlyInAnyOrder("k1.51", "k100.01");
+        assertThat(calls.value()).isEqualTo(5);
+        assertThat(rows.distinctBy(d -> d).count()).isEqualTo(2);
+        assertThat(rows.window(d -> d)
+                        .select(overPartition(count()), (d, count) -> count)
+                        .collect())
+                .containsExactlyInAnyOrder(3L, 3L, 3L, 2L, 2L);
+        assertThat(rows.pivot(d -> d, d -> d, count()).map(Row::toString).collect())
+                .containsExactlyInAnyOrder("{key=1.500, 1.500=3, 100=null}", "{key=100, 1.500=null, 100=2}");
+        assertThat(rows.describe().first().getLong("distinct")).isEqualTo(2);
+    }
+
+    @Test
+    void recordsOfDifferentClassesAreDifferentGroups() {
+        Dataset<Object> rows =
+                session.of(List.of(new Box<>(1), new Box<>(1L), new Price("a", BigDecimal.ONE), Pair.of("a", 1)));
+        assertThat(rows.distinctBy(row -> row).count()).isEqualTo(3);
     }
 
     @Test

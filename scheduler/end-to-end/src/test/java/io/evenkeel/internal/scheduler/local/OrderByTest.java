@@ -71,7 +71,7 @@ final class OrderByTest {
     private static final List<Field> FIELDS = List.of(
             field(Item::text, Comparator.naturalOrder()),
             field(Item::number, Comparator.naturalOrder()),
-            field(Item::real, Comparator.naturalOrder()),
+            field(Item::real, Comparator.comparing(real -> real + 0.0)),
             field(Item::decimal, Comparator.naturalOrder()),
             field(Item::time, Comparator.naturalOrder()),
             field(Item::version, Comparator.naturalOrder()),

@@ -1,15 +1,13 @@
-package io.evenkeel.dataset;
+package io.evenkeel.internal.lambda;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.ConstantClasses;
-import io.evenkeel.internal.lambda.FunctionReads;
-import io.evenkeel.internal.lambda.SerializedLambdas;
-import io.evenkeel.internal.lambda.Value;
 import io.evenkeel.record.Pair;
 import java.lang.invoke.MethodType;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * What is proven about the class of the values that a function returns. Immutable.
@@ -17,10 +15,10 @@ import java.util.List;
  * @param type a class of all values other than null; never primitive
  * @param sides the types of the key and the value if the function always creates a pair; otherwise empty
  */
-record FieldType(Class<?> type, List<FieldType> sides) {
+public record FieldType(Class<?> type, List<FieldType> sides, boolean isNullable) {
 
     /** Uses the bytecode analysis, or else the result type that the compiler inferred for a lambda. */
-    static FieldType of(SerializableFunction<?, ?> function) {
+    public static FieldType of(SerializableFunction<?, ?> function) {
         FieldType analysed = of(FunctionReads.of(function).result());
         return analysed.isExact()
                 ? analysed
@@ -28,7 +26,7 @@ record FieldType(Class<?> type, List<FieldType> sides) {
                         .map(lambda -> MethodType.fromMethodDescriptorString(
                                 lambda.getInstantiatedMethodType(),
                                 function.getClass().getClassLoader()))
-                        .map(method -> new FieldType(method.wrap().returnType(), List.of()))
+                        .map(method -> new FieldType(method.wrap().returnType(), List.of(), true))
                         .filter(inferred -> analysed.type.isAssignableFrom(inferred.type))
                         .orElse(analysed);
     }
@@ -38,28 +36,36 @@ record FieldType(Class<?> type, List<FieldType> sides) {
                 MethodType.methodType(value.type()).wrap().returnType(),
                 value instanceof Value.Struct struct && struct.type() == Pair.class
                         ? struct.parts().stream().map(FieldType::of).toList()
-                        : List.of());
+                        : List.of(),
+                !(value instanceof Value.Struct
+                        || value instanceof Value.Widened
+                        || (value instanceof Value.Input input && input.isBoxed())));
     }
 
     /** Returns the type of a pair's key (0) or value (1). */
-    FieldType side(int index) {
-        return sides.isEmpty() ? new FieldType(Object.class, List.of()) : sides.get(index);
+    public FieldType side(int index) {
+        return sides.isEmpty() ? new FieldType(Object.class, List.of(), true) : sides.get(index);
+    }
+
+    /** Returns whether a test holds for the class, or for that of a side if the sides of a pair are known. */
+    public boolean has(Predicate<Class<?>> test) {
+        return sides.isEmpty() ? test.test(type) : sides.stream().anyMatch(side -> side.has(test));
     }
 
     /** Returns whether its values are never equal to those of another exact type. */
-    boolean isExact() {
+    public boolean isExact() {
         return isScalar(type) || type.isEnum() || type.isRecord();
     }
 
     /** Returns whether no value can be equal to one of another type. */
-    boolean excludes(FieldType other) {
+    public boolean excludes(FieldType other) {
         return (isExact() || other.isExact())
                 && !type.isAssignableFrom(other.type)
                 && !other.type.isAssignableFrom(type);
     }
 
     /** Returns whether a class is one of the JDK's strings, numbers, dates and other single values. */
-    static boolean isScalar(Class<?> type) {
+    public static boolean isScalar(Class<?> type) {
         return ConstantClasses.isValue(type) || type == OffsetDateTime.class || type == ZonedDateTime.class;
     }
 }

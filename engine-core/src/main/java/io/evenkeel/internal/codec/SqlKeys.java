@@ -1,0 +1,196 @@
+package io.evenkeel.internal.codec;
+
+import io.evenkeel.record.Pair;
+import io.evenkeel.record.Row;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Converts values to keys that have {@link StructuralEquality} if SQL treats the values as equal: numbers of any class and
+ * scale by their value, and times with an offset or a zone as instants. That includes the components of pairs, lists, rows,
+ * optionals and records without an {@code equals} of their own. Stateless.
+ */
+@SuppressWarnings("NullAway") // keys and their components may be null
+public final class SqlKeys {
+
+    /** Longer keys are lists. Nested pairs are faster, because they are stored in columns. */
+    private static final int MAX_NESTED = 12;
+
+    private static final int LONG_DIGITS = 19;
+
+    private static final ClassValue<Boolean> CONVERTED = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return converts(type, new HashSet<>());
+        }
+    };
+
+    /** The key of a list or a row. */
+    record Elements(int size, Object keys) {}
+
+    /** The key of a record, whose own class may not be able to hold the keys of its components. */
+    record Components(String type, Object keys) {}
+
+    private SqlKeys() {}
+
+    /** Returns whether values of a declared class need a conversion to be compared with each other. */
+    public static boolean converts(Class<?> type) {
+        return CONVERTED.get(type);
+    }
+
+    private static boolean converts(Class<?> type, Set<Class<?>> seen) {
+        if (type.isRecord()) {
+            return seen.add(type)
+                    && hasComponents(type)
+                    && RecordShape.of(type).components().stream().anyMatch(part -> converts(part.type(), seen));
+        }
+        return isScalar(type) || type == Optional.class || isOpen(type);
+    }
+
+    /** Returns whether a class is one that {@link #ofScalar} converts. */
+    public static boolean isScalar(Class<?> type) {
+        return type == BigDecimal.class || type == OffsetDateTime.class || type == ZonedDateTime.class;
+    }
+
+    /** Returns whether a declared class leaves the classes of its values or of their elements open. */
+    static boolean isOpen(Class<?> type) {
+        return type.isInterface()
+                || type.isAssignableFrom(Number.class)
+                || type == Record.class
+                || type == Row.class
+                || List.class.isAssignableFrom(type);
+    }
+
+    private static boolean hasComponents(Class<?> type) {
+        return type.isRecord() && RecordShape.of(type).compilersEquality();
+    }
+
+    /** Returns the key of a single value that is only compared with others of its class. */
+    public static Object ofScalar(Object value) {
+        return value instanceof BigDecimal decimal ? decimal.stripTrailingZeros() : SqlOrder.asInstant(value);
+    }
+
+    /** Returns the key of any value. */
+    public static Object of(Object value) {
+        if (value == null || value instanceof String || value instanceof Long) {
+            return value;
+        } else if (value instanceof Number number) {
+            return ofNumber(number);
+        } else if (value instanceof Pair<?, ?> pair) {
+            return new Pair<>(of(pair.key()), of(pair.value()));
+        } else if (value instanceof Record) {
+            return converts(value.getClass()) ? ofRecord(value) : value;
+        } else if (value instanceof Row row) {
+            return of(row.values());
+        } else if (value instanceof List<?> list) {
+            List<Object> keys = new ArrayList<>(list.size());
+            list.forEach(element -> keys.add(of(element)));
+            return new Elements(keys.size(), tuple(keys));
+        }
+        return value instanceof Optional<?> optional ? optional.map(SqlKeys::of) : SqlOrder.asInstant(value);
+    }
+
+    private static Object ofRecord(Object value) {
+        List<Object> keys = new ArrayList<>();
+        for (RecordShape.Component component : RecordShape.of(value.getClass()).components()) {
+            Object part = component.valueOf(value);
+            keys.add(isScalar(component.type()) ? ofScalar(part) : converts(component.type()) ? of(part) : part);
+        }
+        return new Components(StoredNames.of(value.getClass()), tuple(keys));
+    }
+
+    private static Object tuple(List<Object> keys) {
+        if (keys.isEmpty() || keys.size() > MAX_NESTED) {
+            return keys;
+        }
+        Object tuple = keys.get(keys.size() - 1);
+        for (int i = keys.size() - 2; i >= 0; i--) {
+            tuple = new Pair<>(keys.get(i), tuple);
+        }
+        return tuple;
+    }
+
+    /** Returns a long if there is one of that value. A double stands for the decimal that it prints as. */
+    private static Object ofNumber(Number number) {
+        if (number instanceof Integer || number instanceof Short || number instanceof Byte) {
+            return number.longValue();
+        } else if (number instanceof BigDecimal decimal) {
+            return ofDecimal(decimal);
+        } else if (number instanceof BigInteger integer) {
+            return ofDecimal(new BigDecimal(integer));
+        } else if (!(number instanceof Double || number instanceof Float)) {
+            return number;
+        }
+        double real = number.doubleValue();
+        if (real == Math.rint(real) && Math.abs(real) < 0x1p63) {
+            return (long) real;
+        }
+        return Double.isFinite(real) ? ofDecimal(BigDecimal.valueOf(real)) : (Object) real;
+    }
+
+    private static Object ofDecimal(BigDecimal decimal) {
+        BigDecimal stripped = decimal.stripTrailingZeros();
+        long digits = (long) stripped.precision() - stripped.scale();
+        boolean isLong = stripped.scale() <= 0
+                && (digits < LONG_DIGITS
+                        || (digits == LONG_DIGITS && stripped.toBigInteger().bitLength() < Long.SIZE));
+        return isLong ? (Object) stripped.longValue() : stripped;
+    }
+
+    /** Returns the key of a value in a join, which is null, and so matches nothing, if any component is null. */
+    public static Object ofJoin(Object value) {
+        return hasNull(value) ? null : of(value);
+    }
+
+    private static boolean hasNull(Object value) {
+        if (value == null) {
+            return true;
+        } else if (value instanceof Pair<?, ?> pair) {
+            return hasNull(pair.key()) || hasNull(pair.value());
+        } else if (value instanceof Record && hasComponents(value.getClass())) {
+            for (RecordShape.Component part : RecordShape.of(value.getClass()).components()) {
+                if (!part.type().isPrimitive() && hasNull(part.valueOf(value))) {
+                    return true;
+                }
+            }
+        } else if (value instanceof Row row) {
+            return hasNull(row.values());
+        } else if (!(value instanceof String || value instanceof Number) && value instanceof List<?> list) {
+            for (Object element : list) {
+                if (hasNull(element)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether a class is a record that {@link #ofJoin} may change. */
+    public static boolean convertsInJoin(Class<?> type) {
+        return hasComponents(type)
+                && RecordShape.of(type).components().stream()
+                        .anyMatch(part -> !part.type().isPrimitive());
+    }
+
+    /** Returns the one of two values with equal keys that has more digits. The choice does not depend on their order. */
+    public static Object preferred(Object one, Object other) {
+        if (one instanceof BigDecimal first && other instanceof BigDecimal second) {
+            return second.scale() > first.scale() ? second : first;
+        } else if (one == null || other == null || StructuralEquality.equals(one, other)) {
+            return one;
+        }
+        String first = one.toString();
+        String second = other.toString();
+        int order = first.length() != second.length()
+                ? Integer.compare(first.length(), second.length())
+                : (first + one.getClass()).compareTo(second + other.getClass());
+        return order < 0 ? other : one;
+    }
+}
