@@ -15,12 +15,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Inferring the type of a partition column keeps different partitions apart. */
+/** Inferring the type of a partition column keeps the text of its values, and different partitions apart. */
 class InferredPartitionsTest {
 
     record Event(long id, String version) {}
 
     private static final List<List<String>> LABELS = List.of(
+            List.of("1.10"),
+            List.of("1", "2.25"),
+            List.of("2026-1-5"),
             List.of("1.10", "1.1"),
             List.of("1.10", "1.9"),
             List.of("1e3", "1000"),
@@ -57,11 +60,9 @@ class InferredPartitionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"csv", "json", "parquet"})
     void numbersStayNumbers(String format, @TempDir Path directory) {
-        for (List<String> numbers : List.of(List.of("1.00", "2.25"), List.of("1.0", "2.25"), List.of("1", "2.25"))) {
-            assertThat(read(format, table(format, directory, numbers)).collect())
-                    .extracting(row -> row.get("version"))
-                    .containsExactlyInAnyOrder(1.0, 2.25);
-        }
+        assertThat(read(format, table(format, directory, List.of("1.0", "2.25"))).collect())
+                .extracting(row -> row.get("version"))
+                .containsExactlyInAnyOrder(1.0, 2.25);
     }
 
     private static String table(String format, Path directory, List<String> versions) {

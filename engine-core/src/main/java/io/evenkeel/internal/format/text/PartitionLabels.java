@@ -10,15 +10,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
- * Keeps partition columns as strings if their inferred type would merge or change values. The versions {@code 1.1} and
- * {@code 1.10} are one partition as numbers, so overwriting either would delete the other. Stateless.
+ * Keeps partition columns as strings if their inferred type would change the text of a value or merge two. As a number
+ * the version {@code 1.10} is {@code 1.1}, and overwriting either partition would delete the other. Stateless.
  */
 public final class PartitionLabels {
-
-    private static final Pattern PADDED = Pattern.compile("\\d+\\.\\d+0");
 
     private PartitionLabels() {}
 
@@ -37,30 +34,33 @@ public final class PartitionLabels {
         Schema schema = inferred;
         for (Schema.Column column : inferred.columns()) {
             Set<String> texts = values.get(column.name());
-            if (texts != null && (texts.contains("") || merges(column.type(), texts) || areVersions(texts))) {
+            if (texts != null && !holds(column.type(), texts)) {
                 schema = schema.with(column.name(), ColumnType.STRING);
             }
         }
         return schema;
     }
 
-    /** Compares values as a dynamic partition overwrite does. */
-    private static boolean merges(ColumnType type, Set<String> texts) {
+    private static boolean holds(ColumnType type, Set<String> texts) {
         ScalarType scalar = ScalarType.of(type.javaClass()).orElse(ScalarType.STRING);
+        return scalar == ScalarType.STRING
+                || (texts.stream().allMatch(text -> keepsText(type, text)) && !merges(scalar, texts));
+    }
+
+    /** Returns whether the value of a text would be written to the directory that it came from. */
+    private static boolean keepsText(ColumnType type, String text) {
+        return ValueOrder.TextReading.USUAL
+                .read(type.javaClass(), text)
+                .filter(value -> value.toString().equals(text))
+                .isPresent();
+    }
+
+    /** Compares values as a dynamic partition overwrite does. */
+    private static boolean merges(ScalarType type, Set<String> texts) {
         long partitions = texts.stream()
-                .map(text -> PartitionValues.normalize(scalar, text).orElse(text))
+                .map(text -> PartitionValues.normalize(type, text).orElse(text))
                 .distinct()
                 .count();
         return partitions < texts.size();
-    }
-
-    /** Trailing zeros are padding only if all values have one scale. Next to {@code 1.9}, that of {@code 1.10} matters. */
-    private static boolean areVersions(Set<String> texts) {
-        long scales = texts.stream()
-                .filter(text -> text.contains("."))
-                .map(text -> text.length() - text.indexOf('.'))
-                .distinct()
-                .count();
-        return scales > 1 && texts.stream().anyMatch(PADDED.asMatchPredicate());
     }
 }
