@@ -112,6 +112,26 @@ class TimeFormatsTest {
     }
 
     @Test
+    void lookAlikeFieldsAreRejectedByWritersAndReaders() {
+        for (String pattern : List.of("yyyy-MM-DD", "DD MMM yyyy", "YYYY-MM-dd", "YYYY-MM-dd ww", "yyyy-'W'ww")) {
+            assertThatThrownBy(() -> events().writeCsv(path("out")).dateFormat(pattern))
+                    .hasMessageContaining("invalid pattern");
+            assertThatThrownBy(() -> events().writeJson(path("out")).timestampFormat(pattern))
+                    .hasMessageContaining("invalid pattern");
+            assertThatThrownBy(() -> session.csv("any").dateFormat(pattern)).hasMessageContaining("invalid pattern");
+        }
+    }
+
+    @Test
+    void daysOfTheYearAndWeeksAreWritten() throws Exception {
+        events().writeCsv(path("csv"))
+                .dateFormat("yyyy-DDD")
+                .timestampFormat("YYYY-'W'ww yyyy-MM-dd 'D'D")
+                .saveRecords(Event.class);
+        assertThat(lastLine("csv")).startsWith("2026-184,2026-W27 2026-07-03 D184,");
+    }
+
+    @Test
     void wrongPatternsAndValuesAreRejected() throws Exception {
         for (String pattern : List.of(
                 "YYYY-MM-dd",

@@ -51,14 +51,29 @@ public final class TimePattern implements Serializable {
         String letters = pattern.replaceAll("'[^']*'", "");
         this.hasZone = letters.matches("(?s).*[VvzOXxZ].*");
         this.hasZoneName = letters.contains("z");
-        if (letters.contains("Y") && !letters.contains("w")) {
-            throw invalid("Y is the week-based year; use y");
-        }
+        requireOneCalendar(letters);
         try {
             formatter();
         } catch (IllegalArgumentException e) {
             throw invalid(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Rejects a field that stands in for its look-alike, which would give other dates without an error. */
+    private void requireOneCalendar(String letters) {
+        boolean hasYear = hasAny(letters, "yu");
+        boolean hasMonthOrDay = hasAny(letters, "MLdD");
+        if (hasAny(letters, "Y") && (!hasAny(letters, "w") || (hasMonthOrDay && !hasYear))) {
+            throw invalid("Y is the week-based year; use y");
+        } else if (hasAny(letters, "w") && hasYear && !hasMonthOrDay && !hasAny(letters, "Y")) {
+            throw invalid("w is the week of the week-based year, which differs from y around New Year; use Y");
+        } else if (hasAny(letters, "D") && hasAny(letters, "ML") && !hasAny(letters, "d")) {
+            throw invalid("D is the day of the year; use d");
+        }
+    }
+
+    private static boolean hasAny(String letters, String wanted) {
+        return wanted.chars().anyMatch(letter -> letters.indexOf(letter) >= 0);
     }
 
     private DateTimeFormatter formatter() {
