@@ -60,7 +60,8 @@ class InferredPartitionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"csv", "json", "parquet"})
     void numbersStayNumbers(String format, @TempDir Path directory) {
-        assertThat(read(format, table(format, directory, List.of("1.0", "2.25"))).collect())
+        assertThat(read(format, table(format, directory, List.of("1.0", "2.25")))
+                        .collect())
                 .extracting(row -> row.get("version"))
                 .containsExactlyInAnyOrder(1.0, 2.25);
     }

@@ -8,12 +8,22 @@ final class BadFieldException extends Exception {
     private final String column;
     private final String value;
     private final String reason;
+    private final boolean isSkippable;
 
     BadFieldException(String column, String value, String reason) {
+        this(column, value, reason, true);
+    }
+
+    BadFieldException(String column, String value, String reason, boolean isSkippable) {
         super(reason, null, false, false);
         this.column = column;
         this.value = value;
         this.reason = reason;
+        this.isSkippable = isSkippable;
+    }
+
+    boolean isSkippable() {
+        return isSkippable;
     }
 
     String column() {

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
@@ -59,15 +60,21 @@ public record CsvRecordMapper<R>(RowClass rows, boolean byName) implements CsvRo
 
     /** A condition that compares columns as the types of their components. */
     public ConditionNode typed(ConditionNode condition, TimeFormats times) {
+        return ConditionRewrites.forRecords(condition, rows, times, this::componentOf);
+    }
+
+    private OptionalInt componentOf(String column) {
         return byName
-                ? ConditionRewrites.forRecords(condition, rows, times)
-                : ConditionRewrites.forRecords(
-                        condition,
-                        rows,
-                        times,
-                        column -> IntStream.range(0, rows.properties().size())
-                                .filter(i -> column.equals("column" + (i + 1)))
-                                .findFirst());
+                ? RecordColumns.of(rows).componentOf(column)
+                : IntStream.range(0, rows.properties().size())
+                        .filter(i -> column.equals("column" + (i + 1)))
+                        .findFirst();
+    }
+
+    @Override
+    public boolean isStringComponent(String name) {
+        return componentOf(name).stream()
+                .anyMatch(i -> rows.properties().get(i).type().javaClass() == String.class);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.evenkeel.internal.format.csv;
 
 import io.evenkeel.error.Closing;
 import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.BadRow;
 import io.evenkeel.internal.exec.operator.Divisible;
 import io.evenkeel.internal.exec.operator.InputSlice;
@@ -232,6 +233,10 @@ final class CsvRecords<R> implements Records<R>, Divisible {
             malformed += parser.repaired() > repaired ? 1 : 0;
             return row;
         } catch (BadFieldException e) {
+            if (!e.isSkippable()) {
+                throw new EngineException(
+                        ErrorCode.MALFORMED_INPUT, open.piece().name() + ": line " + parser.line() + ": " + e.reason());
+            }
             return bad(open, e.column(), e.value(), e.reason() + (parser.isEmpty() ? EMPTY_ROW : ""));
         }
     }

@@ -24,6 +24,11 @@ public sealed interface CsvRowMapper<R> extends Serializable
         return name;
     }
 
+    /** Returns whether a name in a condition stands for a {@code String} component. */
+    default boolean isStringComponent(String name) {
+        return false;
+    }
+
     /** The same for the files of one header. Confined to one thread. */
     abstract class Bound<R> {
 

@@ -1,9 +1,8 @@
 package io.evenkeel.internal.format.csv;
 
-import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.predicate.ConditionNode;
 import io.evenkeel.internal.format.text.Outcomes;
+import io.evenkeel.internal.format.text.RowPredicate;
 import io.evenkeel.internal.format.text.UnclearValueException;
 import io.evenkeel.internal.format.text.ValueSpelling;
 import io.evenkeel.internal.format.text.Values;
@@ -12,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +37,7 @@ public record FilteredRowMapper<R>(CsvRowMapper<R> maker, ConditionNode where) i
                 : new Filtered<>(
                         rows,
                         where,
+                        fields.stream().filter(maker::isStringComponent).toList()::contains,
                         path,
                         fields,
                         Columns.find(
@@ -51,14 +52,22 @@ public record FilteredRowMapper<R>(CsvRowMapper<R> maker, ConditionNode where) i
 
         private final Bound<R> rows;
         private final ConditionNode where;
+        private final Predicate<String> isString;
         private final Map<String, Values> path;
         private final List<String> fields;
         private final int[] places;
         private final ValueSpelling[] spellings;
 
-        Filtered(Bound<R> rows, ConditionNode where, Map<String, Values> path, List<String> fields, int[] places) {
+        Filtered(
+                Bound<R> rows,
+                ConditionNode where,
+                Predicate<String> isString,
+                Map<String, Values> path,
+                List<String> fields,
+                int[] places) {
             this.rows = rows;
             this.where = where;
+            this.isString = isString;
             this.path = path;
             this.fields = fields;
             this.places = places;
@@ -84,7 +93,7 @@ public record FilteredRowMapper<R>(CsvRowMapper<R> maker, ConditionNode where) i
                 }
                 row.put(column, field != null && parser.isNullWord(field) ? value.nullIfInvalid() : value);
             }
-            if (isWanted(row)) {
+            if (isWanted(parser, row)) {
                 return rows.make(parser);
             }
             checkSkipped(parser);
@@ -96,14 +105,13 @@ public record FilteredRowMapper<R>(CsvRowMapper<R> maker, ConditionNode where) i
             rows.checkSkipped(parser);
         }
 
-        private boolean isWanted(Map<String, Values> row) throws BadFieldException {
+        private boolean isWanted(CsvParser parser, Map<String, Values> row) throws BadFieldException {
             try {
-                return Outcomes.canBeTrue(where, column -> row.getOrDefault(column, Values.NONE));
-            } catch (EngineException e) {
-                if (e.code() != ErrorCode.INVALID_ARGUMENT) {
-                    throw e;
-                }
-                throw new BadFieldException("", "", String.valueOf(e.getMessage()));
+                return RowPredicate.matches(where, column -> row.getOrDefault(column, Values.NONE), isString);
+            } catch (RowPredicate.MismatchException e) {
+                // A value that its component rejects is reported as such: it may contradict an inferred schema.
+                rows.make(parser);
+                throw new BadFieldException("", "", e.reason(), !e.isValidValue());
             }
         }
 

@@ -19,7 +19,7 @@ public final class BadValueException extends Exception {
         this(field, value, reason, false);
     }
 
-    /** @param isContradiction whether the value shows that other rows may be misread, so that it must not be skipped */
+    /** @param isContradiction whether it must not be skipped, because other rows may be misread or a predicate is wrong */
     BadValueException(String field, String value, String reason, boolean isContradiction) {
         super(reason, null, false, false);
         this.field = field;

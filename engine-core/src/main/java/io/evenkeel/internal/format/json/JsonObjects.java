@@ -1,6 +1,7 @@
 package io.evenkeel.internal.format.json;
 
 import io.evenkeel.internal.format.file.PathColumn;
+import io.evenkeel.internal.format.text.RowPredicate;
 import io.evenkeel.internal.format.text.TimeFormats;
 import io.evenkeel.internal.record.RowClass;
 import java.nio.charset.StandardCharsets;
@@ -136,6 +137,12 @@ public final class JsonObjects<R> {
             json.nextToken();
             // A line with more than one value is read, so that it is reported.
             return lines.has(json) || json.nextToken() != null;
+        } catch (RowPredicate.MismatchException e) {
+            // A value that its component rejects is reported as such: it may contradict an inferred schema.
+            try (JsonParser json = factory.createParser(ObjectReadContext.empty(), text)) {
+                read(json, json.nextToken(), text);
+            }
+            throw new BadValueException("", "", e.reason(), e.isValidValue());
         }
     }
 

@@ -1,10 +1,9 @@
 package io.evenkeel.internal.format.json;
 
-import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.file.PathColumn;
 import io.evenkeel.internal.format.predicate.ConditionNode;
 import io.evenkeel.internal.format.text.Outcomes;
+import io.evenkeel.internal.format.text.RowPredicate;
 import io.evenkeel.internal.format.text.TimeFormats;
 import io.evenkeel.internal.format.text.ValueOrder;
 import io.evenkeel.internal.format.text.ValueSpelling;
@@ -33,14 +32,10 @@ final class LineFilter {
     private static final int MAX_CACHED_NAMES = 10_000;
     private static final int NONE = -1;
 
-    /** An object or a list that is only tested for null. */
-    private static final Values PRESENT = new Values.Range(null, null, false, true);
-
     private final ConditionNode condition;
     private final ValueOrder.TextReading reading;
     private final NumberStrings numbers;
     private final Set<String> named;
-    private final Set<String> compared;
 
     /** How fields map to record components; null for maps. */
     private final @Nullable RecordColumns components;
@@ -52,9 +47,7 @@ final class LineFilter {
 
     private final Set<Integer> parsedComponents = new HashSet<>();
 
-    /** The components that are compared with a constant, and the readers of those that are byte arrays. */
-    private final Set<Integer> comparedComponents = new HashSet<>();
-
+    /** The readers of the byte arrays that are compared with a constant. */
     private final Map<Integer, ValueReader> byteArrays = new HashMap<>();
 
     /** The components that are numbers or may contain some. */
@@ -78,7 +71,7 @@ final class LineFilter {
         this.reading = ValueOrder.TextReading.of(spelling);
         this.condition = condition;
         this.named = Outcomes.columns(condition);
-        this.compared = Outcomes.comparedColumns(condition);
+        Set<String> compared = Outcomes.comparedColumns(condition);
         this.components = rowType != null ? RecordColumns.of(rowType) : null;
         List<Property> properties = rowType == null ? List.of() : rowType.properties();
         for (int i = 0; i < properties.size(); i++) {
@@ -94,13 +87,9 @@ final class LineFilter {
                 if (type != String.class && type != Object.class) {
                     parsedComponents.add(component);
                 }
-                if (compared.contains(name)) {
-                    comparedComponents.add(component);
-                    if (type == byte[].class) {
-                        byteArrays.put(
-                                component,
-                                ValueReader.of(properties.get(component).type(), ValueSpelling.USUAL, numbers));
-                    }
+                if (type == byte[].class && compared.contains(name)) {
+                    byteArrays.put(
+                            component, ValueReader.of(properties.get(component).type(), ValueSpelling.USUAL, numbers));
                 }
             }
         }
@@ -143,7 +132,7 @@ final class LineFilter {
      * Whether the object that the parser stands at is wanted. A name stands for the field of that name, else for the one that its
      * component is read from, else for null.
      */
-    boolean has(JsonParser json) throws BadValueException {
+    boolean has(JsonParser json) throws BadValueException, RowPredicate.MismatchException {
         hasOtherNotation = false;
         contradiction = null;
         Map<String, Values> byName = new HashMap<>();
@@ -165,14 +154,15 @@ final class LineFilter {
         byName.putAll(path);
         boolean isWanted;
         try {
-            isWanted = Outcomes.canBeTrue(
+            isWanted = RowPredicate.matches(
                     condition,
-                    name -> byName.getOrDefault(name, byComponent.getOrDefault(componentOf(name), Values.NONE)));
-        } catch (EngineException e) {
-            if (e.code() != ErrorCode.INVALID_ARGUMENT) {
+                    name -> byName.getOrDefault(name, byComponent.getOrDefault(componentOf(name), Values.NONE)),
+                    name -> componentOf(name) != NONE && !parsedComponents.contains(componentOf(name)));
+        } catch (RowPredicate.MismatchException e) {
+            if (contradiction == null) {
                 throw e;
             }
-            throw contradiction != null ? contradiction : new BadValueException("", "", String.valueOf(e.getMessage()));
+            throw contradiction;
         }
         if (contradiction != null) {
             throw contradiction;
@@ -226,9 +216,9 @@ final class LineFilter {
     }
 
     private Values values(JsonParser json, JsonToken token, String field, int component) throws BadValueException {
-        if (token.isStructStart() && !compared.contains(field) && !comparedComponents.contains(component)) {
+        if (token.isStructStart() && !byteArrays.containsKey(component)) {
             skip(json, token, component);
-            return PRESENT;
+            return new RowPredicate.Nested(field);
         }
         noteNotation(json, token, component);
         return new Values.Stored(
@@ -242,9 +232,6 @@ final class LineFilter {
         ValueReader bytes = byteArrays.get(component);
         if (bytes != null) {
             return bytes.read(json, token, field);
-        } else if (token.isStructStart()) {
-            throw new BadValueException(
-                    field, AnyValue.shown(json, token), "it is no single value, which a condition could compare");
         }
         // A component is parsed from the digits, of which a double would lose some.
         return token.isNumeric() && parsedComponents.contains(component)

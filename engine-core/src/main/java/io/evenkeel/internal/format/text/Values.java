@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What is known of the values that a column has in some rows, or has in one. */
-public sealed interface Values {
+public sealed interface Values permits Values.Range, Values.Stored, RowPredicate.Nested, RowPredicate.Lenient {
 
     /** How a value lies to another one. */
     int BELOW = 1;
