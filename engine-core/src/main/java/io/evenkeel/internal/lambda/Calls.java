@@ -91,8 +91,8 @@ final class Calls {
             target = MethodResolver.select(receiver.type(), resolved);
         }
         if (target == null) {
-            Value tolerated = findings.tolerated(resolved, arguments);
-            return tolerated != null ? tolerated : jdk.onUnknownReceiver(resolved, arguments);
+            Value modelled = findings.modelled(resolved, arguments);
+            return modelled != null ? modelled : jdk.onUnknownReceiver(resolved, arguments);
         } else if (receiver instanceof Captured function && target.getDeclaringClass() == function.type()) {
             List<Value> rest = arguments.subList(1, arguments.size());
             Optional<SerializedLambda> lambda = SerializedLambdas.of(function.object());
@@ -128,7 +128,7 @@ final class Calls {
         MethodType expected = hasReceiver ? type.insertParameterTypes(0, owner) : type;
         List<Value> arguments = new ArrayList<>();
         for (int i = 0; i < lambda.getCapturedArgCount(); i++) {
-            arguments.add(Fields.captured(lambda.getCapturedArg(i), expected.parameterType(i)));
+            arguments.add(findings.captured(lambda.getCapturedArg(i), expected.parameterType(i)));
         }
         for (int i = 0; i < passed.size(); i++) {
             Value argument = values.convert(passed.get(i), instantiated.parameterType(i));
@@ -147,6 +147,10 @@ final class Calls {
 
     /** Returns the object that a constructor builds. */
     Value construct(Class<?> type, MethodType constructor, List<Value> arguments) {
+        Value constant = findings.path == null ? null : ComparisonCalls.construct(type, arguments);
+        if (constant != null) {
+            return constant;
+        }
         initializeClass(type);
         if (RecordShape.isPlain(type) && RecordShape.of(type).isCanonical(constructor.toMethodDescriptorString())) {
             return values.struct(type, arguments);
@@ -177,9 +181,9 @@ final class Calls {
     }
 
     private Value direct(Method target, List<Value> arguments) {
-        Value tolerated = findings.tolerated(target, arguments);
-        if (tolerated != null) {
-            return tolerated;
+        Value modelled = findings.modelled(target, arguments);
+        if (modelled != null) {
+            return modelled;
         } else if (ClassFiles.isJdk(target.getDeclaringClass())) {
             return jdk.call(target, arguments);
         } else if (ConstantClasses.isRowOrSchema(target.getDeclaringClass())) {
@@ -219,7 +223,9 @@ final class Calls {
         Value result = new MethodInterpreter(this, owner, type.returnType(), arguments)
                 .run(found.get().code());
         active.remove(found.get());
-        results.put(found.get(), result);
+        if (findings.path == null) { // on a path, equal abstract arguments may take different branches
+            results.put(found.get(), result);
+        }
         return result;
     }
 

@@ -17,14 +17,6 @@ public sealed interface Decision {
     /** The value is NaN. */
     int UNORDERED = 8;
 
-    /** Returns the decision of a predicate on rows of a shape. */
-    static Decision of(SerializablePredicate<?> predicate, InputShape rows) {
-        try {
-            return new DecisionFinder().find(predicate, rows);
-        } catch (RuntimeException | LinkageError | StackOverflowError e) {
-            return Outcome.UNKNOWN;
-        }
-    }
 
     /** Returns all tests in the tree. */
     default Stream<Test> tests() {

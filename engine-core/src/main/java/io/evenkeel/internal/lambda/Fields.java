@@ -31,14 +31,6 @@ final class Fields {
         this.values = values;
     }
 
-    /** Returns the abstract value of something that the function holds as the declared type. */
-    static Value captured(@Nullable Object object, Class<?> declared) {
-        if (declared.isPrimitive()) {
-            return new Computed(declared);
-        }
-        return object == null ? Special.NULL : new Captured(object);
-    }
-
     Value get(Value owner, FieldInsnNode access, Class<?> context) {
         findings.dereference(owner);
         if (owner instanceof Choice choice) {
@@ -66,10 +58,11 @@ final class Fields {
         if (!isFinal && !(owner instanceof Instance instance && instance.isLocal())) {
             findings.impure("reads the mutable field " + access.name);
         }
-        if (field != null && isFinal && owner instanceof Captured holder && survivesSerialization(holder, field)) {
+        // A decision is used only with the copy of the function that it was made for.
+        if (field != null && isFinal && owner instanceof Captured holder && (findings.path != null || survivesSerialization(holder, field))) {
             try {
                 field.setAccessible(true);
-                return captured(field.get(holder.object()), type);
+                return findings.captured(field.get(holder.object()), type);
             } catch (IllegalAccessException | InaccessibleObjectException e) {
                 return new Computed(type);
             }
@@ -80,6 +73,10 @@ final class Fields {
     Value getStatic(FieldInsnNode access, Class<?> context) {
         Class<?> type = ClassFiles.load(Type.getType(access.desc), context);
         Field field = resolve(ClassFiles.load(access.owner, context), access.name, type);
+        Value constant = field == null || findings.path == null ? null : findings.path.staticField(field, context);
+        if (constant != null) {
+            return constant;
+        }
         findings.mayThrow(); // the class may fail to initialise
         if (field == null || !Modifier.isFinal(field.getModifiers())) {
             findings.impure("reads the mutable static field " + access.name);
@@ -110,7 +107,7 @@ final class Fields {
     }
 
     /** Resolves a field as JVMS 5.4.3.2 does. */
-    static @Nullable Field resolve(Class<?> owner, String name, Class<?> type) {
+    private static @Nullable Field resolve(Class<?> owner, String name, Class<?> type) {
         for (Field field : owner.getDeclaredFields()) {
             if (field.getName().equals(name) && field.getType() == type) {
                 return field;

@@ -31,15 +31,34 @@ final class Findings {
     /** Null unless harmless side effects are tolerated. */
     final @Nullable HarmlessCalls harmless;
 
-    Findings(@Nullable InputShape rows, @Nullable HarmlessCalls harmless) {
+    /** Null if all paths are analysed together. */
+    final @Nullable PredicatePath path;
+
+    Findings(@Nullable InputShape rows, @Nullable HarmlessCalls harmless, @Nullable PredicatePath path) {
         this.rows = rows;
         this.harmless = harmless;
+        this.path = path;
     }
 
-    /** Returns the result of a call whose side effect is tolerated; otherwise null. */
+    /** Returns the result of a call whose side effect is tolerated, or that the path understands; otherwise null. */
     @Nullable
-    Value tolerated(Method method, List<Value> arguments) {
+    Value modelled(Method method, List<Value> arguments) {
+        if (path != null) {
+            return path.calls.call(method, arguments);
+        }
         return harmless == null ? null : harmless.call(method, arguments);
+    }
+
+    /** Returns the abstract value of a known value of a declared type. */
+    Value captured(@Nullable Object value, Class<?> declared) {
+        if (!declared.isPrimitive()) {
+            return value == null ? Special.NULL : new Value.Captured(value);
+        } else if (path != null && value instanceof Boolean truth) {
+            return new Value.Constant(truth ? 1 : 0, declared);
+        }
+        return path != null && value instanceof Number number
+                ? new Value.Constant(number, declared)
+                : new Computed(declared);
     }
 
     Analysis finish(Value result) {
@@ -97,6 +116,10 @@ final class Findings {
         return impurity == null;
     }
 
+    boolean isRemovable() {
+        return isPure() && !mayThrow;
+    }
+
     /** Records code that may do anything with its arguments, and returns its result. */
     @CanIgnoreReturnValue
     Value unknown(String reason, List<? extends Value> arguments, Class<?> result) {
@@ -106,10 +129,14 @@ final class Findings {
         return new Computed(result);
     }
 
+    /** Returns whether a value may be null. On a path, a part of the input that has a shape then is null. */
     boolean isNullable(Value value) {
         if (value instanceof Input input) {
             InputShape shape = shapeOf(input);
-            return !input.isBoxed() && !input.type().isPrimitive() && (shape == null || shape.isNullable());
+            if (input.isBoxed() || input.type().isPrimitive() || (shape != null && !shape.isNullable())) {
+                return false;
+            }
+            return path == null || shape == null || path.holds(new Decision.IsNull(shape));
         }
         return value instanceof Computed || value instanceof Choice || value instanceof Special;
     }

@@ -17,6 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The analysis starts at the interface method that the engine calls, and follows a call only if {@link
  * MethodResolver} proves its target. Any other call reads all of its arguments and makes the function impure. The work
  * is bounded, and a failure of the analysis makes the whole function opaque: it reads everything, is impure and may
- * throw. No user code runs, and no user class is initialised.
+ * throw. No user code runs, except that a {@link #decision} reads the constants of the classes whose code it follows.
  */
 public final class LambdaAnalyzer {
 
@@ -47,6 +49,9 @@ public final class LambdaAnalyzer {
     /** Every task analyses its own copy of a function. Copies with equal keys have the same code and immutable values. */
     private static final ClassScopedCache<Analysis> ANALYSES = new ClassScopedCache<>();
 
+    private static final ClassScopedCache<Effects> EFFECTS = new ClassScopedCache<>();
+    private static final ClassScopedCache<Decision> DECISIONS = new ClassScopedCache<>();
+
     private LambdaAnalyzer() {}
 
     /** Returns whether a function is proven deterministic and free of side effects, for any input. */
@@ -66,13 +71,18 @@ public final class LambdaAnalyzer {
             return Effects.UNKNOWN;
         }
         Class<?> type = implemented.get(0);
-        HarmlessCalls harmless = new HarmlessCalls(type == SerializableBiConsumer.class);
-        try {
-            List<Value> arguments = Collections.nCopies(entryPoint(type).getParameterCount(), Input.ROW);
-            return harmless.finish(interpret(function, type, arguments, new Findings(null, harmless)));
-        } catch (RuntimeException | LinkageError | StackOverflowError e) {
-            return Effects.UNKNOWN;
-        }
+        return cached(EFFECTS, function, List.of(), cause -> Effects.UNKNOWN, () -> {
+            HarmlessCalls harmless = new HarmlessCalls(type == SerializableBiConsumer.class);
+            return harmless.finish(interpret(function, type, rowsFor(type), new Findings(null, harmless, null)));
+        });
+    }
+
+    /** Returns the tests by which a predicate decides on rows of a shape. */
+    public static Decision decision(SerializablePredicate<?> predicate, InputShape rows) {
+        Function<Findings, Analysis> onPath =
+                findings -> interpret(predicate, SerializablePredicate.class, List.of(Input.ROW), findings);
+        return cached(
+                DECISIONS, predicate, List.of(rows), cause -> Decision.Outcome.UNKNOWN, () -> PredicatePath.explore(rows, onPath));
     }
 
     private static List<Class<?>> interfacesOf(Object function) {
@@ -96,31 +106,38 @@ public final class LambdaAnalyzer {
         if (implemented.size() != 1) {
             return Analysis.opaque("does not implement exactly one function interface");
         }
-        Class<?> type = implemented.get(0);
-        List<Value> arguments = new ArrayList<>();
-        for (int i = entryPoint(type).getParameterCount(); i > 0; i--) {
-            arguments.add(Input.ROW);
-        }
-        return analyze(function, type, arguments, rows);
+        return analyze(function, implemented.get(0), rowsFor(implemented.get(0)), rows);
+    }
+
+    private static List<Value> rowsFor(Class<?> type) {
+        return Collections.nCopies(entryPoint(type).getParameterCount(), Input.ROW);
     }
 
     /** Analyses a call with the given arguments, which hold no objects of the user. */
     static Analysis analyze(Object function, Class<?> type, List<Value> arguments, @Nullable InputShape rows) {
-        try {
-            Optional<FunctionKey> key = FunctionKey.of(function, MAX_CACHED_VALUES);
-            return key.isEmpty()
-                    ? interpret(function, type, arguments, new Findings(rows, null))
-                    : ANALYSES.get(
-                            List.of(key.get(), type, Optional.ofNullable(rows), arguments, classesOf(arguments)),
-                            () -> interpret(function, type, arguments, new Findings(rows, null)));
-        } catch (RuntimeException | LinkageError | StackOverflowError e) {
-            return failed(e);
-        }
+        // The cache must know the classes of the arguments, so that an entry is collected with them.
+        List<Class<?>> classes = arguments.stream().<Class<?>>map(Value::type).toList();
+        return cached(
+                ANALYSES,
+                function,
+                List.of(type, Optional.ofNullable(rows), arguments, classes),
+                LambdaAnalyzer::failed,
+                () -> interpret(function, type, arguments, new Findings(rows, null, null)));
     }
 
-    /** Returns the classes that the cache must know of, so that an entry is collected with them. */
-    private static List<Class<?>> classesOf(List<Value> arguments) {
-        return arguments.stream().<Class<?>>map(Value::type).toList();
+    /** @param context everything besides the function that the result depends on */
+    private static <T> T cached(
+            ClassScopedCache<T> cache,
+            Object function,
+            List<?> context,
+            Function<Throwable, T> ifFailed,
+            Supplier<T> analysis) {
+        try {
+            Optional<FunctionKey> key = FunctionKey.of(function, MAX_CACHED_VALUES);
+            return key.isEmpty() ? analysis.get() : cache.get(List.of(key.get(), context), analysis);
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            return ifFailed.apply(e);
+        }
     }
 
     private static Analysis interpret(Object function, Class<?> type, List<Value> arguments, Findings findings) {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ConstantDynamic;
@@ -33,7 +34,7 @@ import org.objectweb.asm.tree.analysis.Interpreter;
 
 /**
  * Gives each instruction of one method its meaning on abstract values. ASM's {@link Analyzer} drives it through
- * branches, loops and exception handlers until nothing changes. Confined to one thread.
+ * branches, loops and exception handlers until nothing changes, or else it follows one {@link PredicatePath}. Confined to one thread.
  */
 final class MethodInterpreter extends Interpreter<Value> {
 
@@ -73,6 +74,8 @@ final class MethodInterpreter extends Interpreter<Value> {
             int[].class,
             long[].class);
 
+    private static final Set<Integer> INTEGER_DIVISIONS = Set.of(Opcodes.IDIV, Opcodes.LDIV, Opcodes.IREM, Opcodes.LREM);
+
     /** Makes {@code String.format} print the hash code of an argument. */
     private static final Pattern HASH_CONVERSION = Pattern.compile("%[-0-9$<.]*[hH]");
 
@@ -105,21 +108,43 @@ final class MethodInterpreter extends Interpreter<Value> {
     /** Interprets the method and returns its result. */
     Value run(MethodNode code) {
         try {
-            new Analyzer<>(this) {
-                @Override
-                protected Frame<Value> newFrame(int locals, int stack) {
-                    return new ConstructingFrame(locals, stack);
-                }
-
-                @Override
-                protected Frame<Value> newFrame(Frame<? extends Value> frame) {
-                    return new ConstructingFrame(frame.getLocals(), frame.getMaxStackSize()).init(frame);
-                }
-            }.analyze(Type.getInternalName(owner), code);
+            if (findings.path == null) {
+                mergePaths(code);
+            } else {
+                follow(findings.path, code);
+            }
         } catch (AnalyzerException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
         }
         return returned.values().stream().reduce(values::merge).orElse(new Computed(returnType));
+    }
+
+    private void mergePaths(MethodNode code) throws AnalyzerException {
+        new Analyzer<>(this) {
+            @Override
+            protected Frame<Value> newFrame(int locals, int stack) {
+                return new ConstructingFrame(locals, stack);
+            }
+
+            @Override
+            protected Frame<Value> newFrame(Frame<? extends Value> frame) {
+                return new ConstructingFrame(frame.getLocals(), frame.getMaxStackSize()).init(frame);
+            }
+        }.analyze(Type.getInternalName(owner), code);
+    }
+
+    private void follow(PredicatePath path, MethodNode code) throws AnalyzerException {
+        Frame<Value> frame = new ConstructingFrame(code.maxLocals, code.maxStack);
+        for (int local = 0; local < code.maxLocals; local++) {
+            frame.setLocal(local, parameters.getOrDefault(local, Special.UNSET));
+        }
+        for (AbstractInsnNode next = code.instructions.getFirst(); next != null; ) {
+            AbstractInsnNode current = next;
+            next = path.successor(code.instructions, current, frame);
+            if (current.getOpcode() >= 0) {
+                frame.execute(current, this);
+            }
+        }
     }
 
     /** A frame that charges the budget, and replaces every copy of a new object once its constructor has run. */
@@ -184,16 +209,18 @@ final class MethodInterpreter extends Interpreter<Value> {
 
     @Override
     public Value newOperation(AbstractInsnNode next) {
-        return switch (next.getOpcode()) {
+        int opcode = next.getOpcode();
+        return switch (opcode) {
             case Opcodes.ACONST_NULL -> Special.NULL;
-            case Opcodes.LCONST_0, Opcodes.LCONST_1 -> new Computed(long.class);
-            case Opcodes.FCONST_0, Opcodes.FCONST_1, Opcodes.FCONST_2 -> new Computed(float.class);
-            case Opcodes.DCONST_0, Opcodes.DCONST_1 -> new Computed(double.class);
+            case Opcodes.LCONST_0, Opcodes.LCONST_1 -> findings.captured(opcode - Opcodes.LCONST_0, long.class);
+            case Opcodes.FCONST_0, Opcodes.FCONST_1, Opcodes.FCONST_2 -> findings.captured(opcode - Opcodes.FCONST_0, float.class);
+            case Opcodes.DCONST_0, Opcodes.DCONST_1 -> findings.captured(opcode - Opcodes.DCONST_0, double.class);
+            case Opcodes.BIPUSH, Opcodes.SIPUSH -> findings.captured(((IntInsnNode) next).operand, int.class);
             case Opcodes.LDC -> constant(((LdcInsnNode) next).cst);
             case Opcodes.GETSTATIC -> fields.getStatic((FieldInsnNode) next, owner);
             case Opcodes.NEW -> new Unconstructed(ClassFiles.load(((TypeInsnNode) next).desc, owner), next);
             case Opcodes.JSR -> throw new IllegalStateException("it has subroutines");
-            default -> new Computed(int.class);
+            default -> findings.captured(opcode - Opcodes.ICONST_0, int.class);
         };
     }
 
@@ -205,9 +232,11 @@ final class MethodInterpreter extends Interpreter<Value> {
                 && HASH_CONVERSION.matcher(format).find()) {
             findings.hashesElements();
         }
-        return constant instanceof Type || constant instanceof Handle
-                ? Computed.UNKNOWN
-                : new Computed(Primitives.unbox(constant.getClass()));
+        if (constant instanceof Type || constant instanceof Handle) {
+            return Computed.UNKNOWN;
+        }
+        Class<?> type = Primitives.unbox(constant.getClass());
+        return findings.path == null ? new Computed(type) : findings.captured(constant, type);
     }
 
     @Override
@@ -268,11 +297,11 @@ final class MethodInterpreter extends Interpreter<Value> {
             return effect("writes the field " + ((FieldInsnNode) next).name, left, right);
         } else if ((opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IF_ACMPNE) && !isEnum(left) && !isEnum(right)) {
             findings.impure("compares objects by identity");
-        } else if (opcode == Opcodes.IDIV
-                || opcode == Opcodes.LDIV
-                || opcode == Opcodes.IREM
-                || opcode == Opcodes.LREM) {
+        } else if (INTEGER_DIVISIONS.contains(opcode)
+                && !(right instanceof Value.Constant divisor && divisor.number().longValue() != 0)) {
             findings.mayThrow();
+        } else if (findings.path != null && opcode >= Opcodes.LCMP && opcode <= Opcodes.DCMPG) {
+            return findings.path.compare(left, right, opcode == Opcodes.FCMPL || opcode == Opcodes.DCMPL ? -1 : 1);
         }
         if (opcode >= Opcodes.IADD && opcode <= Opcodes.DREM) {
             if (findings.harmless != null) {

@@ -3,6 +3,7 @@ package io.evenkeel.internal.lambda;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** An abstract value: what the analysis knows about a local variable, a stack entry or a result. Immutable. */
@@ -125,7 +126,7 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         }
     }
 
-    /** The function object or an object that it holds. Compared by identity, so that no user code runs. */
+    /** The function object or an object that it holds; on a {@link PredicatePath} also a constant. Compared by identity, so that no user code runs. */
     record Captured(Object object) implements Value {
 
         @Override
@@ -159,6 +160,31 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
 
         /** A reference about which nothing is known. */
         static final Computed UNKNOWN = new Computed(Object.class);
+    }
+
+    /** A known primitive value, with 1 for true. Only on a {@link PredicatePath}. */
+    record Constant(Number number, Class<?> type) implements Value {}
+
+    /**
+     * An integer whose sign tells how a part of the input compares with a constant. Only on a {@link PredicatePath}.
+     *
+     * @param sign the sign if the part is above the constant
+     * @param unordered the sign if the part is NaN
+     */
+    record Order(InputShape part, Comparable<?> constant, int sign, int unordered) implements Value {
+        @Override
+        public Class<?> type() {
+            return int.class;
+        }
+
+        /** Returns the test whether the integer satisfies a condition on its sign. */
+        Decision.Compared test(IntPredicate holds) {
+            int sides = (holds.test(-sign) ? Decision.BELOW : 0)
+                    | (holds.test(0) ? Decision.EQUAL : 0)
+                    | (holds.test(sign) ? Decision.ABOVE : 0)
+                    | (holds.test(unordered) ? Decision.UNORDERED : 0);
+            return new Decision.Compared(part, constant, sides);
+        }
     }
 
     /** Values without content. */

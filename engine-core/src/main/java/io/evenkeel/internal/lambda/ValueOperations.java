@@ -60,6 +60,9 @@ final class ValueOperations {
             return convert(unbox(value, type), type);
         } else if (from == type) {
             return value;
+        } else if (value instanceof Value.Constant constant
+                && (Primitives.widens(from, type) || type == boolean.class)) {
+            return new Value.Constant(constant.number(), type);
         }
         Input source =
                 value instanceof Widened widened ? widened.source() : value instanceof Input input ? input : null;
@@ -86,6 +89,8 @@ final class ValueOperations {
                     : compute(wanted, value);
         } else if (value instanceof Input input && !findings.isNullable(input)) {
             return new Input(input.path(), type, false);
+        } else if (value instanceof Value.Captured box) {
+            return findings.captured(box.object(), type);
         }
         return value instanceof Widened widened ? new Widened(widened.source(), type) : compute(type, value);
     }

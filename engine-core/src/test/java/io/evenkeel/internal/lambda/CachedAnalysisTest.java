@@ -26,6 +26,7 @@ class CachedAnalysisTest {
     @Test
     void equalCopiesAreAnalysedOnce() {
         assertThat(FunctionReads.of(twice(plus(1)))).isSameAs(FunctionReads.of(twice(plus(1))));
+        assertThat(LambdaAnalyzer.effects(twice(plus(1)))).isSameAs(LambdaAnalyzer.effects(twice(plus(1))));
     }
 
     @Test

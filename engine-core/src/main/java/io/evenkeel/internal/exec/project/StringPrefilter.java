@@ -5,6 +5,7 @@ import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.lambda.Decision;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.Decision.Branch;
 import io.evenkeel.internal.lambda.Decision.IsNull;
 import io.evenkeel.internal.lambda.Decision.Match;
@@ -72,7 +73,7 @@ final class StringPrefilter {
                 || !Arrays.asList(form.types()).contains(String.class)) {
             return Optional.empty();
         }
-        Decision decision = Decision.of(filter, form);
+        Decision decision = LambdaAnalyzer.decision(filter, form);
         if (decision.tests().noneMatch(Matches.class::isInstance)) {
             return Optional.empty();
         }

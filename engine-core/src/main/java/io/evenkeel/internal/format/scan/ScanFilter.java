@@ -9,6 +9,7 @@ import io.evenkeel.internal.exec.project.RowFilter;
 import io.evenkeel.internal.exec.project.StepSink;
 import io.evenkeel.internal.lambda.Decision;
 import io.evenkeel.internal.lambda.InputShape;
+import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
@@ -48,7 +49,7 @@ public final class ScanFilter {
         ComponentReads reads = target.loops().reads();
         this.target = target;
         this.decisions = predicates.stream()
-                .map(predicate -> Decision.of(predicate, target.loops().form()))
+                .map(predicate -> LambdaAnalyzer.decision(predicate, target.loops().form()))
                 .toList();
         this.first = target.sibling();
         ColumnSink chain = selection;

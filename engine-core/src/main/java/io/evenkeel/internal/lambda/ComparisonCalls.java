@@ -1,0 +1,132 @@
+package io.evenkeel.internal.lambda;
+
+import io.evenkeel.internal.codec.ClassFiles;
+import io.evenkeel.internal.lambda.Decision.Match;
+import io.evenkeel.internal.lambda.Decision.Matches;
+import io.evenkeel.internal.lambda.Decision.Other;
+import io.evenkeel.internal.lambda.Value.Captured;
+import io.evenkeel.internal.lambda.Value.Constant;
+import io.evenkeel.internal.lambda.Value.Order;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** Models the JDK methods that create constants or compare a part of the row with one, on a {@link PredicatePath}. Confined to one thread. */
+final class ComparisonCalls {
+
+    /** The classes whose {@code compareTo} is the order of their values in files. */
+    private static final Set<Class<?>> ORDERED =
+            Set.of(LocalDate.class, LocalDateTime.class, Instant.class, BigDecimal.class, String.class);
+
+    private static final Set<String> FACTORIES =
+            Set.of("of", "parse", "valueOf", "ofEpochDay", "ofEpochSecond", "ofEpochMilli");
+
+    /** Methods without arguments that cannot throw. */
+    private static final Set<String> GETTERS =
+            Set.of("length", "isBlank", "getYear", "getMonthValue", "getDayOfMonth", "getHour", "getEpochSecond");
+
+    private static final Map<String, Match> MATCHES = Map.of(
+            "equals", Match.EQUALS,
+            "startsWith", Match.STARTS_WITH,
+            "endsWith", Match.ENDS_WITH,
+            "contains", Match.CONTAINS);
+
+    private static final Map<String, IntPredicate> COMPARISONS = Map.of(
+            "isBefore", sign -> sign < 0,
+            "isAfter", sign -> sign > 0,
+            "isEqual", sign -> sign == 0,
+            "equals", sign -> sign == 0);
+
+    private final PredicatePath path;
+
+    ComparisonCalls(PredicatePath path) {
+        this.path = path;
+    }
+
+    /** Returns the result of a call that cannot throw, or null if the call is to be analysed as usual. */
+    @Nullable
+    Value call(Method method, List<Value> arguments) {
+        Class<?> owner = method.getDeclaringClass();
+        String name = method.getName();
+        boolean isStatic = Modifier.isStatic(method.getModifiers());
+        if (isStatic && ORDERED.contains(owner) && owner != String.class && FACTORIES.contains(name)) {
+            return create(method, arguments);
+        } else if (arguments.size() == 2
+                && (isStatic ? owner == Objects.class && name.equals("equals") : ORDERED.contains(owner))) {
+            return binary(name, arguments.get(0), arguments.get(1));
+        } else if (isStatic || arguments.size() != 1 || !ClassFiles.isJdk(owner) || !JdkCalls.isImmutable(owner)) {
+            return null;
+        } else if (owner == String.class && name.equals("isEmpty")) {
+            return binary("equals", arguments.get(0), new Captured(""));
+        } else if (owner == BigDecimal.class && name.equals("signum")) {
+            return binary("compareTo", arguments.get(0), new Captured(BigDecimal.ZERO));
+        }
+        return GETTERS.contains(name) ? new Value.Computed(method.getReturnType()) : null;
+    }
+
+    /** Returns the constant that a constructor creates, or null. */
+    static @Nullable Value construct(Class<?> type, List<Value> arguments) {
+        return type == BigDecimal.class && arguments.size() == 1 && literal(arguments.get(0)) instanceof String digits
+                ? new Captured(new BigDecimal(digits))
+                : null;
+    }
+
+    private static @Nullable Value create(Method factory, List<Value> arguments) {
+        List<@Nullable Object> literals = arguments.stream().<@Nullable Object>map(ComparisonCalls::literal).toList();
+        try {
+            return literals.contains(null) ? null : new Captured(factory.invoke(null, literals.toArray()));
+        } catch (ReflectiveOperationException e) {
+            return null;
+        }
+    }
+
+    /** Returns a value that is a known number or string; otherwise null. */
+    private static @Nullable Object literal(Value value) {
+        if (value instanceof Captured captured) {
+            return captured.type() == String.class ? captured.object() : null;
+        }
+        return value instanceof Constant constant ? constant.number() : null;
+    }
+
+    /** Interprets a call that relates a part of the row to a constant of its class. */
+    private @Nullable Value binary(String name, Value left, Value right) {
+        boolean isTurned = left instanceof Captured;
+        Value operand = isTurned ? right : left;
+        InputShape part = path.shapeOf(operand);
+        if (part == null
+                || !((isTurned ? left : right) instanceof Captured constant)
+                || part.valueType() != constant.type()
+                || !ORDERED.contains(constant.type())) {
+            return null;
+        } else if (path.findings.isNullable(operand)) {
+            return name.equals("equals") ? truth(false) : null;
+        }
+        Match match = MATCHES.get(name);
+        if (match != null && constant.object() instanceof String text) {
+            boolean isSupported = (!isTurned || match == Match.EQUALS)
+                    && StandardCharsets.UTF_8.newEncoder().canEncode(text);
+            return truth(path.holds(isSupported ? new Matches(part, match, text) : new Other()));
+        }
+        Order order = new Order(part, (Comparable<?>) constant.object(), isTurned ? -1 : 1, 0);
+        IntPredicate condition = COMPARISONS.get(name);
+        if (condition == null) {
+            return name.equals("compareTo") ? order : null;
+        }
+        // Decimals that compare as equal may differ in their scale.
+        return truth(path.holds(order, condition) && (constant.type() != BigDecimal.class || path.holds(new Other())));
+    }
+
+    private static Value truth(boolean value) {
+        return new Constant(value ? 1 : 0, boolean.class);
+    }
+}

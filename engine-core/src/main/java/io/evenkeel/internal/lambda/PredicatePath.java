@@ -1,0 +1,190 @@
+package io.evenkeel.internal.lambda;
+
+import io.evenkeel.internal.codec.ClassFiles;
+import io.evenkeel.internal.lambda.Decision.Branch;
+import io.evenkeel.internal.lambda.Decision.IsNull;
+import io.evenkeel.internal.lambda.Decision.Other;
+import io.evenkeel.internal.lambda.Decision.Outcome;
+import io.evenkeel.internal.lambda.Decision.Test;
+import io.evenkeel.internal.lambda.Value.Computed;
+import io.evenkeel.internal.lambda.Value.Constant;
+import io.evenkeel.internal.lambda.Value.Input;
+import io.evenkeel.internal.lambda.Value.Order;
+import io.evenkeel.internal.lambda.Value.Special;
+import io.evenkeel.internal.lambda.Value.Widened;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.analysis.Frame;
+
+/**
+ * One path through a predicate. On a path the interpreter tracks constants, and takes one side of each branch instead of merging
+ * both. The {@link Decision} is built by interpreting the predicate once per path, each time with other answers to its tests. A
+ * path ends as unknown at a loop, or at the first instruction that may throw or have a side effect. Confined to one thread.
+ */
+final class PredicatePath {
+
+    /** The number of instructions on all paths together. */
+    private static final int BUDGET = 20_000;
+
+    /** The conditions of the jumps from {@code IFEQ} and from {@code IF_ICMPEQ} on. */
+    private static final List<IntPredicate> JUMPS = List.of(
+            sign -> sign == 0,
+            sign -> sign != 0,
+            sign -> sign < 0,
+            sign -> sign >= 0,
+            sign -> sign > 0,
+            sign -> sign <= 0);
+
+    final Findings findings;
+    final ComparisonCalls calls = new ComparisonCalls(this);
+
+    /** The tests so far and their answers. The first answers are prescribed, and all later ones are true. */
+    private final List<Test> tests = new ArrayList<>();
+
+    private final List<Boolean> answers;
+
+    /** The instructions that are left, shared by all paths. */
+    private final int[] budget;
+
+    private PredicatePath(InputShape rows, List<Boolean> answers, int[] budget) {
+        this.findings = new Findings(rows, null, this);
+        this.answers = new ArrayList<>(answers);
+        this.budget = budget;
+    }
+
+    /** Returns the decision of the predicate that {@code interpreter} interprets. */
+    static Decision explore(InputShape rows, Function<Findings, Analysis> interpreter) {
+        return new PredicatePath(rows, List.of(), new int[] {BUDGET}).explore(rows, interpreter, 0);
+    }
+
+    /** Follows this path, and then the other side of each test after the {@code prescribed} ones. */
+    private Decision explore(InputShape rows, Function<Findings, Analysis> interpreter, int prescribed) {
+        Decision decision = budget[0] < 0 ? Outcome.UNKNOWN : outcome(interpreter.apply(findings));
+        for (int test = tests.size() - 1; test >= prescribed; test--) {
+            PredicatePath other = new PredicatePath(rows, answers.subList(0, test), budget);
+            other.answers.add(false);
+            decision = Branch.of(tests.get(test), decision, other.explore(rows, interpreter, test + 1));
+        }
+        return decision;
+    }
+
+    private Outcome outcome(Analysis analysis) {
+        if (!analysis.isRemovable()) {
+            return Outcome.UNKNOWN;
+        }
+        return holds(analysis.result(), sign -> sign != 0) ? Outcome.TRUE : Outcome.FALSE;
+    }
+
+    /** Returns the answer to a test on this path. */
+    boolean holds(Test test) {
+        int known = test instanceof IsNull ? tests.indexOf(test) : -1;
+        if (known >= 0) {
+            return answers.get(known);
+        }
+        tests.add(test);
+        if (answers.size() < tests.size()) {
+            answers.add(true);
+        }
+        return answers.get(tests.size() - 1);
+    }
+
+    /** Returns whether the sign of an integer satisfies a condition on this path. */
+    boolean holds(Value integer, IntPredicate condition) {
+        if (integer instanceof Constant constant) {
+            return condition.test(constant.number().intValue());
+        }
+        Value sign = integer instanceof Order ? integer : compare(integer, new Constant(0, int.class), 0);
+        return holds(sign instanceof Order order ? order.test(condition) : new Other());
+    }
+
+    /** Returns the shape of a value that is an unchanged or widened part of the row; otherwise null. */
+    @Nullable
+    InputShape shapeOf(Value value) {
+        Value source = value instanceof Widened widened ? widened.source() : value;
+        return source instanceof Input input ? findings.shapeOf(input) : null;
+    }
+
+    private boolean isNull(Value value) {
+        return value == Special.NULL || (findings.isNullable(value) && (shapeOf(value) != null || holds(new Other())));
+    }
+
+    /**
+     * Returns the sign of the difference of two primitive numbers.
+     *
+     * @param unordered the sign if one of them is NaN
+     */
+    Value compare(Value left, Value right, int unordered) {
+        boolean isTurned = left instanceof Constant;
+        InputShape part = shapeOf(isTurned ? right : left);
+        if (part != null
+                && Number.class.isAssignableFrom(Primitives.box(part.valueType()))
+                && (isTurned ? left : right) instanceof Constant constant) {
+            Number number = constant.number();
+            if (constant.type() != double.class && constant.type() != float.class) {
+                return new Order(part, number.longValue(), isTurned ? -1 : 1, unordered);
+            } else if (!Double.isNaN(number.doubleValue())) {
+                return new Order(part, number.doubleValue(), isTurned ? -1 : 1, unordered);
+            }
+        }
+        return new Computed(int.class);
+    }
+
+    /** Returns the value of a static final field if code in {@code context} initialises its class anyway; otherwise null. */
+    @Nullable
+    Value staticField(Field field, Class<?> context) {
+        Class<?> owner = field.getDeclaringClass();
+        if (field.isEnumConstant()) {
+            return new Computed(owner);
+        }
+        boolean isConstant = Modifier.isFinal(field.getModifiers()) && (owner == context || ClassFiles.isJdk(owner));
+        try {
+            return isConstant && field.trySetAccessible() ? findings.captured(field.get(null), field.getType()) : null;
+        } catch (IllegalAccessException e) {
+            return null;
+        }
+    }
+
+    /**
+     * Returns the instruction that follows one which is about to be executed, or null if the method ends there.
+     *
+     * @throws IllegalStateException if the path ends as unknown
+     */
+    @Nullable
+    AbstractInsnNode successor(InsnList code, AbstractInsnNode next, Frame<Value> frame) {
+        int opcode = next.getOpcode();
+        if (budget[0]-- <= 0
+                || !findings.isRemovable()
+                || (opcode >= Opcodes.JSR && opcode <= Opcodes.LOOKUPSWITCH)
+                || (next instanceof JumpInsnNode loop && code.indexOf(loop.label) < code.indexOf(loop))) {
+            throw new IllegalStateException("the path ends");
+        } else if (next instanceof JumpInsnNode jump && isTaken(opcode, frame)) {
+            return jump.label;
+        }
+        return (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) || opcode == Opcodes.ATHROW
+                ? null
+                : next.getNext();
+    }
+
+    private boolean isTaken(int jump, Frame<Value> frame) {
+        if (jump == Opcodes.GOTO) {
+            return true;
+        }
+        Value top = frame.getStack(frame.getStackSize() - 1);
+        if (jump == Opcodes.IFNULL || jump == Opcodes.IFNONNULL) {
+            return isNull(top) == (jump == Opcodes.IFNULL);
+        } else if (jump >= Opcodes.IF_ACMPEQ) {
+            return holds(new Other());
+        }
+        Value sign = jump >= Opcodes.IF_ICMPEQ ? compare(frame.getStack(frame.getStackSize() - 2), top, 0) : top;
+        return holds(sign, JUMPS.get((jump - Opcodes.IFEQ) % JUMPS.size()));
+    }
+}
