@@ -27,20 +27,12 @@ public record ColumnRules(boolean vectorizes, boolean prunes, boolean eliminates
 
     /** Replaces the columns of a form that are not read with conspicuous ones, for tests. */
     public static void poison(RowForm form, BitSet read, Vector[] columns) {
-        if (form instanceof RowForm.Struct record) {
-            record.parts().forEach(part -> poison(part, read, columns));
-        } else if (form instanceof RowForm.Elements array) {
-            array.parts().forEach(part -> poison(part, read, columns));
-        } else if (form instanceof RowForm.OrNull nullable) {
-            poison(new RowForm.Column(nullable.number(), boolean.class), read, columns);
-            poison(nullable.form(), read, columns);
-        } else if (form instanceof RowForm.Logical logical
-                && logical.valueType().isEnum()) {
+        if (form instanceof RowForm.Logical logical && logical.valueType().isEnum()) {
             poison(new RowForm.Column(logical.first(), Object.class), read, columns); // only 0 is surely an ordinal
-        } else if (form instanceof RowForm.Logical logical) {
-            logical.parts().forEach(part -> poison(part, read, columns));
         } else if (form instanceof RowForm.Column column && !read.get(column.number())) {
             columns[column.number()] = poison(column.type());
+        } else {
+            form.parts().forEach(part -> poison(part, read, columns));
         }
     }
 

@@ -1,8 +1,6 @@
 package io.evenkeel.internal.codegen;
 
-import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RowForm.Column;
-import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.lambda.Analysis;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
@@ -50,10 +48,6 @@ public final class ComponentReads {
     public ComponentReads(RowForm form, ColumnRules rules) {
         this.form = form;
         this.rules = rules;
-    }
-
-    public ComponentReads(Class<?> record) {
-        this(Struct.of(RecordShape.of(record)), ColumnRules.DEFAULT);
     }
 
     /** Returns the instance for a record class; empty if its constructor does more than assign the components. */

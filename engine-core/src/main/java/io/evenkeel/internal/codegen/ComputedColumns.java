@@ -40,8 +40,7 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
                     .allMatch(type -> type.isPrimitive() || type.isEnum() || ConstantClasses.isValue(type))) {
                 return Optional.empty();
             }
-            Class<?>[] all = new Class<?>[columns];
-            records.form().addTypes(all);
+            Class<?>[] all = Arrays.copyOf(records.form().types(), columns);
             for (int i = 0; i < columns; i++) {
                 used.set(i, used.get(i) || (all[i] != null && all[i].isPrimitive())); // the function may unbox them
             }

@@ -18,10 +18,6 @@ public record CopiedParts(int key, Class<?> keyType, int[] inputs, Class<?>[] ty
 
     static final int NONE = -1;
 
-    boolean isEmpty() {
-        return key == NONE && Arrays.stream(inputs).allMatch(input -> input == NONE);
-    }
-
     /** Copies the words of the selected rows. */
     public void copy(Vector[] columns, RowValues into) {
         if (key != NONE) {

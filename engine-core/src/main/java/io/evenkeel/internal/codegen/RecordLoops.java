@@ -117,7 +117,8 @@ public abstract class RecordLoops implements ClassScopedCache.Key {
      * @param given creates the rows that are passed on, or is null if they are the results of the last step
      */
     public Optional<WorkLoops> steps(List<RowWork.Step> wanted, @Nullable RowAssembler given) {
-        return RowWork.identity(wanted)
+        return RowWork.ofSteps(wanted)
+                .identity()
                 .map(identity -> STEPS.get(
                         List.of(this, identity, Optional.ofNullable(given)), () -> WorkLoops.ofSteps(wanted, given)));
     }

@@ -7,11 +7,11 @@ import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Schema;
-import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,53 +34,65 @@ public sealed interface RowForm extends InputShape {
         return false;
     }
 
+    /** Returns the forms that it is made of; none for a column. */
+    default List<? extends RowForm> parts() {
+        return List.of();
+    }
+
+    @Override
+    default List<?> keyParts() {
+        return List.of(valueType(), parts());
+    }
+
+    private void forEachColumn(Consumer<Column> action) {
+        if (this instanceof Column column) {
+            action.accept(column);
+        }
+        for (RowForm part : parts()) {
+            part.forEachColumn(action);
+        }
+    }
+
     /** Adds the columns that hold these parts of a row. */
     default void addColumns(PartsRead read, BitSet all) {
         if (read.isAll() || this instanceof Column || this instanceof Logical) {
-            addColumns(all);
-            return;
-        } else if (this instanceof OrNull orNull) {
-            all.set(orNull.number());
-            orNull.form().addColumns(read, all);
-            return;
+            all.or(columns());
+        } else if (this instanceof OrNull) {
+            parts().forEach(part -> part.addColumns(read, all));
+        } else {
+            read.parts().forEach((accessor, ofPart) -> {
+                RowForm part = part(accessor);
+                if (part == null) {
+                    all.or(columns());
+                } else {
+                    part.addColumns(ofPart, all);
+                }
+            });
         }
-        read.parts().forEach((accessor, ofPart) -> {
-            RowForm part = part(accessor);
-            if (part == null) {
-                addColumns(all);
-            } else {
-                part.addColumns(ofPart, all);
-            }
-        });
     }
 
     /** Returns the numbers of the columns that it uses. */
     default BitSet columns() {
         BitSet all = new BitSet();
-        addColumns(all);
+        forEachColumn(column -> all.set(column.number()));
+        return all;
+    }
+
+    /** Returns the type of each column by its number; null for those that are not used. */
+    default Class<?>[] types() {
+        Class<?>[] all = new Class<?>[columns().length()];
+        forEachColumn(column -> all[column.number()] = column.type());
         return all;
     }
 
     /** Returns the beans that it creates. Each evaluation creates new ones, so a change to one of them is not kept. */
     default Stream<RowForm> beans() {
-        return Stream.empty();
+        Stream<RowForm> inParts = parts().stream().flatMap(RowForm::beans);
+        return this instanceof Struct && isBean() ? Stream.concat(Stream.of(this), inParts) : inParts;
     }
-
-    /** Adds the columns that it uses to a set. */
-    void addColumns(BitSet all);
 
     /** Returns the same form with {@code by} added to all column numbers. */
     RowForm moved(int by);
-
-    /** Returns the type of each column by its number; null for those that are not used. */
-    default Class<?>[] types() {
-        Class<?>[] all = new Class<?>[columns().length()];
-        addTypes(all);
-        return all;
-    }
-
-    /** Stores the type of each column at its number. */
-    void addTypes(Class<?>[] all);
 
     /** The value in a column. A number is boxed where an object is expected. */
     record Column(int number, Class<?> type) implements RowForm {
@@ -96,16 +108,6 @@ public sealed interface RowForm extends InputShape {
         }
 
         @Override
-        public void addColumns(BitSet all) {
-            all.set(number);
-        }
-
-        @Override
-        public void addTypes(Class<?>[] all) {
-            all[number] = type;
-        }
-
-        @Override
         public Column moved(int by) {
             return new Column(number + by, type);
         }
@@ -117,7 +119,7 @@ public sealed interface RowForm extends InputShape {
      * @param next supplies the numbers of its columns
      */
     static RowForm ofDeclared(Class<?> type, IntSupplier next) {
-        Class<?> unboxed = MethodType.methodType(type).unwrap().returnType();
+        Class<?> unboxed = Primitives.unbox(type);
         Optional<LogicalType> logical = LogicalType.of(type);
         if (logical.isPresent()) {
             Logical value = Logical.of(logical.get(), next);
@@ -162,16 +164,6 @@ public sealed interface RowForm extends InputShape {
         }
 
         @Override
-        public void addColumns(BitSet all) {
-            parts.forEach(part -> part.addColumns(all));
-        }
-
-        @Override
-        public void addTypes(Class<?>[] all) {
-            parts.forEach(part -> part.addTypes(all));
-        }
-
-        @Override
         public Logical moved(int by) {
             return new Logical(type, parts.stream().map(part -> part.moved(by)).toList());
         }
@@ -199,21 +191,6 @@ public sealed interface RowForm extends InputShape {
         }
 
         @Override
-        public List<?> keyParts() {
-            return List.of(shape.type(), parts);
-        }
-
-        @Override
-        public void addColumns(BitSet all) {
-            parts.forEach(part -> part.addColumns(all));
-        }
-
-        @Override
-        public void addTypes(Class<?>[] all) {
-            parts.forEach(part -> part.addTypes(all));
-        }
-
-        @Override
         public Struct moved(int by) {
             return new Struct(shape, parts.stream().map(part -> part.moved(by)).toList());
         }
@@ -221,12 +198,6 @@ public sealed interface RowForm extends InputShape {
         @Override
         public boolean isBean() {
             return !shape.type().isRecord();
-        }
-
-        @Override
-        public Stream<RowForm> beans() {
-            return Stream.concat(
-                    isBean() ? Stream.of(this) : Stream.empty(), parts.stream().flatMap(RowForm::beans));
         }
 
         @Override
@@ -260,21 +231,6 @@ public sealed interface RowForm extends InputShape {
         }
 
         @Override
-        public List<?> keyParts() {
-            return List.of(type, parts);
-        }
-
-        @Override
-        public void addColumns(BitSet all) {
-            parts.forEach(part -> part.addColumns(all));
-        }
-
-        @Override
-        public void addTypes(Class<?>[] all) {
-            parts.forEach(part -> part.addTypes(all));
-        }
-
-        @Override
         public Class<?> valueType() {
             return type;
         }
@@ -293,31 +249,13 @@ public sealed interface RowForm extends InputShape {
         public Elements moved(int by) {
             return new Elements(type, parts.stream().map(part -> part.moved(by)).toList(), schema);
         }
-
-        @Override
-        public Stream<RowForm> beans() {
-            return parts.stream().flatMap(RowForm::beans);
-        }
     }
 
     /** A value that is null where the column {@code number} is 0. */
     record OrNull(int number, RowForm form) implements RowForm {
-
         @Override
-        public List<?> keyParts() {
-            return List.of(form);
-        }
-
-        @Override
-        public void addColumns(BitSet all) {
-            form.addColumns(all);
-            all.set(number);
-        }
-
-        @Override
-        public void addTypes(Class<?>[] all) {
-            all[number] = boolean.class;
-            form.addTypes(all);
+        public List<RowForm> parts() {
+            return List.of(new Column(number, boolean.class), form);
         }
 
         @Override
@@ -344,21 +282,10 @@ public sealed interface RowForm extends InputShape {
         public boolean isBean() {
             return form.isBean();
         }
-
-        @Override
-        public Stream<RowForm> beans() {
-            return form.beans();
-        }
     }
 
     /** A part that no function reads. It is null or 0. */
     record Unread() implements RowForm {
-
-        @Override
-        public void addColumns(BitSet all) {}
-
-        @Override
-        public void addTypes(Class<?>[] all) {}
 
         @Override
         public Class<?> valueType() {

@@ -183,19 +183,10 @@ public final class RowValues {
         return true;
     }
 
-    /** Calls the key function for a numbered key. */
-    private Object madeKey(int row) {
-        try {
-            return keyAt.apply(positions[row]);
-        } catch (Exception e) {
-            throw new KeyFunctionException(positions[row], e);
-        }
-    }
-
-    /** Returns the key of a row as an object. */
-    public @Nullable Object key(int row) {
+    /** Returns the key of a row as an object. For a numbered key this calls the key function. */
+    public @Nullable Object key(int row) throws Exception {
         return switch (keyKinds[row]) {
-            case NUMBERED -> madeKey(row);
+            case NUMBERED -> keyAt.apply(positions[row]);
             case INTEGER -> (Object) (int) keyNumbers[row];
             case LONG -> (Object) keyNumbers[row];
 

@@ -8,6 +8,7 @@ import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.LambdaAnalyzer;
 import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.SameValue;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -125,6 +126,11 @@ public record RowWork(
         inputs = List.copyOf(inputs);
     }
 
+    /** Returns the work that consists of steps alone. */
+    public static RowWork ofSteps(List<Step> steps) {
+        return new RowWork(steps, new SameValue(), new SameValue(), List.of());
+    }
+
     /** Returns the same work after other steps. */
     public RowWork behind(List<Step> others) {
         return new RowWork(others, key, value, inputs);
@@ -141,7 +147,7 @@ public record RowWork(
         return isKnown ? all : null;
     }
 
-    public static boolean add(Reads some, BitSet all) {
+    static boolean add(Reads some, BitSet all) {
         if (some.components() == null) {
             return false;
         }
@@ -169,44 +175,18 @@ public record RowWork(
 
     /** Returns the cache key of its loops; empty if a function captures mutable state, or there are too many steps. */
     public Optional<List<Object>> identity() {
-        if (steps.size() > MAX_STEPS) {
-            return Optional.empty();
-        }
-        List<Object> functions = new ArrayList<>();
+        List<Object> functions = new ArrayList<>(List.of(key, value));
         List<Object> identity = new ArrayList<>();
-        describe(steps, functions, identity);
-        functions.add(key);
-        functions.add(value);
-        for (Input input : inputs) {
-            identity.add(input.kind());
-            identity.add(input.function() != null);
-            if (input.function() != null) {
-                functions.add(input.function());
-            }
-        }
-        return identity(functions, identity);
-    }
-
-    /** Returns such a key for steps alone. */
-    public static Optional<List<Object>> identity(List<Step> steps) {
-        if (steps.size() > MAX_STEPS) {
-            return Optional.empty();
-        }
-        List<Object> functions = new ArrayList<>();
-        List<Object> identity = new ArrayList<>();
-        describe(steps, functions, identity);
-        return identity(functions, identity);
-    }
-
-    private static void describe(List<Step> steps, List<Object> functions, List<Object> identity) {
         for (Step step : steps) {
             functions.add(step.code());
             identity.add(step.function() != null);
             identity.add(Optional.ofNullable(step.of()));
         }
-    }
-
-    private static Optional<List<Object>> identity(List<Object> functions, List<Object> identity) {
+        for (Input input : inputs) {
+            functions.add(input.function() == null ? new SameValue() : input.function());
+            identity.add(input.kind());
+            identity.add(input.function() != null);
+        }
         for (Object function : functions) {
             Optional<FunctionKey> known = FunctionKey.of(function);
             if (known.isEmpty()) {
@@ -214,6 +194,6 @@ public record RowWork(
             }
             identity.add(known.get());
         }
-        return Optional.of(identity);
+        return steps.size() > MAX_STEPS ? Optional.empty() : Optional.of(identity);
     }
 }

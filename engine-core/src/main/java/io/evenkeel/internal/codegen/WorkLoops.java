@@ -36,8 +36,7 @@ public abstract class WorkLoops {
 
     /** Returns the loop that only applies steps and passes the remaining rows to a sink. */
     static WorkLoops ofSteps(List<RowWork.Step> steps, @Nullable RowAssembler given) {
-        RowWork work = new RowWork(steps, row -> row, row -> row, List.of());
-        return of(work, new WorkPlan.Called(false, false, List.of(), true), given);
+        return of(RowWork.ofSteps(steps), new WorkPlan.Called(false, false, List.of(), true), given);
     }
 
     /** Stores the positions, keys and inputs of the rows in a range that pass the steps. */

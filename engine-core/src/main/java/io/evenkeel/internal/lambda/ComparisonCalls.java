@@ -82,7 +82,9 @@ final class ComparisonCalls {
     }
 
     private static @Nullable Value create(Method factory, List<Value> arguments) {
-        List<@Nullable Object> literals = arguments.stream().<@Nullable Object>map(ComparisonCalls::literal).toList();
+        List<@Nullable Object> literals = arguments.stream()
+                .<@Nullable Object>map(ComparisonCalls::literal)
+                .toList();
         try {
             return literals.contains(null) ? null : new Captured(factory.invoke(null, literals.toArray()));
         } catch (ReflectiveOperationException e) {

@@ -1,6 +1,5 @@
 package io.evenkeel.internal.lambda;
 
-import io.evenkeel.function.SerializablePredicate;
 import java.util.stream.Stream;
 
 /**
@@ -16,7 +15,6 @@ public sealed interface Decision {
 
     /** The value is NaN. */
     int UNORDERED = 8;
-
 
     /** Returns all tests in the tree. */
     default Stream<Test> tests() {

@@ -59,7 +59,10 @@ final class Fields {
             findings.impure("reads the mutable field " + access.name);
         }
         // A decision is used only with the copy of the function that it was made for.
-        if (field != null && isFinal && owner instanceof Captured holder && (findings.path != null || survivesSerialization(holder, field))) {
+        if (field != null
+                && isFinal
+                && owner instanceof Captured holder
+                && (findings.path != null || survivesSerialization(holder, field))) {
             try {
                 field.setAccessible(true);
                 return findings.captured(field.get(holder.object()), type);

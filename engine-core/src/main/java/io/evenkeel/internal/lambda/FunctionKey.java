@@ -4,14 +4,13 @@ import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
 import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
-import java.lang.reflect.RecordComponent;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What makes two copies of a function the same: its code, and the values that it holds. Functions that hold anything that may
@@ -76,38 +75,20 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
     }
 
     private static Optional<FunctionKey> ofRecord(Object function, Class<?> type, Budget budget) {
-        Map<String, Object> components = components(function);
         List<Object> held = new ArrayList<>();
-        for (Object component : components.values()) {
-            if (!hold(component, held, budget)) {
-                return Optional.empty();
-            }
-        }
-        return components.size() == type.getRecordComponents().length
-                ? Optional.of(new FunctionKey(type, type, held))
-                : Optional.empty();
-    }
-
-    /** What a record holds, by name; without nulls, and nothing if its module keeps it closed. */
-    private static Map<String, Object> components(Object record) {
-        Map<String, Object> held = new LinkedHashMap<>();
-        RecordComponent[] names = record.getClass().getRecordComponents();
         try {
-            List<RecordShape.Component> components =
-                    RecordShape.of(record.getClass()).components();
-            for (int i = 0; i < names.length; i++) {
-                Object value = components.get(i).valueOf(record);
-                if (value != null) {
-                    held.put(names[i].getName(), value);
+            for (RecordShape.Component component : RecordShape.of(type).components()) {
+                if (!hold(component.valueOf(function), held, budget)) {
+                    return Optional.empty();
                 }
             }
         } catch (RuntimeException e) {
-            return Map.of();
+            return Optional.empty(); // its module keeps it closed
         }
-        return held;
+        return Optional.of(new FunctionKey(type, type, held));
     }
 
-    private static boolean hold(Object value, List<Object> held, Budget budget) {
+    private static boolean hold(@Nullable Object value, List<Object> held, Budget budget) {
         if (value == null || budget.left-- == 0) {
             return false;
         }

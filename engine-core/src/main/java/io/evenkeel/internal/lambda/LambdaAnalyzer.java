@@ -82,7 +82,11 @@ public final class LambdaAnalyzer {
         Function<Findings, Analysis> onPath =
                 findings -> interpret(predicate, SerializablePredicate.class, List.of(Input.ROW), findings);
         return cached(
-                DECISIONS, predicate, List.of(rows), cause -> Decision.Outcome.UNKNOWN, () -> PredicatePath.explore(rows, onPath));
+                DECISIONS,
+                predicate,
+                List.of(rows),
+                cause -> Decision.Outcome.UNKNOWN,
+                () -> PredicatePath.explore(rows, onPath));
     }
 
     private static List<Class<?>> interfacesOf(Object function) {

@@ -74,7 +74,8 @@ final class MethodInterpreter extends Interpreter<Value> {
             int[].class,
             long[].class);
 
-    private static final Set<Integer> INTEGER_DIVISIONS = Set.of(Opcodes.IDIV, Opcodes.LDIV, Opcodes.IREM, Opcodes.LREM);
+    private static final Set<Integer> INTEGER_DIVISIONS =
+            Set.of(Opcodes.IDIV, Opcodes.LDIV, Opcodes.IREM, Opcodes.LREM);
 
     /** Makes {@code String.format} print the hash code of an argument. */
     private static final Pattern HASH_CONVERSION = Pattern.compile("%[-0-9$<.]*[hH]");
@@ -213,7 +214,8 @@ final class MethodInterpreter extends Interpreter<Value> {
         return switch (opcode) {
             case Opcodes.ACONST_NULL -> Special.NULL;
             case Opcodes.LCONST_0, Opcodes.LCONST_1 -> findings.captured(opcode - Opcodes.LCONST_0, long.class);
-            case Opcodes.FCONST_0, Opcodes.FCONST_1, Opcodes.FCONST_2 -> findings.captured(opcode - Opcodes.FCONST_0, float.class);
+            case Opcodes.FCONST_0, Opcodes.FCONST_1, Opcodes.FCONST_2 ->
+                findings.captured(opcode - Opcodes.FCONST_0, float.class);
             case Opcodes.DCONST_0, Opcodes.DCONST_1 -> findings.captured(opcode - Opcodes.DCONST_0, double.class);
             case Opcodes.BIPUSH, Opcodes.SIPUSH -> findings.captured(((IntInsnNode) next).operand, int.class);
             case Opcodes.LDC -> constant(((LdcInsnNode) next).cst);

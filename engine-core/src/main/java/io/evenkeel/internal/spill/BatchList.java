@@ -60,10 +60,6 @@ public final class BatchList implements MemoryConsumer, Closeable {
         return "list of rows";
     }
 
-    public RowType rowType() {
-        return rowType;
-    }
-
     /** Returns the number of rows. */
     public long rows() {
         return rows;

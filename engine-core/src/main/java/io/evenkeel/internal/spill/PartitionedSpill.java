@@ -43,13 +43,6 @@ public final class PartitionedSpill implements Closeable {
         this.scatter = new PartitionBuffer(rowType, partitionCount, BUFFER_BYTES, file::write);
     }
 
-    /** Adds the remaining pairs of a source. */
-    public void addAll(BatchSource input) throws IOException {
-        for (Batch pairs = input.next(); pairs != null; pairs = input.next()) {
-            add(pairs);
-        }
-    }
-
     /** Adds pairs. Those of one key keep their order. */
     public void add(Batch pairs) throws IOException {
         long[] hashes = hasher.of(pairs.keys());
@@ -85,11 +78,6 @@ public final class PartitionedSpill implements Closeable {
     /** Returns whether a partition has not been opened yet. */
     public boolean hasNext() {
         return opened < PARTITIONS;
-    }
-
-    /** Returns the {@link Spiller#size} of the next partition. */
-    public long nextSize() {
-        return file.size(opened);
     }
 
     /** Returns the pairs of the next partition, which can be read until this spill is closed. */

@@ -3,7 +3,6 @@ package io.evenkeel.internal.vector;
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
-import io.evenkeel.internal.codec.EncodedLongs;
 import io.evenkeel.internal.codec.RowType;
 import java.util.Arrays;
 import java.util.List;
@@ -221,27 +220,6 @@ public final class Batch {
             }
             leaf.column().extend(row)[row] = word;
         }
-    }
-
-    /** Replaces the rows with the next {@code count} encoded rows of a reader. */
-    public void readAll(ByteReader in, int count) {
-        int width = 0;
-        for (Leaf leaf : leaves) {
-            width = width >= 0 && leaf.kind() == PrimitiveKind.LONG && leaf.logical() == null ? width + Long.BYTES : -1;
-        }
-        if (width < 0) {
-            for (size = 0; size < count; ) {
-                read(in);
-            }
-        } else {
-            int start = in.skip(width * count);
-            for (int i = 0; i < leaves.length; i++) {
-                EncodedLongs.readAll(
-                        in.array(), start + i * Long.BYTES, width, column(i).open(count), count);
-            }
-            size = count;
-        }
-        settle();
     }
 
     /** Marks the vectors as constant whose rows are all equal. */

@@ -2,9 +2,6 @@ package io.evenkeel.internal.vector;
 
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 
 /**
  * The format of batches in shuffle files, spills and serialised caches. Words are stored as distances from the smallest, in
@@ -19,7 +16,6 @@ import java.nio.ByteOrder;
  * </pre>
  */
 public final class BatchSerde {
-    private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     static final int MIN_COLUMNAR_ROWS = 16;
 
@@ -204,7 +200,7 @@ public final class BatchSerde {
     private void pack(long[] words, int count, int shift, byte[] into, int start, int width) {
         long low = least;
         for (int row = 0; row < count; row++) {
-            WORD.set(into, start + row * width, (words[row] - low) >>> shift);
+            Words.set(into, start + row * width, (words[row] - low) >>> shift);
         }
     }
 }

@@ -3,6 +3,8 @@ package io.evenkeel.internal.vector;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +30,7 @@ public abstract class ColumnWriter {
             case PARTS ->
                 type.type().isArray()
                         ? new ViaCodec(target)
-                        : type.schema().isPresent() ? new RowColumnWriter(target) : new OfRecords(target);
+                        : type.schema().isPresent() ? new OfRows(target) : new OfRecords(target);
         };
     }
 
@@ -196,40 +198,69 @@ public abstract class ColumnWriter {
         }
     }
 
-    private static final class OfRecords extends ColumnWriter {
+    private abstract static class OfParts extends ColumnWriter {
+        final ColumnWriter[] parts;
 
+        OfParts(Batch target) {
+            this.parts = new ColumnWriter[target.rowType().parts().size()];
+            Arrays.setAll(parts, part -> of(target.part(part)));
+        }
+
+        @Override
+        final void writeAbsent(int position) {
+            for (ColumnWriter part : parts) {
+                part.writeAbsent(position);
+            }
+        }
+
+        @Override
+        final void reset() {
+            for (ColumnWriter part : parts) {
+                part.reset();
+            }
+        }
+    }
+
+    private static final class OfRecords extends OfParts {
         private final Class<?> type;
         private final @Nullable Codec<Object> check;
         private final RecordSplitter splitter;
-        private final ColumnWriter[] components;
 
         OfRecords(Batch target) {
+            super(target);
             this.type = target.rowType().type();
             this.check = target.rowType().checksWholeValues() ? target.codec() : null;
             this.splitter = RecordSplitter.of(type);
-            this.components = new ColumnWriter[target.rowType().parts().size()];
-            Arrays.setAll(components, component -> of(target.part(component)));
         }
 
         @Override
         public long write(@Nullable Object value, int position) {
             return value == null || value.getClass() != type || (check != null && !check.accepts(value))
                     ? REJECTED
-                    : splitter.split(value, components, position);
+                    : splitter.split(value, parts, position);
+        }
+    }
+
+    private static final class OfRows extends OfParts {
+        /** The instance that the last row had, so that most rows need no comparison of schemas. */
+        private Schema schema;
+
+        OfRows(Batch target) {
+            super(target);
+            this.schema = target.rowType().schema().orElseThrow();
         }
 
         @Override
-        void writeAbsent(int position) {
-            for (ColumnWriter component : components) {
-                component.writeAbsent(position);
+        public long write(@Nullable Object value, int position) {
+            if (!(value instanceof Row row) || !row.schema().equals(schema)) {
+                return REJECTED;
             }
-        }
-
-        @Override
-        void reset() {
-            for (ColumnWriter component : components) {
-                component.reset();
+            schema = row.schema();
+            long bytes = 0;
+            for (int i = 0; i < parts.length; i++) {
+                bytes += parts[i].write(row.get(i), position);
             }
+            return bytes;
         }
     }
 

@@ -31,7 +31,7 @@ class ComponentReadsTest {
         }
     }
 
-    private final ComponentReads reads = new ComponentReads(Row.class);
+    private final ComponentReads reads = ComponentReads.of(Row.class).orElseThrow();
 
     private static SerializableFunction<Row, @Nullable Object> function(
             SerializableFunction<Row, @Nullable Object> function) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** The tree of a predicate has its tests in their order, and is unknown from the first operation on that may throw or has an effect. */
-@SuppressWarnings({"NullAway", "BigDecimalEquals"}) // components may be null; filters may compare scales
+@SuppressWarnings({"NullAway", "BigDecimalEquals", "CompareToZero", "AlwaysThrows"}) // filters may do all of this
 class DecisionTest {
 
     private static final LocalDate START = LocalDate.of(2026, 1, 3);
@@ -108,8 +108,7 @@ class DecisionTest {
                 .isEqualTo("(count null ? F : (count => 3 ? F : T))");
         assertThat(of(sale -> "a".equals(sale.city()) || sale.city() == null))
                 .isEqualTo("(city null ? T : (city EQUALS a ? T : F))");
-        assertThat(of(sale -> Objects.equals(sale.city(), "a")))
-                .isEqualTo("(city null ? F : (city EQUALS a ? T : F))");
+        assertThat(of(sale -> Objects.equals(sale.city(), "a"))).isEqualTo("(city null ? F : (city EQUALS a ? T : F))");
         assertThat(of(sale -> START.isBefore(sale.day()))).isEqualTo("(day null ? U : (day > 2026-01-03 ? T : F))");
     }
 

@@ -3,7 +3,6 @@ package io.evenkeel.internal.exec.aggregate;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RowType;
-import io.evenkeel.internal.codegen.KeyFunctionException;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.exec.project.ColumnRows;
@@ -109,8 +108,6 @@ final class ColumnKeys {
         try {
             Object numbering = values.numbering();
             return numbering == null ? gather(rows, values) : lookUp(numbering, values);
-        } catch (KeyFunctionException e) {
-            throw e.atRow();
         } catch (Exception e) {
             throw rows.failedAt(values.positions()[position], e);
         }
@@ -144,7 +141,7 @@ final class ColumnKeys {
     }
 
     /** Computes the keys whose numbers are new, and copies all others from the memo. */
-    private Batch lookUp(Object numbering, RowValues values) {
+    private Batch lookUp(Object numbering, RowValues values) throws Exception {
         int count = values.size();
         if (memo == null || memo.numbering != numbering) {
             memo = new Memo(numbering, new GroupByHash(numbers.rowType()), new Batch(builder.rowType()));

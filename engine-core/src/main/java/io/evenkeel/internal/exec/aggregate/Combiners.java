@@ -1,10 +1,9 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.function.SerializableBiFunction;
+import io.evenkeel.internal.lambda.SerializedLambdas;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
-import java.lang.reflect.InaccessibleObjectException;
-import java.lang.reflect.Method;
 import java.util.Optional;
 
 /** Creates combiners from user functions. Stateless. */
@@ -43,7 +42,7 @@ public final class Combiners {
      * method; lambda bodies are not inspected. {@code Math::addExact} is excluded because it fails on overflow.
      */
     public static Optional<LongCombiner.Kind> recognise(SerializableBiFunction<?, ?, ?> function) {
-        return serialized(function).flatMap(Combiners::kindOf);
+        return SerializedLambdas.of(function).flatMap(Combiners::kindOf);
     }
 
     private static Optional<LongCombiner.Kind> kindOf(SerializedLambda lambda) {
@@ -60,21 +59,5 @@ public final class Combiners {
             case "java/lang/Long::max", "java/lang/Math::max" -> Optional.of(LongCombiner.Kind.MAX);
             default -> Optional.empty();
         };
-    }
-
-    /** Returns the serialised form of a lambda; empty for a named class or an inaccessible one. */
-    private static Optional<SerializedLambda> serialized(SerializableBiFunction<?, ?, ?> function) {
-        if (!function.getClass().isSynthetic()) {
-            return Optional.empty();
-        }
-        try {
-            Method writeReplace = function.getClass().getDeclaredMethod("writeReplace");
-            writeReplace.setAccessible(true);
-            return writeReplace.invoke(function) instanceof SerializedLambda lambda
-                    ? Optional.of(lambda)
-                    : Optional.empty();
-        } catch (ReflectiveOperationException | InaccessibleObjectException | SecurityException e) {
-            return Optional.empty();
-        }
     }
 }

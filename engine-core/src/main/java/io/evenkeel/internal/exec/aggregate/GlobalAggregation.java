@@ -9,6 +9,7 @@ import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.exec.project.ColumnWork;
 import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.record.DetachedRows;
 import java.util.BitSet;
 import java.util.Collections;
@@ -33,13 +34,6 @@ public final class GlobalAggregation implements ColumnSink {
 
     @SuppressWarnings("ArrayRecordComponent") // a reused buffer
     private record Columns(ColumnWork work, RowValues values, int[] groups) {}
-
-    private record NoKey() implements SerializableFunction<Object, Object> {
-        @Override
-        public Object apply(Object row) {
-            return "";
-        }
-    }
 
     /** @param valueOf returns the value of a row that the combiner receives */
     public GlobalAggregation(SerializableFunction<Object, Object> valueOf, Combiner<Object, Object> combiner) {
@@ -88,7 +82,7 @@ public final class GlobalAggregation implements ColumnSink {
         if (inputs.isEmpty()) {
             return null;
         }
-        RowWork described = new RowWork(rows.steps(), new NoKey(), valueOf, inputs);
+        RowWork described = new RowWork(rows.steps(), new SameValue(), valueOf, inputs);
         return ColumnWork.withoutKeys(rows, described)
                 .map(work -> new Columns(work, new RowValues(described, BATCH_ROWS), new int[BATCH_ROWS]))
                 .orElse(null);

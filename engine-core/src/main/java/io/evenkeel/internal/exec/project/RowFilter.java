@@ -1,11 +1,9 @@
 package io.evenkeel.internal.exec.project;
 
-import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.hash.GroupByHash;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -14,15 +12,6 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 public final class RowFilter {
-
-    /** A key function that is never called. */
-    private record NoKey() implements SerializableFunction<Object, Object> {
-        @Override
-        @SuppressWarnings("NullAway") // as it says
-        public Object apply(Object row) {
-            return null;
-        }
-    }
 
     private final @Nullable ColumnWork work;
     private final @Nullable RowValues chosen;
@@ -37,8 +26,7 @@ public final class RowFilter {
         if (rows.steps().isEmpty()) {
             return Optional.of(new RowFilter(null, null));
         }
-        RowWork conditions = new RowWork(
-                rows.steps(), new NoKey(), new NoKey(), List.of(new RowWork.Input(null, RowWork.Kind.CALLED)));
+        RowWork conditions = RowWork.ofSteps(rows.steps());
         return ColumnWork.withoutKeys(rows, conditions)
                 .map(work -> new RowFilter(work, new RowValues(conditions, mostRows)));
     }

@@ -49,7 +49,8 @@ public final class ScanFilter {
         ComponentReads reads = target.loops().reads();
         this.target = target;
         this.decisions = predicates.stream()
-                .map(predicate -> LambdaAnalyzer.decision(predicate, target.loops().form()))
+                .map(predicate ->
+                        LambdaAnalyzer.decision(predicate, target.loops().form()))
                 .toList();
         this.first = target.sibling();
         ColumnSink chain = selection;

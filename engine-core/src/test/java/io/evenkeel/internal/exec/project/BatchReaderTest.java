@@ -1,0 +1,50 @@
+package io.evenkeel.internal.exec.project;
+
+import static io.evenkeel.internal.spill.TestBatches.source;
+import static io.evenkeel.internal.spill.TestBatches.typeOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.testing.Seeds;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class BatchReaderTest {
+
+    record Page(String path, @Nullable Integer rank) {}
+
+    record Visit(long id, @Nullable Page page, @Nullable Instant time, List<String> tags) {}
+
+    /** Nulls start late, when the reader has generated code that assumes there are none. */
+    private static Visit visit(int id) {
+        boolean isLate = id > 3 * ColumnRows.FEWEST_ROWS;
+        return new Visit(
+                id,
+                isLate && id % 7 == 0 ? null : new Page("/" + id % 9, isLate && id % 3 == 0 ? null : id),
+                isLate && id % 5 == 0 ? null : Instant.ofEpochMilli(id),
+                new ArrayList<>(List.of("tag")));
+    }
+
+    @Test
+    void rowsArePulledAndPushedInOrderAndShareNoMutablePart() {
+        List<Visit> visits = IntStream.range(0, 5 * ColumnRows.FEWEST_ROWS)
+                .mapToObj(BatchReaderTest::visit)
+                .toList();
+        Seeds.each("BatchReaderTest", 4, seed -> {
+            Random random = new Random(seed);
+            List<Object> read = new ArrayList<>();
+            try (BatchReader reader = new BatchReader(source(typeOf(visits.get(0)), visits, random))) {
+                while (reader.tryAdvance(read::add)) {
+                    reader.forEachRemaining(row -> read.add(row) && random.nextInt(100) > 0);
+                }
+            }
+            assertThat(read).isEqualTo(visits);
+            read.forEach(row -> ((Visit) row).tags().add("seen"));
+            assertThat(read).allMatch(row -> ((Visit) row).tags().size() == 2);
+        });
+    }
+}
