@@ -226,7 +226,12 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
     public Dataset<T> union(Dataset<? extends T> other) {
         requireSameSession("union", other);
         CallSite site = CallSites.of("union");
-        return new Dataset<>(session, new UnionNode(session.newNode(), site, List.of(node, other.node)));
+        return new Dataset<>(
+                session,
+                new UnionNode(
+                        session.newNode(),
+                        site,
+                        List.of(node, RowConversions.inColumnOrderOf(this, other, site).node)));
     }
 
     /**
@@ -249,13 +254,19 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
     /** Returns the distinct rows that occur in both datasets. Rows are compared like keys, and null equals null. */
     public Dataset<T> intersection(Dataset<T> other) {
         requireSameSession("intersection", other);
-        return new Dataset<>(session, Distinct.intersection(session, node, other.node, CallSites.of("intersection")));
+        CallSite site = CallSites.of("intersection");
+        return new Dataset<>(
+                session,
+                Distinct.intersection(session, node, RowConversions.inColumnOrderOf(this, other, site).node, site));
     }
 
     /** Returns the rows that do not occur in {@code other}, including duplicates. Rows are compared like keys. */
     public Dataset<T> subtract(Dataset<T> other) {
         requireSameSession("subtract", other);
-        return new Dataset<>(session, Distinct.subtract(session, node, other.node, CallSites.of("subtract")));
+        CallSite site = CallSites.of("subtract");
+        return new Dataset<>(
+                session,
+                Distinct.subtract(session, node, RowConversions.inColumnOrderOf(this, other, site).node, site));
     }
 
     /**

@@ -51,6 +51,9 @@ public final class SchemaLineage {
 
     /** Returns the schema if the rows of a plan are proven to be {@link io.evenkeel.record.Row}s that all have it. */
     public static Optional<Schema> of(PlanNode root) {
+        if (!hasOrigin(root)) {
+            return Optional.empty();
+        }
         Map<NodeId, Known> known = new HashMap<>();
         for (PlanNode node : PlanOrder.of(root)) {
             List<Known> inputs = node.inputs().stream()
@@ -60,6 +63,18 @@ public final class SchemaLineage {
             known.put(node.id(), of(node, inputs.size() == 1 ? inputs.get(0) : Known.NOTHING));
         }
         return Optional.ofNullable(known.getOrDefault(root.id(), Known.NOTHING).own());
+    }
+
+    /** A schema must come through every input, so following the first ones rules out most plans without visiting all nodes. */
+    private static boolean hasOrigin(PlanNode root) {
+        for (PlanNode node = root;
+                of(node, Known.NOTHING).equals(Known.NOTHING);
+                node = node.inputs().get(0)) {
+            if (node.inputs().isEmpty()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** @param input what holds for all inputs */

@@ -102,6 +102,18 @@ class SchemaRowsTest {
     }
 
     @Test
+    void setOperationsMatchTheSameColumnsInAnotherOrder() throws IOException {
+        Dataset<Row> first = session.csv(file("a,b\n1,10\n2,20\n")).records();
+        Dataset<Row> second = session.csv(file("b,a\n1,10\n20,2\n")).records();
+
+        assertThat(first.union(second).schema()).isEqualTo(first.schema());
+        assertThat(first.union(second).distinct().map(Row::toString).collect())
+                .containsExactlyInAnyOrder("{a=1, b=10}", "{a=2, b=20}", "{a=10, b=1}");
+        assertThat(first.intersection(second).map(Row::toString).collect()).containsExactly("{a=2, b=20}");
+        assertThat(first.subtract(second).map(Row::toString).collect()).containsExactly("{a=1, b=10}");
+    }
+
+    @Test
     void csvOptionsAndPartitionsApplyToInference() throws IOException {
         Path day = Files.createDirectories(directory.resolve("sales/dt=2026-12-01"));
         Files.writeString(day.resolve("a.csv"), "shop;amount;n\nBern;1,5;NA\nGenf;22,25;3\n");
