@@ -83,7 +83,7 @@ final class GroupColumns implements Closeable {
         this.group = part.first() - 1;
         GroupReading reading =
                 ParquetSource.reading(part.file(), footer.columns(), footer.metadata(), part.shapeOr(shape));
-        RowClass rowClass = RowClass.of(shape.type());
+        RowClass rowClass = shape.rows();
         List<Property> properties = rowClass.properties();
         for (int i = 0; i < properties.size(); i++) {
             if (ColumnNode.supports(reading.parts().get(i), properties.get(i), into.column(i))) {

@@ -61,7 +61,7 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
         this.hasPlaces = hasPlaces;
         this.context = context;
         this.batches = shape instanceof RowShape.OfRecords<R> records
-                ? ScanBatch.of(records.type())
+                ? ScanBatch.of(records.rows())
                         .map(batch -> new BatchedRows(batch, context))
                         .orElse(null)
                 : null;

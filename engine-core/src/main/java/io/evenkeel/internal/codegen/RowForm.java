@@ -237,6 +237,13 @@ public sealed interface RowForm extends InputShape {
 
         @Override
         public @Nullable RowForm part(String accessor) {
+            Schema columns = schema;
+            if (columns != null) {
+                return PartsRead.columnOf(accessor)
+                        .filter(columns::has)
+                        .map(name -> parts.get(columns.indexOf(name)))
+                        .orElse(null);
+            }
             for (int i = 0; i < parts.size(); i++) {
                 if (PartsRead.element(i).equals(accessor)) {
                     return parts.get(i);

@@ -1,5 +1,7 @@
 package io.evenkeel.internal.lambda;
 
+import io.evenkeel.record.Row;
+import java.util.Set;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.Value.Computed;
@@ -14,6 +16,10 @@ import java.util.stream.IntStream;
 
 /** The engine's own functions that mean more to the analysis than their bytecode shows. Stateless. */
 final class EngineFunctions {
+
+    /** The methods of {@code Row} that read only the column that their first argument names. */
+    private static final Set<String> COLUMN_GETTERS = Set.of(
+            "get", "isNull", "getString", "getDecimal", "getRow", "getList", "getBoolean", "getInt", "getLong", "getDouble");
 
     private EngineFunctions() {}
 
@@ -65,7 +71,23 @@ final class EngineFunctions {
             return findings.unknown("calls " + name, arguments, method.getReturnType());
         }
         findings.mayThrow();
-        return values.compute(method.getReturnType(), arguments.toArray(Value[]::new));
+        boolean isNarrow = method.getDeclaringClass() == Row.class && readsSomeColumns(method, arguments, findings);
+        return values.compute(
+                method.getReturnType(),
+                arguments.subList(isNarrow ? 1 : 0, arguments.size()).toArray(Value[]::new));
+    }
+
+    /** Records what a method of a row reads of it. Returns false if that may be any column. */
+    private static boolean readsSomeColumns(Method method, List<Value> arguments, Findings findings) {
+        String name = method.getName();
+        if (name.equals("select")) {
+            findings.selects(arguments.get(0));
+            return true;
+        } else if (COLUMN_GETTERS.contains(name) && method.getParameterTypes()[0] == String.class) {
+            findings.read(arguments.get(0), Findings.column(arguments.get(1)));
+            return true;
+        }
+        return name.equals("schema");
     }
 
     private static boolean isInert(Class<?> parameter, Value argument) {

@@ -39,6 +39,7 @@ public record FieldType(Class<?> type, List<FieldType> sides, boolean isNullable
                         : List.of(),
                 !(value instanceof Value.Struct
                         || value instanceof Value.Widened
+                        || (value instanceof Value.Instance && isScalar(value.type()))
                         || (value instanceof Value.Input input && input.isBoxed())));
     }
 

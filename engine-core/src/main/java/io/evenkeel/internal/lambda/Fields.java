@@ -86,6 +86,7 @@ final class Fields {
         } else if (field.isSynthetic() && field.getName().startsWith("$SwitchMap$")) {
             return new Instance(type, true); // javac's table for a switch on an enum, which nothing changes
         } else if (ConstantFields.isReadOnlyArray(field)) {
+            findings.adopts(type);
             return new Instance(type, true);
         } else if (ConstantFields.isImmutableCollection(field)) {
             return JdkCalls.IMMUTABLE_COLLECTION;

@@ -28,6 +28,12 @@ final class Findings {
     private boolean hashesElements;
     private boolean storesUnstableHash;
 
+    /** The rows of which columns are selected by the names in a local array. */
+    private final Set<Value> selectedFrom = new HashSet<>();
+
+    /** The columns that the strings in all local arrays name; everything once a string is not a constant. */
+    private PartsRead storedNames = PartsRead.NOTHING;
+
     /** Null unless harmless side effects are tolerated. */
     final @Nullable HarmlessCalls harmless;
 
@@ -65,6 +71,7 @@ final class Findings {
         if (hashesElements && storesUnstableHash) {
             impure(UNSTABLE_HASH);
         }
+        selectedFrom.forEach(row -> read(row, isPure() ? storedNames : PartsRead.ALL));
         return new Analysis(read, result, impurity, mayThrow);
     }
 
@@ -104,6 +111,26 @@ final class Findings {
     /** Records that a value is stored in an array. */
     void stores(Value element) {
         storesUnstableHash |= !JdkCalls.hasStableHash(element);
+        if (element.type().isAssignableFrom(String.class)) {
+            storedNames = storedNames.and(column(element));
+        }
+    }
+
+    /** Records that an array whose elements the analysis has not seen counts as a local one. */
+    void adopts(Class<?> array) {
+        storedNames = array == String[].class ? PartsRead.ALL : storedNames;
+    }
+
+    /** Records that the columns of a row are read whose names are in a local array, which may be any of them. */
+    void selects(Value row) {
+        selectedFrom.add(row);
+    }
+
+    /** Returns the part of a row that a name stands for: everything, unless the name is a constant. */
+    static PartsRead column(Value name) {
+        return name instanceof Value.Captured constant && constant.object() instanceof String text
+                ? PartsRead.of(PartsRead.column(text), PartsRead.ALL)
+                : PartsRead.ALL;
     }
 
     void impure(String reason) {

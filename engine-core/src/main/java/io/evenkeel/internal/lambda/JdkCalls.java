@@ -161,6 +161,7 @@ final class JdkCalls {
             if (result == Object[].class) {
                 findings.stores(Computed.UNKNOWN); // the elements of a list
             }
+            findings.adopts(result);
             boolean isNew = result.isArray() || BUILDERS.contains(result);
             return isNew ? new Instance(result, true) : computed;
         }

@@ -238,7 +238,7 @@ final class MethodInterpreter extends Interpreter<Value> {
             return Computed.UNKNOWN;
         }
         Class<?> type = Primitives.unbox(constant.getClass());
-        return findings.path == null ? new Computed(type) : findings.captured(constant, type);
+        return findings.path == null && type != String.class ? new Computed(type) : findings.captured(constant, type);
     }
 
     @Override

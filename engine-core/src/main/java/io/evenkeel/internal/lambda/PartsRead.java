@@ -1,5 +1,6 @@
 package io.evenkeel.internal.lambda;
 
+import java.util.Optional;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.record.Groups;
 import io.evenkeel.record.Pair;
@@ -25,6 +26,8 @@ public record PartsRead(boolean isAll, Map<String, PartsRead> parts) implements 
     public static final String KEY = "key";
 
     public static final String VALUE = "value";
+
+    private static final String COLUMN = "column ";
 
     /** Stands for any element of an iterable, as if an accessor gave it. */
     static final String EACH = "each";
@@ -63,6 +66,16 @@ public record PartsRead(boolean isAll, Map<String, PartsRead> parts) implements 
     /** Returns the accessor of an array element. */
     public static String element(int index) {
         return "[" + index + "]";
+    }
+
+    /** Returns the accessor of a column of a {@code Row}. */
+    public static String column(String name) {
+        return COLUMN + name;
+    }
+
+    /** Returns the name of the column for which an accessor stands; empty for any other accessor. */
+    public static Optional<String> columnOf(String accessor) {
+        return accessor.startsWith(COLUMN) ? Optional.of(accessor.substring(COLUMN.length())) : Optional.empty();
     }
 
     boolean isLargerThan(int nodes) {

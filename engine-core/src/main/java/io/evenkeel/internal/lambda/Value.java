@@ -126,7 +126,10 @@ public sealed interface Value extends org.objectweb.asm.tree.analysis.Value {
         }
     }
 
-    /** The function object or an object that it holds; on a {@link PredicatePath} also a constant. Compared by identity, so that no user code runs. */
+    /**
+     * The function object, an object that it holds, or a string constant; on a {@link PredicatePath} any constant.
+     * Compared by identity, so that no user code runs.
+     */
     record Captured(Object object) implements Value {
 
         @Override

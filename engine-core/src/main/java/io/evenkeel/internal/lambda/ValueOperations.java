@@ -146,6 +146,15 @@ final class ValueOperations {
         for (Value value : List.of(one, other)) {
             alternatives.addAll(value instanceof Choice choice ? choice.alternatives() : Set.of(value));
         }
-        return new Choice(alternatives);
+        // Only a single constant is worth knowing, and many would exceed the limit for alternatives.
+        if (alternatives.stream().filter(ValueOperations::isPlainString).count() > 1) {
+            alternatives.removeIf(ValueOperations::isPlainString);
+            alternatives.add(new Computed(String.class));
+        }
+        return alternatives.size() == 1 ? alternatives.iterator().next() : new Choice(alternatives);
+    }
+
+    private static boolean isPlainString(Value value) {
+        return value.type() == String.class && (value instanceof Value.Captured || value instanceof Computed);
     }
 }

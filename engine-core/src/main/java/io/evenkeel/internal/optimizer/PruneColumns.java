@@ -1,5 +1,6 @@
 package io.evenkeel.internal.optimizer;
 
+import io.evenkeel.internal.lambda.SomeParts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codegen.SomeComponents;
@@ -43,7 +44,19 @@ final class PruneColumns extends OptionalRule {
 
     @Override
     public boolean produced(PlanNode node) {
-        return node instanceof ExchangeNode exchange && exchange.value() instanceof SomeComponents;
+        return node instanceof ExchangeNode exchange && isSelection(exchange.value());
+    }
+
+    /** Returns whether a function only declares the columns that are read. */
+    static boolean isSelection(Object function) {
+        return function instanceof SomeComponents || function instanceof SomeParts;
+    }
+
+    /** Returns whether a selection has all columns of another one of the same rows. */
+    private static boolean covers(Object selection, Object wanted) {
+        return selection instanceof SomeParts some
+                ? some.read().and(((SomeParts) wanted).read()).equals(some.read())
+                : ((SomeComponents) selection).covers((SomeComponents) wanted);
     }
 
     @Override
@@ -70,13 +83,13 @@ final class PruneColumns extends OptionalRule {
         });
     }
 
-    private synchronized ExchangeNode choose(ExchangeNode exchange, SerializableFunction<Object, Object> columns) {
-        if (!(columns instanceof SomeComponents wanted) || whole.contains(exchange)) {
+    private synchronized ExchangeNode choose(ExchangeNode exchange, SerializableFunction<Object, Object> wanted) {
+        if (!isSelection(wanted) || whole.contains(exchange)) {
             return exchange;
         }
         ExchangeNode earlier = pruned.get(exchange);
         if (earlier != null && executed.contains(earlier)) {
-            return ((SomeComponents) earlier.value()).covers(wanted) ? earlier : exchange;
+            return covers(earlier.value(), wanted) ? earlier : exchange;
         }
         if (earlier == null || !earlier.value().equals(wanted)) {
             earlier = context.exchangeLike(exchange, exchange.input(), exchange.key(), wanted);

@@ -1,8 +1,6 @@
 package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.codegen.ComponentReads;
-import io.evenkeel.internal.codegen.SomeComponents;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
 import io.evenkeel.internal.exec.operator.FilterOperator;
@@ -56,28 +54,27 @@ final class RequiredColumns {
     static Map<PlanNode, SerializableFunction<Object, Object>> of(
             PlanNode root, @Nullable List<SerializableFunction<Object, Object>> readers) {
         List<PlanNode> nodes = PlanOrder.of(root);
-        Map<ExchangeNode, ComponentReads> whole = new LinkedHashMap<>();
+        Map<ExchangeNode, ScannedRows> whole = new LinkedHashMap<>();
         for (PlanNode node : nodes) {
             if (node instanceof ExchangeNode exchange
                     && exchange.value() instanceof SameValue
                     && exchange.input().determinism() != Determinism.INDETERMINATE
                     && exchange.combiner().isEmpty()) {
-                records(exchange.input()).ifPresent(reads -> whole.put(exchange, reads));
+                records(exchange.input()).ifPresent(rows -> whole.put(exchange, rows));
             }
         }
         Map<PlanNode, SerializableFunction<Object, Object>> found = new HashMap<>();
         if (!whole.isEmpty() && nodes.size() <= MAX_NODES) {
             Map<PlanNode, PartsRead> read = new RequiredColumns().follow(nodes, readBy(readers));
-            whole.forEach((exchange, reads) -> {
-                Optional<SomeComponents> some = reads.some(read.getOrDefault(exchange, PartsRead.ALL));
-                found.put(exchange, some.isPresent() ? some.get() : exchange.value());
-            });
+            whole.forEach((exchange, rows) -> found.put(
+                    exchange,
+                    rows.selection(read.getOrDefault(exchange, PartsRead.ALL)).orElse(exchange.value())));
         }
         return found;
     }
 
-    /** Returns the analysis of the record class if a node returns file records, at most filtered by pure predicates. */
-    private static Optional<ComponentReads> records(PlanNode node) {
+    /** Returns the rows of the source if a node returns file records, at most filtered by pure predicates. */
+    private static Optional<ScannedRows> records(PlanNode node) {
         List<Object> predicates = new ArrayList<>();
         PlanNode at = node;
         while (at instanceof PipeNode || at instanceof CacheNode) {
@@ -89,10 +86,8 @@ final class RequiredColumns {
             at = at.inputs().get(0);
         }
         return at instanceof SourceNode source
-                ? source.source()
-                        .recordClass()
-                        .flatMap(ComponentReads::of)
-                        .filter(reads -> predicates.stream().allMatch(reads::isPure))
+                ? ScannedRows.of(source.source())
+                        .filter(rows -> predicates.stream().allMatch(rows.reads()::isPure))
                 : Optional.empty();
     }
 

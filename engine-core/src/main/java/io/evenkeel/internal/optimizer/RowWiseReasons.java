@@ -3,7 +3,6 @@ package io.evenkeel.internal.optimizer;
 import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.RowForm;
-import io.evenkeel.internal.codegen.SomeComponents;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.NameOperator;
@@ -49,7 +48,7 @@ final class RowWiseReasons {
     /** Returns the form of a node's rows if it follows from a scan. The getters of a bean can be analysed only with it. */
     private static Optional<RowForm> formOf(PlanNode node, Map<PlanNode, RowForm> forms) {
         if (node instanceof SourceNode source) {
-            return source.source().batchedClass().flatMap(ScanLayout::of).map(ScanLayout::form);
+            return ScannedRows.layout(source.source()).map(ScanLayout::form);
         } else if (node instanceof PipeNode pipe) {
             Optional<RowForm> input =
                     Optional.ofNullable(forms.get(node.inputs().get(0)));
@@ -86,10 +85,10 @@ final class RowWiseReasons {
 
     private static Optional<String> reason(RowSource<?> source) {
         Class<?> type = source.batchedClass().filter(RowClass::isRowClass).orElse(null);
-        if (type == null) {
-            return Optional.of("the source returns objects, not columns");
-        } else if (ScanLayout.of(type).isPresent()) {
+        if (ScannedRows.layout(source).isPresent()) {
             return Optional.empty();
+        } else if (type == null) {
+            return Optional.of("the source returns objects, not columns");
         }
         return Optional.of(
                 type.isRecord()
@@ -112,7 +111,7 @@ final class RowWiseReasons {
     /** The form describes the input of the whole function, so that is analysed if there is one, and otherwise each part. */
     private static Optional<String> reason(String role, Object function, @Nullable RowForm rows) {
         return Projections.userFunctions(function).stream()
-                .filter(part -> !(part instanceof SomeComponents))
+                .filter(part -> !PruneColumns.isSelection(part))
                 .flatMap(part -> problem(part, rows == null ? part : function, rows).stream())
                 .findFirst()
                 .map(problem -> "the " + role + " " + problem);

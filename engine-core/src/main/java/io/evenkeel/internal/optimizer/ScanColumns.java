@@ -14,7 +14,6 @@ import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.SourceNode;
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -47,9 +46,8 @@ final class ScanColumns {
                     .forEach(input -> readers.computeIfAbsent(input, unknown -> new ArrayList<>())
                             .addAll(below(node, ofNode)));
             if (node instanceof SourceNode source) {
-                source.source()
-                        .recordClass()
-                        .flatMap(record -> ComponentReads.of(record).map(reads -> scan(record, reads, ofNode)))
+                ScannedRows.of(source.source())
+                        .map(rows -> scan(rows, ofNode))
                         .ifPresent(scan -> scans.put(node.id(), prunes ? scan : all("")));
             }
         }
@@ -81,8 +79,8 @@ final class ScanColumns {
         return new Scan("reads all columns" + reason, false);
     }
 
-    private static Scan scan(Class<?> record, ComponentReads reads, List<Reader> readers) {
-        RecordComponent[] components = record.getRecordComponents();
+    private static Scan scan(ScannedRows rows, List<Reader> readers) {
+        ComponentReads reads = rows.reads();
         BitSet read = new BitSet();
         for (Reader reader : readers) {
             BitSet some = new BitSet();
@@ -100,10 +98,10 @@ final class ScanColumns {
             }
             read.or(some);
         }
-        if (readers.isEmpty() || read.cardinality() == components.length) {
+        if (readers.isEmpty() || read.cardinality() == rows.names().size()) {
             return all("");
         }
-        String names = read.stream().mapToObj(i -> components[i].getName()).collect(Collectors.joining(", "));
+        String names = read.stream().mapToObj(rows.names()::get).collect(Collectors.joining(", "));
         return new Scan(read.isEmpty() ? "reads no column, only rows" : "reads " + names, true);
     }
 }

@@ -101,6 +101,12 @@ public final class RowClass implements Serializable {
         return isInferred;
     }
 
+    /** Returns whether creating a row checks its decimals against the precision and scale of a column, and may fail. */
+    public boolean checksDecimals() {
+        return schema != null
+                && properties.stream().anyMatch(property -> property.decimal().isPresent());
+    }
+
     /** Returns the type of the rows as values. */
     public ValueType.Row valueType() {
         return new ValueType.Row(type, Map.of(), schema == null ? null : this);

@@ -1,5 +1,7 @@
 package io.evenkeel.internal.exec.project;
 
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.record.Row;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.codegen.ComponentReads;
@@ -221,6 +223,12 @@ public final class ColumnRows {
     /** Returns the source row at which a function failed, or the components of it that were read, for messages. */
     public Object row(FailedRowException failure) {
         Object row = source.row(columns, failure.at());
+        if (known != null && source.form() instanceof RowForm.Elements form && row instanceof Row values) {
+            return values.select(IntStream.range(0, form.parts().size())
+                    .filter(i -> form.parts().get(i).columns().stream().allMatch(known::get))
+                    .mapToObj(i -> values.schema().column(i).name())
+                    .toArray(String[]::new));
+        }
         return known != null && source.form() instanceof Struct record ? new PartialRow(record, row, known) : row;
     }
 

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.csv;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.codec.Utf8Strings;
 import io.evenkeel.internal.format.scan.ComponentWriter;
@@ -26,6 +27,7 @@ final class BoundColumns {
 
     private final Slices slices = new Slices(Slices.MAX_ROWS);
     private final TextColumnParser[] columns;
+    private @Nullable InferredRows<?> inferred;
 
     /** So many rows are looked for next: few where the work on many would be lost at the next unusual one. */
     private int reach = Slices.MAX_ROWS;
@@ -37,6 +39,13 @@ final class BoundColumns {
         this.headerLine = header.line();
         this.columns = new TextColumnParser[fields.components()];
         Arrays.setAll(columns, this::column);
+    }
+
+    /** Makes it stop before rows that contradict an inferred schema, and returns it. */
+    @CanIgnoreReturnValue
+    BoundColumns checkedBy(InferredRows<?> schema) {
+        inferred = schema;
+        return this;
     }
 
     private TextColumnParser column(int component) {
@@ -61,6 +70,7 @@ final class BoundColumns {
     int read(ScanBatch into) throws IOException {
         parser.find(rows, Math.min(reach, into.room()));
         int count = beforeHeader(rows.count());
+        count = inferred == null ? count : inferred.beforeRejected(parser, rows, count);
         for (int component = 0; component < fields.components() && count > 0; component++) {
             count = read(component, into, count);
         }

@@ -79,7 +79,7 @@ public final class CsvFileSource<R> implements FileSource<R> {
 
     @Override
     public Optional<Class<?>> batchedClass() {
-        return maker instanceof CsvRecordMapper<R> records
+        return maker instanceof CsvRecordMapper<R> records && !records.rows().checksDecimals()
                 ? Optional.of(records.rows().type())
                 : Optional.empty();
     }

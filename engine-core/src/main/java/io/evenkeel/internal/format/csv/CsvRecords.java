@@ -70,8 +70,8 @@ final class CsvRecords<R> implements Records<R>, Divisible {
         this.bufferBytes = bufferBytes;
         this.context = context;
         this.pieces = split.pieces().iterator();
-        this.batches = maker instanceof CsvRecordMapper<R> records
-                ? ScanBatch.of(records.rows().type())
+        this.batches = maker instanceof CsvRecordMapper<R> records && !records.rows().checksDecimals()
+                ? ScanBatch.of(records.rows())
                         .map(batch -> new BatchedRows(batch, context))
                         .orElse(null)
                 : null;

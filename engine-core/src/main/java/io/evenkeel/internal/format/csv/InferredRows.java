@@ -1,5 +1,7 @@
 package io.evenkeel.internal.format.csv;
 
+import io.evenkeel.error.EngineException;
+import java.util.Optional;
 import io.evenkeel.internal.format.text.TypeInference;
 import io.evenkeel.internal.format.text.ValueSpelling;
 import io.evenkeel.record.ColumnType;
@@ -32,16 +34,55 @@ final class InferredRows<R> extends CsvRowMapper.Bound<R> {
     @Nullable
     R make(CsvParser parser) throws BadFieldException {
         for (int i = 0; i < places.length; i++) {
-            Schema.Column column = schema.column(i);
-            ColumnType type = column.type();
-            String text = type.javaClass() == String.class ? null : Columns.text(parser, places[i], column.name());
-            if (text != null
-                    && !TypeInference.admits(type.javaClass(), text, spellings[i])
-                    && !isNull(parser, places[i], text)) {
-                throw new BadFieldException(column.name(), text, "it is no " + type);
-            }
+            check(parser, i);
         }
         return rows.make(parser);
+    }
+
+    private void check(CsvParser parser, int index) throws BadFieldException {
+        Schema.Column column = schema.column(index);
+        ColumnType type = column.type();
+        String text = type.javaClass() == String.class ? null : Columns.text(parser, places[index], column.name());
+        if (text != null
+                && !TypeInference.admits(type.javaClass(), text, spellings[index])
+                && !isNull(parser, places[index], text)) {
+            throw new BadFieldException(column.name(), text, "it is no " + type);
+        }
+    }
+
+    @Override
+    Optional<BoundColumns> columns(CsvParser parser, CsvHeader header) {
+        return rows.columns(parser, header).map(columns -> columns.checkedBy(this));
+    }
+
+    /** Returns the first of some plain rows that has a field that is not admitted. */
+    int beforeRejected(CsvParser parser, PlainRows plain, int count) {
+        int valid = count;
+        for (int i = 0; i < places.length; i++) {
+            Class<?> type = schema.column(i).type().javaClass();
+            int place = places[i];
+            boolean isInRows = place >= 0 && !parser.isFixed(place);
+            for (int row = 0; type != String.class && row < (isInRows ? valid : Math.min(valid, 1)); row++) {
+                boolean isPlain = isInRows
+                        && (plain.start(place, row) == plain.end(place, row)
+                                || TypeInference.admitsPlainly(
+                                        type, plain.bytes(), plain.start(place, row), plain.end(place, row)));
+                if (!isPlain && !admits(parser, plain, row, i)) {
+                    valid = row;
+                }
+            }
+        }
+        return valid;
+    }
+
+    private boolean admits(CsvParser parser, PlainRows plain, int row, int index) {
+        parser.standAt(plain, row, places[index]);
+        try {
+            check(parser, index);
+            return true;
+        } catch (BadFieldException | EngineException e) {
+            return false; // the row is read again, which reports it
+        }
     }
 
     @Override

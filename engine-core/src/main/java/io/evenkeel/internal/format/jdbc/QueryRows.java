@@ -47,7 +47,7 @@ final class QueryRows<R> implements Records<R> {
         this.maker = maker;
         this.context = context;
         this.batches = maker instanceof ResultSetMapper.BoundRecords<R> records
-                ? ScanBatch.of(records.type().type())
+                ? ScanBatch.of(records.type())
                         .map(batch -> new BatchedRows(batch, context))
                         .orElse(null)
                 : null;

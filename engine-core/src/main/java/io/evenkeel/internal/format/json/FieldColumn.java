@@ -90,7 +90,7 @@ final class FieldColumn {
         this.properties = column.isNested()
                 ? of(((OfRow) source.reader()).reader(), found.nested(), column::property, source.field(), found)
                 : List.of();
-        this.parser = source.reader() instanceof OfScalar scalar && !source.isConverted() ? parser(scalar) : null;
+        this.parser = InferredValue.unchecked(source.reader()) instanceof OfScalar scalar && !source.isConverted() ? parser(scalar) : null;
         ListWriter list = column.list();
         Source inner = new Source(source.record(), source.component(), true, source.field() + "[0]", null);
         this.elements = list == null
@@ -147,11 +147,14 @@ final class FieldColumn {
         } else if (parser == null) {
             return readObjects(lines, at, count);
         }
-        Class<?> type = ((OfScalar) source.reader()).plain();
+        Class<?> type = ((OfScalar) InferredValue.unchecked(source.reader())).plain();
         if (type == String.class && !column.isWanted()) {
             return before(count, '"');
         }
         int valid = source.enclosing() != null && type.isPrimitive() ? beforeMissing(count) : count;
+        if (source.reader() instanceof InferredValue inferred) {
+            valid = inferred.beforeDoubtful(found, valid);
+        }
         slices.lieIn(written.bytes());
         System.arraycopy(written.starts(), 0, slices.starts(), 0, valid);
         System.arraycopy(written.lengths(), 0, slices.lengths(), 0, valid);

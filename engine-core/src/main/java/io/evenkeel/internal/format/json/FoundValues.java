@@ -17,7 +17,7 @@ final class FoundValues {
 
     FoundValues(ValueReader reader, ComponentWriter column, int most) {
         this.slices = new Slices(most);
-        this.isScalar = reader instanceof ValueReader.OfScalar;
+        this.isScalar = InferredValue.unchecked(reader) instanceof ValueReader.OfScalar;
         this.nested = column.isNested()
                 ? new PlainLines(((ValueReader.OfRow) reader).reader(), column::property, most, false)
                 : null;

@@ -1,5 +1,7 @@
 package io.evenkeel.internal.format.json;
 
+import io.evenkeel.internal.format.text.ByteSearch;
+import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.format.text.TypeInference;
 import io.evenkeel.internal.format.text.ValueSpelling;
 import io.evenkeel.internal.record.ValueType;
@@ -32,6 +34,32 @@ record InferredValue(Class<?> type, ValueSpelling spelling, ValueReader reader) 
             throw new BadValueException(field, AnyValue.shown(json, token), "it is no " + type.getSimpleName());
         }
         return reader.read(json, token, field);
+    }
+
+    /** Returns a reader without the check of this class. */
+    static ValueReader unchecked(ValueReader reader) {
+        return reader instanceof InferredValue inferred ? inferred.reader : reader;
+    }
+
+    /** Returns the first of some rows whose value needs {@link #read} to check it. */
+    int beforeDoubtful(FoundValues found, int count) {
+        Slices slices = found.slices();
+        int quote = type == Boolean.class || ValueSpelling.isNumber(type) ? 0 : 1;
+        for (int row = 0; row < count; row++) {
+            int start = slices.starts()[row] + quote;
+            int end = start + slices.lengths()[row] - 2 * quote;
+            if (!found.isNull(row)
+                    && ((found.first(row) == '"') != (quote == 1) || !admits(slices.bytes(), start, end))) {
+                return row;
+            }
+        }
+        return count;
+    }
+
+    private boolean admits(byte[] bytes, int start, int end) {
+        return TypeInference.admitsPlainly(type, bytes, start, end)
+                || (ByteSearch.find((byte) '\\', bytes, start, end) < 0
+                        && TypeInference.admits(type, PlainValues.text(bytes, start, end - start), spelling));
     }
 
     private boolean admits(JsonParser json, JsonToken token) {

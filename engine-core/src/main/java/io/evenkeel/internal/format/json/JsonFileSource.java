@@ -138,7 +138,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
 
     @Override
     public Optional<Class<?>> batchedClass() {
-        return where == null && type != null ? Optional.of(type.type()) : Optional.empty();
+        return where == null && type != null && !type.checksDecimals() ? Optional.of(type.type()) : Optional.empty();
     }
 
     @Override
@@ -196,7 +196,6 @@ public final class JsonFileSource<R> implements FileSource<R> {
                 () -> PrunedFiles.of(input, Optional.ofNullable(where)).read());
         return new JsonRecords<>(
                 lines,
-                type == null ? Map.class : type.type(),
                 new JsonObjects<>(
                         RowReader.of(type, times, numbers),
                         where == null ? null : new LineFilter(where, type, times, numbers)),

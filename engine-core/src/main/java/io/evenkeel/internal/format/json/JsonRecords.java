@@ -30,13 +30,15 @@ final class JsonRecords<R> implements Records<R> {
 
     private String file = "";
 
-    JsonRecords(LinesOfSplit lines, Class<?> type, JsonObjects<R> objects, BadRows badRows, TaskContext context) {
+    JsonRecords(LinesOfSplit lines, JsonObjects<R> objects, BadRows badRows, TaskContext context) {
         this.lines = lines;
         this.objects = objects;
         this.badRows = badRows;
         this.context = context;
         this.batches = objects.records()
-                .flatMap(reader -> ScanBatch.of(type))
+                .map(RecordReader::rowClass)
+.filter(rows -> !rows.checksDecimals())
+.flatMap(ScanBatch::of)
                 .map(batch -> new BatchedRows(batch, context))
                 .orElse(null);
     }

@@ -134,11 +134,11 @@ final class PlainLines {
         String written = new String(bytes, start, end - start, StandardCharsets.ISO_8859_1);
         Gap gap = gaps.get(written);
         if (gap == null && gaps.size() < MOST_GAPS) {
-            int component = isLast
-                    ? END
-                    : record.componentOf(
-                            PlainValues.text(bytes, name + 1, start + written.lastIndexOf('"') - name - 1));
-            gap = new Gap(bytes, start, end - start, component);
+            String field = isLast ? null : PlainValues.text(bytes, name + 1, start + written.lastIndexOf('"') - name - 1);
+            if (field != null && record.isNew(field)) {
+                return null;
+            }
+            gap = new Gap(bytes, start, end - start, field == null ? END : record.componentOf(field));
             gaps.put(written, gap);
         }
         return gap;

@@ -118,6 +118,15 @@ final class RecordReader implements ValueReader, RowReader {
         return make(values, field);
     }
 
+    RowClass rowClass() {
+        return rowClass;
+    }
+
+    /** Returns whether a field contradicts an inferred schema, unless it is null. */
+    boolean isNew(String name) {
+        return rowClass.isInferred() && columns.exactly(name).isEmpty();
+    }
+
     Property property(int component) {
         return rowClass.properties().get(component);
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.scan;
 
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
@@ -57,6 +58,11 @@ public final class ScanBatch {
     /** Returns the vectors for a row class; empty if it has no {@link ScanLayout}. */
     public static Optional<ScanBatch> of(Class<?> type) {
         return ScanLayout.of(type).map(ScanBatch::new);
+    }
+
+    /** Works like {@link #of(Class)}, also for rows with a schema. */
+    public static Optional<ScanBatch> of(RowClass rows) {
+        return ScanLayout.of(rows).map(ScanBatch::new);
     }
 
     /** Leaves out the components that a sink does not read, from the next batch on. */

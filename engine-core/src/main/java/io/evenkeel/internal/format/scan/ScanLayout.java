@@ -1,5 +1,7 @@
 package io.evenkeel.internal.format.scan;
 
+import io.evenkeel.record.Schema;
+import io.evenkeel.record.Row;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
@@ -17,11 +19,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the rows of a reader are split into columns. Records and beans are split, also when they are nested; numbers and logical
+ * How the rows of a reader are split into columns. Rows with a schema are split, and records and beans also when they are nested; numbers and logical
  * types become words; lists of all these have child vectors; any other value is one column. Immutable.
  *
  * @param form creates the value, which is null where a nested row is absent
- * @param component the place of the value in its row; null for the row itself and for elements
+ * @param component the place of the value in its row; null for the row itself, for elements and for the columns of a schema
  * @param properties the layouts of a row's properties, in their order; empty for a value that is not split
  * @param elements the layout of the child vectors of a list, which have column numbers of their own; null for other values
  * @param isScalar whether the value is a single one that needs no conversion, so that equal bytes may share it
@@ -37,12 +39,21 @@ public record ScanLayout(
     /** The JVM does not compile the method that creates a row of more properties if these are split further. */
     private static final int MAX_SPLIT_PROPERTIES = 128;
 
+    /** The method that creates a row of many more columns would exceed the size limit of the JVM. */
+    private static final int MAX_SCHEMA_COLUMNS = 1_024;
+
     /** Returns the layout of a class; empty unless it is a row class whose rows are created by only assigning their properties. */
     public static Optional<ScanLayout> of(Class<?> type) {
-        if (!RowClass.isRowClass(type)) {
-            return Optional.empty();
+        return RowClass.isRowClass(type) ? of(RowClass.of(type)) : Optional.empty();
+    }
+
+    /** Works like {@link #of(Class)}, and also splits the rows of a schema. Their nested rows are one column each. */
+    public static Optional<ScanLayout> of(RowClass rowClass) {
+        if (rowClass.schema().isPresent()) {
+            return rowClass.schema()
+                    .filter(schema -> schema.size() > 0 && schema.size() <= MAX_SCHEMA_COLUMNS)
+                    .map(schema -> new Builder(schema.size(), new HashSet<>()).row(rowClass, schema));
         }
-        RowClass rowClass = RowClass.of(type);
         return componentsOf(rowClass)
                 .map(components ->
                         new Builder(rowClass.properties().size(), new HashSet<>()).row(rowClass, components));
@@ -55,7 +66,7 @@ public record ScanLayout(
             return RecordLoops.of(type)
                     .map(loops ->
                             IntStream.range(0, rowClass.properties().size()).toArray());
-        } else if (!RecordShape.isBean(type)) {
+        } else if (type == Row.class || !RecordShape.isBean(type)) {
             return Optional.empty();
         }
         List<Field> stored = RecordShape.of(type).fields();
@@ -89,6 +100,15 @@ public record ScanLayout(
             enclosing.remove(shape.type());
             return new ScanLayout(
                     new RowForm.Struct(shape, List.of(forms)), null, List.copyOf(layouts), null, false, false);
+        }
+
+        ScanLayout row(RowClass rowClass, Schema schema) {
+            List<ScanLayout> layouts = rowClass.properties().stream()
+                    .map(column -> value(column.type(), Primitives.box(column.type().javaClass()), true, null))
+                    .toList();
+            RowForm form = new RowForm.Elements(
+                    Row.class, layouts.stream().map(ScanLayout::form).toList(), schema);
+            return new ScanLayout(form, null, layouts, null, false, false);
         }
 
         private ScanLayout value(

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.scan;
 
+import io.evenkeel.record.Row;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.project.ColumnRows;
@@ -51,7 +52,13 @@ final class ScanVectors {
 
     /** Writes a row object to a position. */
     void store(Object row, int position) {
-        loops.store().store(row, writers, position);
+        if (row instanceof Row values) {
+            for (int i = 0; i < values.schema().size(); i++) {
+                root.property(i).set(position, values.get(i));
+            }
+        } else {
+            loops.store().store(row, writers, position);
+        }
     }
 
     /** Creates the value at a position. */

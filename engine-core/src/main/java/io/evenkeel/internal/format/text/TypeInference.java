@@ -128,6 +128,45 @@ public final class TypeInference {
                 || (type == LocalDate.class ? DATE : TIMESTAMP).matcher(text).matches();
     }
 
+    /** Returns true for the most common spellings that a type {@link #admits}, without creating a string. */
+    public static boolean admitsPlainly(Class<?> type, byte[] bytes, int start, int end) {
+        if (type == Long.class || type == Double.class) {
+            int first = start < end && bytes[start] == '-' ? start + 1 : start;
+            int point = afterDigits(bytes, first, end);
+            boolean hasInteger = point == first + 1 || (point > first && bytes[first] != '0');
+            return hasInteger
+                    && (type == Long.class
+                            ? point == end && end - first <= DECIMAL_DIGITS
+                            : end - start <= EXACT_DOUBLE_DIGITS && (point == end || isFraction(bytes, point, end)));
+        } else if (type == LocalDate.class || type == LocalDateTime.class) {
+            return hasShape(type == LocalDate.class ? "0000-00-00" : "0000-00-00T00:00:00", bytes, start, end);
+        }
+        return type == String.class;
+    }
+
+    private static int afterDigits(byte[] bytes, int start, int end) {
+        int at = start;
+        while (at < end && bytes[at] >= '0' && bytes[at] <= '9') {
+            at++;
+        }
+        return at;
+    }
+
+    private static boolean isFraction(byte[] bytes, int point, int end) {
+        return bytes[point] == '.' && point + 1 < end && afterDigits(bytes, point + 1, end) == end;
+    }
+
+    /** In a shape, 0 stands for any digit, and T also for a space. */
+    private static boolean hasShape(String shape, byte[] bytes, int start, int end) {
+        boolean fits = end - start == shape.length();
+        for (int i = 0; fits && i < shape.length(); i++) {
+            char wanted = shape.charAt(i);
+            byte found = bytes[start + i];
+            fits = wanted == '0' ? found >= '0' && found <= '9' : found == wanted || (wanted == 'T' && found == ' ');
+        }
+        return fits;
+    }
+
     /** Returns the number of digits of an integer without leading zeros, or 0 for another string. */
     private static int integerDigits(String text) {
         int start = text.startsWith("-") ? 1 : 0;

@@ -1,0 +1,65 @@
+package io.evenkeel.internal.optimizer;
+
+import io.evenkeel.internal.codegen.ColumnRules;
+import io.evenkeel.internal.codegen.ComponentReads;
+import io.evenkeel.internal.codegen.RowForm;
+import io.evenkeel.internal.exec.operator.RowSource;
+import io.evenkeel.internal.format.scan.ScanLayout;
+import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.SomeParts;
+import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * The records or {@link Row}s of a source whose columns can be pruned. Immutable.
+ *
+ * @param reads the analysis of functions, which numbers the columns as {@code names} does
+ */
+record ScannedRows(List<String> names, ComponentReads reads, boolean haveSchema) {
+
+    /** Returns the layout in which a source reads batches; empty if it returns objects. */
+    static Optional<ScanLayout> layout(RowSource<?> source) {
+        return source.batchedClass()
+                .flatMap(type -> type == Row.class
+                        ? source.schema().map(RowClass::of).flatMap(ScanLayout::of)
+                        : ScanLayout.of(type));
+    }
+
+    /** Returns the rows of a source; empty if their columns cannot be pruned. */
+    static Optional<ScannedRows> of(RowSource<?> source) {
+        if (source.schema().isPresent()) {
+            return layout(source).flatMap(layout -> source.schema()).map(ScannedRows::of);
+        }
+        return source.recordClass()
+                .flatMap(type -> ComponentReads.of(type)
+                        .map(reads -> new ScannedRows(
+                                Arrays.stream(type.getRecordComponents())
+                                        .map(RecordComponent::getName)
+                                        .toList(),
+                                reads,
+                                false)));
+    }
+
+    private static ScannedRows of(Schema schema) {
+        List<RowForm> columns = IntStream.range(0, schema.size())
+                .<RowForm>mapToObj(i -> new RowForm.Column(i, Object.class))
+                .toList();
+        RowForm form = new RowForm.Elements(Row.class, columns, schema);
+        return new ScannedRows(schema.names(), new ComponentReads(form, ColumnRules.DEFAULT), true);
+    }
+
+    /** Returns the identity function that declares these parts as the only ones read; empty if all columns are. */
+    Optional<SerializableFunction<Object, Object>> selection(PartsRead read) {
+        if (!haveSchema) {
+            return reads.some(read).map(some -> some);
+        }
+        return reads.both(null, read) == null ? Optional.empty() : Optional.of(new SomeParts(read));
+    }
+}
