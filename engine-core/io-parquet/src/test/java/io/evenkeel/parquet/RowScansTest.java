@@ -106,7 +106,10 @@ final class RowScansTest {
         List<Row> all = rows(ALL);
         assertThat(joined.map(Pair::toString).collect().stream().sorted())
                 .containsExactlyElementsOf(IntStream.range(0, ROWS / 2)
-                        .mapToObj(id -> Pair.of(all.get(id).get("count"), all.get(2 * id).get("country")).toString())
+                        .mapToObj(id -> Pair.of(
+                                        all.get(id).get("count"),
+                                        all.get(2 * id).get("country"))
+                                .toString())
                         .sorted()
                         .toList());
 

@@ -1,17 +1,17 @@
 package io.evenkeel.internal.lambda;
 
-import io.evenkeel.record.Row;
-import java.util.Set;
 import io.evenkeel.internal.codec.ConstantClasses;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.Value.Computed;
 import io.evenkeel.internal.lambda.Value.Input;
 import io.evenkeel.internal.lambda.Value.Special;
+import io.evenkeel.record.Row;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** The engine's own functions that mean more to the analysis than their bytecode shows. Stateless. */
@@ -19,7 +19,16 @@ final class EngineFunctions {
 
     /** The methods of {@code Row} that read only the column that their first argument names. */
     private static final Set<String> COLUMN_GETTERS = Set.of(
-            "get", "isNull", "getString", "getDecimal", "getRow", "getList", "getBoolean", "getInt", "getLong", "getDouble");
+            "get",
+            "isNull",
+            "getString",
+            "getDecimal",
+            "getRow",
+            "getList",
+            "getBoolean",
+            "getInt",
+            "getLong",
+            "getDouble");
 
     private EngineFunctions() {}
 

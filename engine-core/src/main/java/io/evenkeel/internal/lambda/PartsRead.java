@@ -1,6 +1,5 @@
 package io.evenkeel.internal.lambda;
 
-import java.util.Optional;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.record.Groups;
 import io.evenkeel.record.Pair;
@@ -9,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The parts of a value that are read: all of it, or some of its parts. With no parts, only the value's class and whether

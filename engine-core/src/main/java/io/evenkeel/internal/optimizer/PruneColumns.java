@@ -1,9 +1,9 @@
 package io.evenkeel.internal.optimizer;
 
-import io.evenkeel.internal.lambda.SomeParts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codegen.SomeComponents;
+import io.evenkeel.internal.lambda.SomeParts;
 import io.evenkeel.internal.optimizer.rule.RuleName;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PlanNode;

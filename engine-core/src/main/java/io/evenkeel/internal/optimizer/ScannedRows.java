@@ -1,5 +1,6 @@
 package io.evenkeel.internal.optimizer;
 
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.RowForm;
@@ -8,7 +9,6 @@ import io.evenkeel.internal.format.scan.ScanLayout;
 import io.evenkeel.internal.lambda.PartsRead;
 import io.evenkeel.internal.lambda.SomeParts;
 import io.evenkeel.internal.record.RowClass;
-import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.lang.reflect.RecordComponent;

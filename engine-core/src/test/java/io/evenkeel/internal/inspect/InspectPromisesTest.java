@@ -43,7 +43,8 @@ final class InspectPromisesTest {
 
     private static boolean isParsed(List<String> flag) {
         try {
-            List<String> arguments = Stream.concat(flag.stream(), Stream.of("input")).toList();
+            List<String> arguments =
+                    Stream.concat(flag.stream(), Stream.of("input")).toList();
             return ShowOptions.parse(arguments).path.equals("input");
         } catch (IllegalArgumentException e) {
             return false;

@@ -12,6 +12,7 @@ import io.evenkeel.perf.workload.TpchTables.Supplier;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,34 +20,58 @@ import java.util.Map;
 
 /**
  * Prints the CPU time of the eight queries of {@link TpchQuestions}, which use keyed datasets, beside that of the same
- * queries in {@link TpchJobs}. Each is the minimum of several alternating runs in one JVM. Stateless.
+ * queries in {@link TpchJobs}, and that of the tasks of {@link CookbookComparison}. Each is the minimum of several alternating runs in one JVM. Stateless.
  */
 public final class TpchComparison {
 
     private TpchComparison() {}
 
-    /** Takes a directory for the tables, the number of orders, and the number of runs. */
+    /** A job that is written with keyed datasets and with fields. */
+    record Forms(String name, Runnable keyed, Runnable fields) {}
+
+    /** Takes a directory for the tables, the number of orders, the number of runs, and optionally the names of jobs. */
     @SuppressWarnings("SystemOut") // a command-line program
     public static void main(String[] arguments) {
-        if (arguments.length != 3) {
-            throw new IllegalArgumentException("usage: TpchComparison DIRECTORY ORDERS RUNS");
+        if (arguments.length < 3) {
+            throw new IllegalArgumentException("usage: TpchComparison DIRECTORY ORDERS RUNS [JOB]...");
         }
         try (EngineSession session = EngineSession.builder().master("local[2]").build()) {
             Path directory = Path.of(arguments[0]);
             long orders = Long.parseLong(arguments[1]);
             write(directory, orders, session);
-            System.out.println("query  keyed, ms  fields, ms");
-            for (int query : new int[] {1, 3, 4, 5, 6, 10, 12, 18}) {
-                long keyed = Long.MAX_VALUE;
-                long fields = Long.MAX_VALUE;
-                for (int run = Integer.parseInt(arguments[2]); run > 0; run--) {
-                    keyed = Math.min(keyed, cpuMillis(() -> keyed(tables(session, directory), query)));
-                    fields = Math.min(
-                            fields, cpuMillis(() -> tables(session, directory).run(query)));
+            List<String> names = List.of(arguments).subList(3, arguments.length);
+            System.out.println("  job  keyed, ms  fields, ms");
+            for (Forms job : jobs(session, directory)) {
+                if (names.isEmpty() || names.contains(job.name())) {
+                    System.out.println(measure(job, Integer.parseInt(arguments[2])));
                 }
-                System.out.printf(Locale.ROOT, "%5d  %9d  %10d%n", query, keyed, fields);
             }
         }
+    }
+
+    private static List<Forms> jobs(EngineSession session, Path directory) {
+        List<Forms> jobs = new ArrayList<>();
+        for (int query : new int[] {1, 3, 4, 5, 6, 10, 12, 18}) {
+            jobs.add(new Forms(
+                    "q" + query,
+                    () -> keyed(tables(session, directory), query),
+                    () -> tables(session, directory).run(query)));
+        }
+        jobs.addAll(CookbookComparison.tasks(
+                read(session, directory, Lineitem.class),
+                ParquetFiles.read(session, directory.resolve("Lineitem").toString())
+                        .records()));
+        return jobs;
+    }
+
+    private static String measure(Forms job, int runs) {
+        long keyed = Long.MAX_VALUE;
+        long fields = Long.MAX_VALUE;
+        for (int run = 0; run < runs; run++) {
+            keyed = Math.min(keyed, cpuMillis(job.keyed()));
+            fields = Math.min(fields, cpuMillis(job.fields()));
+        }
+        return String.format(Locale.ROOT, "%5s  %9d  %10d", job.name(), keyed, fields);
     }
 
     private static void write(Path directory, long orders, EngineSession session) {

@@ -1,18 +1,18 @@
 package io.evenkeel.internal.exec.project;
 
-import io.evenkeel.internal.codegen.RowForm;
-import io.evenkeel.record.Row;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.ColumnRules;
 import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowAssembler;
+import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.codegen.WorkLoops;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.internal.vector.Vector;
+import io.evenkeel.record.Row;
 import java.lang.reflect.Field;
 import java.util.BitSet;
 import java.util.List;

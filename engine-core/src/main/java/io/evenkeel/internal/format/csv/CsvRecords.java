@@ -70,11 +70,12 @@ final class CsvRecords<R> implements Records<R>, Divisible {
         this.bufferBytes = bufferBytes;
         this.context = context;
         this.pieces = split.pieces().iterator();
-        this.batches = maker instanceof CsvRecordMapper<R> records && !records.rows().checksDecimals()
-                ? ScanBatch.of(records.rows())
-                        .map(batch -> new BatchedRows(batch, context))
-                        .orElse(null)
-                : null;
+        this.batches =
+                maker instanceof CsvRecordMapper<R> records && !records.rows().checksDecimals()
+                        ? ScanBatch.of(records.rows())
+                                .map(batch -> new BatchedRows(batch, context))
+                                .orElse(null)
+                        : null;
     }
 
     /** A piece that is being read. */

@@ -1,12 +1,12 @@
 package io.evenkeel.internal.format.csv;
 
 import io.evenkeel.error.EngineException;
-import java.util.Optional;
 import io.evenkeel.internal.format.text.TypeInference;
 import io.evenkeel.internal.format.text.ValueSpelling;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Schema;
 import java.util.Arrays;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Rejects fields that their inferred types do not {@linkplain TypeInference#admits admit}. Confined to one thread. */

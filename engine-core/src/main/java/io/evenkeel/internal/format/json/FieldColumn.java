@@ -90,7 +90,9 @@ final class FieldColumn {
         this.properties = column.isNested()
                 ? of(((OfRow) source.reader()).reader(), found.nested(), column::property, source.field(), found)
                 : List.of();
-        this.parser = InferredValue.unchecked(source.reader()) instanceof OfScalar scalar && !source.isConverted() ? parser(scalar) : null;
+        this.parser = InferredValue.unchecked(source.reader()) instanceof OfScalar scalar && !source.isConverted()
+                ? parser(scalar)
+                : null;
         ListWriter list = column.list();
         Source inner = new Source(source.record(), source.component(), true, source.field() + "[0]", null);
         this.elements = list == null

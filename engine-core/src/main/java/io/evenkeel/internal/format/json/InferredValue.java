@@ -1,7 +1,7 @@
 package io.evenkeel.internal.format.json;
 
-import io.evenkeel.internal.format.text.ByteSearch;
 import io.evenkeel.internal.format.scan.Slices;
+import io.evenkeel.internal.format.text.ByteSearch;
 import io.evenkeel.internal.format.text.TypeInference;
 import io.evenkeel.internal.format.text.ValueSpelling;
 import io.evenkeel.internal.record.ValueType;

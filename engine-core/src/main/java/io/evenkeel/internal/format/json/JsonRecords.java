@@ -37,8 +37,8 @@ final class JsonRecords<R> implements Records<R> {
         this.context = context;
         this.batches = objects.records()
                 .map(RecordReader::rowClass)
-.filter(rows -> !rows.checksDecimals())
-.flatMap(ScanBatch::of)
+                .filter(rows -> !rows.checksDecimals())
+                .flatMap(ScanBatch::of)
                 .map(batch -> new BatchedRows(batch, context))
                 .orElse(null);
     }

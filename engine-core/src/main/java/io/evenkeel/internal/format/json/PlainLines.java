@@ -134,7 +134,8 @@ final class PlainLines {
         String written = new String(bytes, start, end - start, StandardCharsets.ISO_8859_1);
         Gap gap = gaps.get(written);
         if (gap == null && gaps.size() < MOST_GAPS) {
-            String field = isLast ? null : PlainValues.text(bytes, name + 1, start + written.lastIndexOf('"') - name - 1);
+            String field =
+                    isLast ? null : PlainValues.text(bytes, name + 1, start + written.lastIndexOf('"') - name - 1);
             if (field != null && record.isNew(field)) {
                 return null;
             }

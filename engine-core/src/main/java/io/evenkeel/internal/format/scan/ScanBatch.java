@@ -1,9 +1,9 @@
 package io.evenkeel.internal.format.scan;
 
-import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
+import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.VectorWriter;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
 package io.evenkeel.internal.format.scan;
 
-import io.evenkeel.record.Schema;
-import io.evenkeel.record.Row;
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
@@ -9,6 +7,8 @@ import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.record.Property;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.ValueType;
+import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -104,7 +104,8 @@ public record ScanLayout(
 
         ScanLayout row(RowClass rowClass, Schema schema) {
             List<ScanLayout> layouts = rowClass.properties().stream()
-                    .map(column -> value(column.type(), Primitives.box(column.type().javaClass()), true, null))
+                    .map(column ->
+                            value(column.type(), Primitives.box(column.type().javaClass()), true, null))
                     .toList();
             RowForm form = new RowForm.Elements(
                     Row.class, layouts.stream().map(ScanLayout::form).toList(), schema);

@@ -1,12 +1,12 @@
 package io.evenkeel.internal.format.scan;
 
-import io.evenkeel.record.Row;
 import io.evenkeel.internal.codegen.RecordLoops;
 import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
+import io.evenkeel.record.Row;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
