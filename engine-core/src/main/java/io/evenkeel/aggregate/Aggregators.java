@@ -145,7 +145,7 @@ public final class Aggregators {
     /** Selects the {@code count} largest values, in descending order. Ties are broken arbitrarily. */
     public static <V> Aggregator<V, List<V>> top(int count, SerializableComparator<? super V> order) {
         if (count < 1) {
-            throw new IllegalArgumentException("the top of at least one value can be taken, not of " + count);
+            throw new IllegalArgumentException("top needs a count of at least 1, not " + count);
         }
         return Aggregator.of(SameValue.function(), new TopCombiner<V>(count, order), SameValue.function());
     }
@@ -201,7 +201,7 @@ public final class Aggregators {
         double[] wanted = shares.clone();
         for (double share : wanted) {
             if (!(share >= 0 && share <= 1)) {
-                throw new IllegalArgumentException("a share is from 0 to 1, not " + share);
+                throw new IllegalArgumentException("a fraction must be from 0 to 1, not " + share);
             }
         }
         return Aggregator.of(

@@ -97,7 +97,7 @@ public final class Broadcast<T> implements Serializable {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
                         "the broadcast of " + createdAt
-                                + " came to the task within a row; let the function capture it");
+                                + " was passed to the task inside a row; let the function capture it");
             }
             known = (T) executors.read(id.value(), createdAt);
             fetched = known;

@@ -25,7 +25,7 @@ final class CallSites {
                 .walk(frames -> frames.filter(frame -> isUsers(frame.getClassName()))
                         .findFirst()
                         .map(frame -> frame.getFileName() + ":" + frame.getLineNumber()))
-                .orElse("an unknown place");
+                .orElse("an unknown location");
         return new CallSite(operation, place);
     }
 

@@ -24,7 +24,8 @@ record CheckedComparator<T>(Comparator<? super T> order) implements Serializable
             throw new EngineException(
                     ErrorCode.FUNCTION_NOT_SERIALIZABLE,
                     site + ": this comparator can't be sent to tasks. Name the field alone, as in " + site.operation()
-                            + "(…, City::people), or write SerializableComparator.comparing(City::people) in place of"
+                            + "(…, City::people), or write"
+                            + " SerializableComparator.comparing(City::people) instead of"
                             + " Comparator.comparing",
                     e);
         }

@@ -44,7 +44,7 @@ final class Checkpoints {
         if (!level.usesDisk()) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    site + ": rows that can't be computed again need a level with a disk, not " + level);
+                    site + ": rows that can't be recomputed need a storage level that uses disk, not " + level);
         }
         session.requireMemory(level, site);
         PlanNode input = session.optimizer().pruneCacheInput(session.optimizer().withCachedData(node));
@@ -57,7 +57,7 @@ final class Checkpoints {
             throw new EngineException(
                     ErrorCode.DISK_FAILED,
                     site + ": only " + kept + " of " + node.partitions()
-                            + " partitions could be kept; see the log for the disks that failed"
+                            + " partitions could be stored; see the log for the disks that failed"
                             + " (evenkeel.local.dirs), or use checkpoint(directory)");
         }
         SourceNode lost = new SourceNode(

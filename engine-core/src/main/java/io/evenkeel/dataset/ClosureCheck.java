@@ -53,8 +53,8 @@ final class ClosureCheck {
     private static String warning(Serializable function, CallSite site, long bytes) {
         return String.format(
                 Locale.ROOT,
-                "%s: the function takes %.1f MB along, which each task reads anew; most of it is %s. Let it capture"
-                        + " session.broadcast(value) in place of the value: an executor fetches that once.",
+                "%s: the function captures %.1f MB, which every task deserializes; most of it is %s. Let it"
+                        + " capture session.broadcast(value) instead of the value: an executor fetches that once.",
                 site,
                 (double) bytes / MEGABYTE,
                 CapturedPath.toLargest(function));

@@ -32,7 +32,7 @@ final class CsvCuts {
 
     private static List<PieceScan> look(EngineSession session, RowSource<PieceScan> scan, CallSite site) {
         TreeMap<PartitionIndex, List<PieceScan>> parts = new TreeMap<>();
-        CallSite looking = new CallSite("look for cuts in quotes of " + site.operation(), site.place());
+        CallSite looking = new CallSite("find splits inside quotes of " + site.operation(), site.place());
         session.run(
                 new SourceNode(session.newNode(), looking, scan), Actions.<PieceScan>collect(), looking, parts::put);
         List<PieceScan> scans = new ArrayList<>();

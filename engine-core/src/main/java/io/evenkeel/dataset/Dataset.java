@@ -326,8 +326,8 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
         if (other.node.partitions() != node.partitions()) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    CallSites.of(operation) + ": there are " + node.partitions() + " partitions here and "
-                            + other.node.partitions() + " there; they must be as many");
+                    CallSites.of(operation) + ": the datasets have " + node.partitions() + " and "
+                            + other.node.partitions() + " partitions; the numbers must be equal");
         }
     }
 
@@ -377,7 +377,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
         if (!(sum > 0) || Double.isInfinite(sum) || Arrays.stream(weights).anyMatch(weight -> weight < 0)) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    site + ": weights are not negative, and not all 0: " + Arrays.toString(weights));
+                    site + ": weights must not be negative or all 0: " + Arrays.toString(weights));
         }
         List<Dataset<T>> parts = new ArrayList<>();
         SamplePlacement rows = new SamplePlacement(session.nodeFactory(), site, node);
@@ -644,7 +644,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
         if (cached.level() != level) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    site + ": the dataset is persisted at " + cached.level() + " already, by " + cached.callSite()
+                    site + ": the dataset is already persisted at " + cached.level() + ", by " + cached.callSite()
                             + "; unpersist() it before you persist it at " + level);
         }
         return node;

@@ -78,7 +78,7 @@ abstract sealed class DatasetOutputs<T> extends DatasetActions<T> permits Datase
                 .findFirst()
                 .orElseThrow(() -> new EngineException(
                         ErrorCode.INVALID_CONFIGURATION,
-                        "topics of Kafka are written by the module evenkeel-io-kafka, which is not on the class path"))
+                        "Kafka topics are written by the module evenkeel-io-kafka, which is not on the class path"))
                 .of(self(), topic);
     }
 

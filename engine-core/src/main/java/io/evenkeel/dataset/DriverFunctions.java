@@ -49,14 +49,14 @@ final class DriverFunctions {
         } catch (RuntimeException e) {
             throw new EngineException(
                     ErrorCode.JOB_FAILED,
-                    site + ": the rows can't be put in order: " + Thrown.textOf(e)
-                            + ". The comparator must give a total order of all" + " rows there are.",
+                    site + ": the rows cannot be sorted: " + Thrown.textOf(e)
+                            + ". The comparator must define a total order.",
                     e);
         }
     }
 
     private static EngineException failed(CallSite site, Exception e) {
         return new EngineException(
-                ErrorCode.JOB_FAILED, site + ": the function failed at the driver: " + Thrown.textOf(e), e);
+                ErrorCode.JOB_FAILED, site + ": the function failed on the driver: " + Thrown.textOf(e), e);
     }
 }

@@ -399,8 +399,8 @@ public final class EngineSession implements AutoCloseable {
         if (level.usesOffHeap() && MemorySettings.from(configuration).offHeap().bytes() == 0) {
             throw new EngineException(
                     ErrorCode.INVALID_CONFIGURATION,
-                    site + ": there is no memory outside the heap; set " + MemorySettings.OFF_HEAP_ENABLED.key()
-                            + " to true and " + MemorySettings.OFF_HEAP_SIZE.key() + " to how much");
+                    site + ": off-heap memory is disabled; set " + MemorySettings.OFF_HEAP_ENABLED.key()
+                            + " to true and " + MemorySettings.OFF_HEAP_SIZE.key() + " to its size");
         }
     }
 
@@ -434,7 +434,7 @@ public final class EngineSession implements AutoCloseable {
     private void releaseWhatHasGone() {
         shuffles.drain(runner::release);
         caches.drain(this::unpersist);
-        broadcasts.drain(id -> runner.destroyBroadcast(id, "the engine, since the program held it no more"));
+        broadcasts.drain(id -> runner.destroyBroadcast(id, "the engine, since the program no longer referenced it"));
     }
 
     /** Returns the strategies that rewrite skewed operations. */
@@ -573,7 +573,7 @@ public final class EngineSession implements AutoCloseable {
 
     private void requireOpen() {
         if (closed.get()) {
-            throw new EngineException(ErrorCode.SESSION_CLOSED, "the session is closed; no job can run in it any more");
+            throw new EngineException(ErrorCode.SESSION_CLOSED, "the session is closed; it cannot run jobs");
         }
     }
 }

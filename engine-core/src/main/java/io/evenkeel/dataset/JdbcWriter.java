@@ -88,7 +88,8 @@ public final class JdbcWriter<T> {
      */
     public JdbcWriter<T> runId(String id) {
         if (id.isBlank()) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "a run id is a text such as report-2026-12-18");
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT, "a run id must be a string such as report-2026-12-18");
         }
         return with(choices.ledger(), Optional.of(id), choices.zones());
     }
@@ -180,11 +181,12 @@ public final class JdbcWriter<T> {
 
     /** Writes all rows in one transaction, which also records the runs of their incremental sources in the ledger. */
     private long runWhole(MovingPositions positions, CallSite site, Supplier<RowStatement<T>> statement) {
-        String names = "what is read since the last run of '" + String.join("', '", positions.names()) + "'";
+        String names = "the data read since the last run of '" + String.join("', '", positions.names()) + "'";
         if (choices.ledger().isEmpty() || choices.run().isPresent()) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    names + " is written with a ledger, which tells whether the run is written, and without a runId()");
+                    names
+                            + " is written with a ledger, which records whether the run is complete, and without a runId()");
         }
         JdbcWrite write = JdbcWrite.once(connections, choices.ledger().get(), positions.runs());
         List<String> before = write.written();
@@ -192,12 +194,13 @@ public final class JdbcWriter<T> {
             write.forget(positions.moveOn(before));
             if (before.size() == positions.all().size()) {
                 LoggerFactory.getLogger(JdbcWriter.class)
-                        .info("An earlier start has written {}; the next one goes on behind it", names);
+                        .info("An earlier attempt has already written {}; the next run continues after it", names);
                 return 0;
             }
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    names + " was written in part by an earlier start, which is noted now: start the program again");
+                    names
+                            + " was written in part by an earlier attempt, which is now recorded: start the program again");
         }
         RowStatement<T> each = statement.get();
         write.check(each);
@@ -227,7 +230,7 @@ public final class JdbcWriter<T> {
             if (choices.run().isPresent()) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
-                        "the run '" + choices.run().get() + "' needs a ledger, which says what it has written");
+                        "the run '" + choices.run().get() + "' needs a ledger, which records what it has written");
             }
             return JdbcWrite.withoutLedger(connections);
         }

@@ -27,11 +27,11 @@ public record KeyDistribution<K>(long rows, long sampled, List<KeyShare<K>> keys
                 Locale.ROOT,
                 "%,d rows, %s%n%-" + WIDTH + "s %15s %8s  %s%n",
                 rows,
-                sampled == rows ? "all looked at" : String.format(Locale.ROOT, "%,d looked at", sampled),
+                sampled == rows ? "all counted" : String.format(Locale.ROOT, "%,d sampled", sampled),
                 "key",
                 "rows (about)",
                 "share",
-                "at least to at most"));
+                "lower to upper bound"));
         keys.stream()
                 .limit(SHOWN)
                 .forEach(key -> table.append(String.format(

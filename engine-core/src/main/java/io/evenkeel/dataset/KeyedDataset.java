@@ -392,7 +392,7 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
         if (!(sampleFraction > 0 && sampleFraction <= 1)) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    site + ": a sample is a fraction above 0 and up to 1, not " + sampleFraction);
+                    site + ": the sample fraction must be above 0 and at most 1, not " + sampleFraction);
         }
         return KeyCounting.distribution(session, withPureProjections(), sampleFraction, site);
     }

@@ -69,8 +69,8 @@ record MovingPositions(List<SourcePosition> all) {
                 } catch (RuntimeException e) {
                     LoggerFactory.getLogger(MovingPositions.class)
                             .warn(
-                                    "The output is written, but that could not be noted for '{}'; the next start asks"
-                                            + " the output",
+                                    "The output is written, but that could not be recorded for '{}'; the"
+                                            + " next run checks the output",
                                     position.name(),
                                     e);
                 }

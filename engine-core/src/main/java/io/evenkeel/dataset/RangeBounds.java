@@ -71,8 +71,8 @@ final class RangeBounds {
                     ErrorCode.JOB_FAILED,
                     exchange.callSite().operation() + " at "
                             + exchange.callSite().place()
-                            + ": the keys can't be put in order: " + Thrown.textOf(e)
-                            + ". The comparator or the compareTo of the keys' class must give a total order of all keys there are.",
+                            + ": the keys cannot be sorted: " + Thrown.textOf(e)
+                            + ". The comparator or the compareTo of the keys' class must define a total order.",
                     e);
         }
     }

@@ -115,8 +115,8 @@ final class Reductions {
         }
         throw new EngineException(
                 ErrorCode.INVALID_ARGUMENT,
-                site + ": stands behind " + made.callSite() + ", which does not shuffle; put it right behind a"
-                        + " shuffling operation, or use repartition(" + partitions + ")");
+                site + ": follows " + made.callSite() + ", which does not shuffle; call it directly after a shuffling"
+                        + " operation, or use repartition(" + partitions + ")");
     }
 
     /** Returns the original sides, before any was shuffled to match the others. */

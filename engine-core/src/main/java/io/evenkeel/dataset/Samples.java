@@ -20,7 +20,7 @@ final class Samples {
         if (!(fraction >= 0) || (!withReplacement && fraction > 1) || Double.isInfinite(fraction)) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    site + ": a fraction is from 0" + (withReplacement ? "" : " to 1") + ", not " + fraction);
+                    site + ": the fraction must be from 0" + (withReplacement ? "" : " to 1") + ", not " + fraction);
         }
     }
 

@@ -102,7 +102,7 @@ public sealed interface SkewStep {
 
     private static void requireFraction(double fraction) {
         if (!(fraction > 0 && fraction <= 1)) {
-            throw new IllegalArgumentException("a sample is a fraction above 0 and up to 1, not " + fraction);
+            throw new IllegalArgumentException("the sample fraction must be above 0 and at most 1, not " + fraction);
         }
     }
 }

@@ -21,7 +21,7 @@ public interface SerializableComparator<T> extends Comparator<T>, Serializable {
             } catch (RuntimeException e) {
                 throw e;
             } catch (Exception e) {
-                throw new IllegalStateException("the field that rows are compared by can't be had", e);
+                throw new IllegalStateException("cannot read the field that rows are compared by", e);
             }
         };
     }

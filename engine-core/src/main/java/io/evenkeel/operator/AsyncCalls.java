@@ -17,10 +17,10 @@ public record AsyncCalls(int maxConcurrency, boolean ordered, Duration timeout) 
     /** Rejects a concurrency below 1 and a timeout that is not positive. */
     public AsyncCalls {
         if (maxConcurrency < 1) {
-            throw new IllegalArgumentException("at least one call must be possible: " + maxConcurrency);
+            throw new IllegalArgumentException("the concurrency must be at least 1: " + maxConcurrency);
         }
         if (timeout.isNegative() || timeout.isZero()) {
-            throw new IllegalArgumentException("a call needs time: " + timeout);
+            throw new IllegalArgumentException("the timeout must be positive: " + timeout);
         }
     }
 

@@ -64,7 +64,7 @@ public final class ColumnType implements Serializable {
         if (type != Object.class && ScalarType.of(type).isEmpty()) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    type.getTypeName() + " is not a class of single values; use list(…), map(…) or struct(…)");
+                    type.getTypeName() + " is not a scalar type; use list(…), map(…) or struct(…)");
         }
         Class<?> boxed = MethodType.methodType(type).wrap().returnType();
         return new ColumnType(type.isEnum() ? String.class : boxed, null, 0, 0);

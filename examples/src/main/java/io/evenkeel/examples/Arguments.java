@@ -48,7 +48,7 @@ public record Arguments(Set<String> flags, Map<String, String> options, List<Str
             } else if (!knownOptions.contains(name)) {
                 Set<String> known = new TreeSet<>(knownFlags);
                 known.addAll(knownOptions);
-                throw new UsageException("unknown flag '" + argument + "'; there are " + String.join(", ", known));
+                throw new UsageException("unknown flag '" + argument + "'; the flags are " + String.join(", ", known));
             } else if (equals >= 0) {
                 options.put(name, argument.substring(equals + 1));
             } else if (i + 1 < arguments.size()) {
@@ -77,8 +77,8 @@ public record Arguments(Set<String> flags, Map<String, String> options, List<Str
                 return value;
             }
         } catch (NumberFormatException e) {
-            throw new UsageException(option + " is a whole number from 1, not '" + text + "'");
+            throw new UsageException(option + " must be a positive integer, not '" + text + "'");
         }
-        throw new UsageException(option + " is a whole number from 1, not '" + text + "'");
+        throw new UsageException(option + " must be a positive integer, not '" + text + "'");
     }
 }

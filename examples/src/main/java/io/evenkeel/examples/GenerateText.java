@@ -36,15 +36,15 @@ public final class GenerateText implements ExampleProgram {
 
     @Override
     public String summary() {
-        return "writes a text of any size to try other examples on";
+        return "generates a text file of any size as input for other examples";
     }
 
     @Override
     public String usage() {
         return """
                 [--bytes SIZE] [--distinct WORDS] [--seed NUMBER] FILE
-                Writes a text of SIZE (10m unless said) with WORDS distinct words (100000 unless said) to FILE, which
-                must not be there yet. The same numbers give the same text.""";
+                Writes a text file of SIZE (default 10m) with WORDS distinct words (default 100000) to FILE, which
+                must not exist yet. The same numbers give the same text.""";
     }
 
     @Override
@@ -64,7 +64,7 @@ public final class GenerateText implements ExampleProgram {
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
-            throw new UsageException("'" + text + "' is no path: " + e.getReason());
+            throw new UsageException("'" + text + "' is not a valid path: " + e.getReason());
         }
     }
 

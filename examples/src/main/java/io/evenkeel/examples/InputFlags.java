@@ -41,21 +41,21 @@ public final class InputFlags {
 
     /** What programs say of the ones of lines. */
     public static final String TEXT_USAGE = """
-            How INPUT is written is found out of each file; where a file does not show it, these say it:
+            The charset and compression of each input file are detected; these flags override that:
               --charset NAME       such as windows-1252
               --packing NAME       such as gzip, or none
-              --malformed WHAT     of bytes that are no text: replace, keep or refuse""";
+              --malformed WHAT     handling of invalid bytes: replace, keep or refuse""";
 
     /** What programs say of the ones of tables. */
     public static final String TABLE_USAGE = """
-            Inputs are CSV or JSON lines. How they are written is found out of each file; where a file does not show it, or can
-            be read in two ways, these say it:
+            Inputs are CSV or JSON lines. The format of each file is detected; if a file is ambiguous, or detection is
+            wrong, use these flags:
               --format csv|json    --charset NAME, such as windows-1252     --packing NAME, such as gzip, or none
               --separator CHAR     or tab                                   --quote CHAR, or none
-              --escape CHAR        before quotes that are part of a field   --decimal CHAR, before the decimals of numbers
-              --skip-lines N       that stand above the header              --header yes|no
-              --null WORD          for nothing, beside empty fields         --columns all|same, where files differ in them
-              --bad-rows fail|skip                                          --malformed refuse|replace|keep, of no text
+              --escape CHAR        escapes quotes inside a field            --decimal CHAR, the decimal separator
+              --skip-lines N       lines above the header                   --header yes|no
+              --null WORD          means null, like an empty field          --columns all|same, if the files' columns differ
+              --bad-rows fail|skip                                          --malformed refuse|replace|keep, for invalid bytes
               --skip-last N        lines below the last row                 --short-rows fail|fill, with nulls
               --comment CHAR       starts lines that are skipped""";
 
@@ -152,7 +152,7 @@ public final class InputFlags {
     private static String choice(Arguments arguments, String option, String usual, String other) {
         String text = arguments.options().getOrDefault(option, usual);
         if (!text.equals(usual) && !text.equals(other)) {
-            throw new UsageException(option + " is " + usual + " or " + other + ", not '" + text + "'");
+            throw new UsageException(option + " must be " + usual + " or " + other + ", not '" + text + "'");
         }
         return text;
     }
@@ -161,7 +161,8 @@ public final class InputFlags {
         try {
             return Charset.forName(name);
         } catch (IllegalArgumentException e) {
-            throw new UsageException("--charset is the name of a charset, such as windows-1252, not '" + name + "'");
+            throw new UsageException(
+                    "--charset must be the name of a charset, such as windows-1252, not '" + name + "'");
         }
     }
 
@@ -197,7 +198,7 @@ public final class InputFlags {
             return '\t';
         }
         if (text.length() != 1) {
-            throw new UsageException(option + " is one character, not '" + text + "'");
+            throw new UsageException(option + " must be one character, not '" + text + "'");
         }
         return text.charAt(0);
     }
@@ -209,8 +210,8 @@ public final class InputFlags {
                 return lines;
             }
         } catch (NumberFormatException e) {
-            throw new UsageException(option + " is a number of lines from 0 on, not '" + text + "'");
+            throw new UsageException(option + " must be a non-negative integer, not '" + text + "'");
         }
-        throw new UsageException(option + " is a number of lines from 0 on, not '" + text + "'");
+        throw new UsageException(option + " must be a non-negative integer, not '" + text + "'");
     }
 }

@@ -43,12 +43,12 @@ public final class KafkaEnrichment implements ExampleProgram {
         return """
             --bootstrap HOST:PORT --from TOPIC --join FILE.csv --on COLUMN --to TOPIC [--run-name NAME]
             [--client-settings FILE]
-            Reads the messages of a topic that came since the last run, whose values are JSON objects, adds the columns of the
+            Reads the messages of a topic that arrived since the last run, whose values are JSON objects, adds the columns of the
             row of FILE.csv that has the same COLUMN, and writes them to another topic with the keys that they had. Messages
-            without such a row are left out. All are written in one transaction: whoever reads with
-            isolation.level=read_committed sees each once, also where the program was killed and started again.
-            NAME is what runs of the same job have in common; unless said it is made of the names of the topics.
-            FILE has settings of Kafka's clients, such as those of TLS and SASL, a line each: security.protocol=SASL_SSL.
+            without such a row are dropped. All are written in one transaction: a consumer with
+            isolation.level=read_committed sees each once, even if the program was killed and restarted.
+            NAME identifies the job across runs; by default it is derived from the topic names.
+            FILE has Kafka client settings, such as those for TLS and SASL, one per line: security.protocol=SASL_SSL.
             """ + InputFlags.TABLE_USAGE;
     }
 
@@ -57,7 +57,7 @@ public final class KafkaEnrichment implements ExampleProgram {
         Arguments parsed =
                 Arguments.parse(arguments, Set.of(), InputFlags.ofTables(BOOTSTRAP, FROM, JOIN, ON, TO, NAME, CLIENT));
         if (!parsed.operands().isEmpty()) {
-            throw new UsageException("nothing stands behind the options, but there is " + parsed.operands());
+            throw new UsageException("unexpected arguments after the options: " + parsed.operands());
         }
         String from = needed(parsed, FROM);
         String to = needed(parsed, TO);
@@ -72,7 +72,7 @@ public final class KafkaEnrichment implements ExampleProgram {
             out.println(written + " messages written to " + to);
         } catch (NoClassDefFoundError e) {
             throw new IllegalStateException(
-                    "topics of Kafka need the module evenkeel-io-kafka, which a distribution has in lib/kafka", e);
+                    "Kafka topics need the module evenkeel-io-kafka, which a distribution has in lib/kafka", e);
         }
     }
 

@@ -29,7 +29,7 @@ public final class WordCount implements ExampleProgram {
 
     @Override
     public String summary() {
-        return "counts the words of a text; without arguments those of a shipped one";
+        return "counts the words of a text; without arguments, of a bundled sample";
     }
 
     @Override
@@ -38,7 +38,7 @@ public final class WordCount implements ExampleProgram {
 
                 Counts the words of INPUT (a file, directory or pattern), split at white space, and writes lines
                 word<TAB>count to files in the directory OUTPUT. Without arguments: prints the top words of a
-                shipped text.""";
+                bundled sample.""";
     }
 
     @Override

@@ -34,10 +34,10 @@ class ArgumentsTest {
     void whatIsWrongIsNamed() {
         assertWrong("1 paths: [in]", "in");
         assertWrong("3 paths", "a", "b", "c");
-        assertWrong("unknown flag '--over'; there are --overwrite, --partitions", "--over", "a", "b");
+        assertWrong("unknown flag '--over'; the flags are --overwrite, --partitions", "--over", "a", "b");
         assertWrong("--partitions needs a value", "a", "b", "--partitions");
-        assertWrong("--partitions is a whole number from 1, not '0'", "a", "b", "--partitions=0");
-        assertWrong("--partitions is a whole number from 1, not 'x'", "a", "b", "--partitions", "x");
+        assertWrong("--partitions must be a positive integer, not '0'", "a", "b", "--partitions=0");
+        assertWrong("--partitions must be a positive integer, not 'x'", "a", "b", "--partitions", "x");
         assertWrong("too large", "a", "b", "--partitions", "3000000000");
     }
 }

@@ -55,7 +55,7 @@ record AvroFormat<R>(RowClass rows, TableType.Struct columns, List<String> leftO
             public void write(R value) throws IOException {
                 try {
                     if (value == null) {
-                        throw new FieldException("", "a row of Avro is a record, and this one is null");
+                        throw new FieldException("", "an Avro row must be a record, but this one is null");
                     }
                     file.append(row.datum().apply(value));
                 } catch (FieldException e) {

@@ -40,7 +40,7 @@ public final class AvroInput {
             @Nullable String readerSchema) {
         if (minPartitions < 1) {
             throw new EngineException(
-                    ErrorCode.INVALID_ARGUMENT, "there is at least 1 partition, not " + minPartitions);
+                    ErrorCode.INVALID_ARGUMENT, "at least 1 partition is required, not " + minPartitions);
         }
         this.session = session;
         this.path = path;

@@ -30,7 +30,7 @@ final class Container {
         try {
             Schema schema = new Schema.Parser().parse(json);
             if (schema.getType() != Schema.Type.RECORD) {
-                throw new IllegalArgumentException("it is no record");
+                throw new IllegalArgumentException("it is not a record");
             }
             return schema;
         } catch (RuntimeException e) {
@@ -51,7 +51,7 @@ final class Container {
                 DataFileReader<GenericRecord> reader = new DataFileReader<>(input, records);
                 // The library takes the end of a truncated file for the end of its rows.
                 if (!Arrays.equals(input.marker(reader.previousSync()), input.marker(piece.size()))) {
-                    throw new IOException("it does not end with a whole block");
+                    throw new IOException("it does not end with a complete block");
                 } else if (reader.getSchema().getType() != Schema.Type.RECORD) {
                     throw new EngineException(
                             ErrorCode.INPUT_UNREADABLE,
@@ -88,7 +88,7 @@ final class Container {
         }
         String what = cause instanceof AvroTypeException
                 ? " does not fit the reader schema: "
-                : " is not a whole Avro file: ";
+                : " is not a complete Avro file: ";
         return new EngineException(
                 ErrorCode.MALFORMED_INPUT,
                 piece.name() + what + (cause.getMessage() == null ? Thrown.textOf(cause) : cause.getMessage()),

@@ -123,7 +123,8 @@ final class Headers {
             if (!files.isEmpty() && ScalarType.of(stored).isEmpty()) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
-                        "column '" + name + "' has no single values of one type to compare; filter the rows instead");
+                        "column '" + name
+                                + "' is not a scalar of one type, so it cannot be compared; filter the rows instead");
             }
             OptionalInt index = components.componentOf(name);
             Class<?> declared = index.isEmpty()

@@ -208,6 +208,6 @@ final class ValueReaders {
                 : ValueOrder.TextReading.USUAL
                         .read(type.javaClass(), (String) text)
                         .orElseThrow(() -> new IllegalArgumentException(
-                                "it is no " + type.javaClass().getSimpleName()));
+                                "it is not a valid " + type.javaClass().getSimpleName()));
     }
 }

@@ -101,7 +101,7 @@ record ValueWriter(Schema schema, UnaryOperator<Object> datum) {
 
     private static ValueWriter ofMap(ValueType.MapOf map, TableType.MapOf column, String place) {
         if (!(map.key() instanceof ValueType.Scalar)) {
-            throw new FieldException(place, "the keys of a map in Avro are single values");
+            throw new FieldException(place, "the keys of an Avro map must be scalar values");
         }
         ValueWriter values = of(map.value(), column.value(), place + ".value");
         return new ValueWriter(Schema.createMap(values.schema()), value -> {

@@ -31,7 +31,8 @@ public final class DeltaInput {
 
     DeltaInput(String location, Optional<Long> version, Optional<Instant> time, TableScan scan) {
         if (version.isPresent() && time.isPresent()) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "both a version and a time are chosen; remove one");
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT, "both a version and a time are specified; remove one");
         }
         this.location = location;
         this.version = version;

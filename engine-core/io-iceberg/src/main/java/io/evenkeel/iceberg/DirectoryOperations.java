@@ -107,7 +107,8 @@ final class DirectoryOperations implements TableOperations {
         if (latest == 0 && files.stream().anyMatch(file -> file.path().name().matches("\\d{5,7}-.{36}\\..*"))) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "the Iceberg table in " + location + " belongs to a catalog, which alone knows its current version;"
+                    "the Iceberg table in " + location
+                            + " belongs to a catalog, and only the catalog knows its current version;"
                             + " use the catalog, or read one metadata file, such as "
                             + files.get(files.size() - 1).path());
         }

@@ -35,7 +35,7 @@ public final class IcebergCatalog {
     TableAddress address(String table) {
         if (Arrays.stream(table.split("\\.", -1)).anyMatch(part -> part.isEmpty() || part.contains("/"))) {
             throw new EngineException(
-                    ErrorCode.INVALID_ARGUMENT, "'" + table + "' is no table name such as sales.orders");
+                    ErrorCode.INVALID_ARGUMENT, "'" + table + "' is not a table name such as sales.orders");
         }
         if (!"hadoop".equalsIgnoreCase(properties.get("type"))) {
             return new TableAddress(name + "." + table, () -> CatalogHome.open(name, properties, table));

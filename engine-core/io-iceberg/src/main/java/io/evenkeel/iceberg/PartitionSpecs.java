@@ -32,8 +32,8 @@ final class PartitionSpecs {
             if (transform.isEmpty() || takesNumber != (call.group(2) != null)) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
-                        "'" + field + "' is no partition field; use a column c, year(c), month(c), day(c), hour(c),"
-                                + " bucket(16, c) or truncate(4, c)");
+                        "'" + field + "' is not a partition field; use a column c, year(c), month(c), day(c),"
+                                + " hour(c), bucket(16, c) or truncate(4, c)");
             }
             String column = column(call.group(3).strip(), schema, rows);
             switch (transform) {

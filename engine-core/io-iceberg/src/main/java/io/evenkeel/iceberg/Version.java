@@ -46,7 +46,7 @@ record Version(String title, BiFunction<Table, TableScan, TableScan> choice) {
     Version then(Version next) {
         if (!title.isEmpty()) {
             throw new EngineException(
-                    ErrorCode.INVALID_ARGUMENT, "both " + title + " and " + next.title + " are chosen; remove one");
+                    ErrorCode.INVALID_ARGUMENT, "both " + title + " and " + next.title + " are specified; remove one");
         }
         return next;
     }

@@ -40,7 +40,7 @@ final class ClientSettings implements Serializable {
     private static final int FIRST_PAUSE_MILLIS = 10;
 
     private static final String FORMATS =
-            "the reader takes the deserializer: values(session, KafkaFormat.of(MyDeserializer::new))";
+            "pass the deserializer to the reader: values(session, KafkaFormat.of(MyDeserializer::new))";
 
     /**
      * Settings that would change what is read or written once, or be passed over.
@@ -53,27 +53,24 @@ final class ClientSettings implements Serializable {
     private static final Map<String, Ours> OURS = Map.ofEntries(
             Map.entry(
                     ConsumerConfig.GROUP_ID_CONFIG,
-                    new Ours("", "no group reads a batch; sinceLastRun() remembers how far it was read")),
-            Map.entry(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, new Ours("none", "from() says where reading begins")),
+                    new Ours("", "batch reads use no consumer group; sinceLastRun() stores the offsets")),
+            Map.entry(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, new Ours("none", "from() sets the starting offsets")),
             Map.entry(
                     ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
-                    new Ours("false", "sinceLastRun() remembers how far was read, together with the output")),
+                    new Ours("false", "sinceLastRun() commits the offsets together with the output")),
             Map.entry(
                     ConsumerConfig.ISOLATION_LEVEL_CONFIG,
-                    new Ours("read_committed", "readUncommitted() gives what is not committed")),
+                    new Ours("read_committed", "use readUncommitted() to read uncommitted messages")),
             Map.entry(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, new Ours("", FORMATS)),
             Map.entry(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, new Ours("", FORMATS)),
-            Map.entry(
-                    ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG,
-                    new Ours("true", "messages are written once by each attempt, always")),
-            Map.entry(
-                    ProducerConfig.ACKS_CONFIG, new Ours("all", "messages count when all replicas have them, always")),
+            Map.entry(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, new Ours("true", "the producer is always idempotent")),
+            Map.entry(ProducerConfig.ACKS_CONFIG, new Ours("all", "writes always wait for all replicas")),
             Map.entry(
                     ProducerConfig.TRANSACTIONAL_ID_CONFIG,
-                    new Ours("", "transactions are named by the engine; atLeastOnce() writes without")),
+                    new Ours("", "the engine sets the transactional id; atLeastOnce() writes without transactions")),
             Map.entry(
                     ProducerConfig.TRANSACTION_TWO_PHASE_COMMIT_ENABLE_CONFIG,
-                    new Ours("false", "transactions end by themselves after transaction.timeout.ms, always")));
+                    new Ours("false", "transactions always expire after transaction.timeout.ms")));
 
     private final Map<String, String> said;
 
@@ -114,7 +111,7 @@ final class ClientSettings implements Serializable {
                 .filter(servers -> !servers.isBlank())
                 .orElseThrow(() -> new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
-                        "it is not said where Kafka is: bootstrap(\"host:9092\") names one of its brokers or several"));
+                        "no Kafka broker is set: name one or more with bootstrap(\"host:9092\")"));
     }
 
     /** All as Kafka's classes take them. */

@@ -29,7 +29,7 @@ record DeserializedReading<T>(Deserializer<? extends T> deserializer) implements
                 throw new EngineException(
                         ErrorCode.BROKER_FAILED, name + " can't read records of " + topic + ": " + Thrown.textOf(e), e);
             }
-            throw new BadValueException("", "", name + " refuses it: " + Thrown.textOf(e));
+            throw new BadValueException("", "", name + " rejects it: " + Thrown.textOf(e));
         }
     }
 

@@ -118,10 +118,10 @@ final class KafkaFailures {
         }
         String advice = "";
         if (Thrown.causes(cause).stream().anyMatch(TimeoutException.class::isInstance)) {
-            advice = "; is there a broker at this address, does it name itself by one that can be reached from here"
-                    + " (advertised.listeners), and does it want TLS or a login (security.protocol)?";
+            advice = "; is there a broker at this address, is its advertised address reachable from here"
+                    + " (advertised.listeners), and does it require TLS or authentication (security.protocol)?";
         } else if (Thrown.causes(cause).stream().anyMatch(AuthorizationException.class::isInstance)) {
-            advice = "; who administers Kafka gives the right, with kafka-acls.sh --add";
+            advice = "; a Kafka administrator can grant the permission with kafka-acls.sh --add";
         }
         List<Throwable> causes = Thrown.causes(cause);
         String reason = Thrown.textOf(causes.get(causes.size() - 1)); // What is around it says that the client gave up.

@@ -91,9 +91,9 @@ public final class KafkaFormat<T> implements Serializable {
                         return type.cast(value);
                     }
                 } catch (MalformedEncodingException e) {
-                    throw new BadValueException("", "", "it is not encoded by the engine: " + e.getMessage());
+                    throw new BadValueException("", "", "it was not encoded by the engine: " + e.getMessage());
                 }
-                throw new BadValueException("", "", "it is no encoded " + type.getName());
+                throw new BadValueException("", "", "it is not an encoded " + type.getName());
             };
         });
     }

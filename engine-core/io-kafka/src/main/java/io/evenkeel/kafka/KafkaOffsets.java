@@ -81,7 +81,7 @@ public final class KafkaOffsets {
         if (time.isPresent() && end.time.isPresent() && time.get().isAfter(end.time.get())) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "reading begins at " + time.get() + " and ends before that, at " + end.time.get());
+                    "the starting offset " + time.get() + " is after the ending offset " + end.time.get());
         }
     }
 
@@ -91,8 +91,8 @@ public final class KafkaOffsets {
         if (byTopic.containsKey("") && topics.size() > 1) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "KafkaOffsets.of has offsets of one topic, and several are read: " + topics
-                            + "; ofTopics has those of several");
+                    "KafkaOffsets.of specifies offsets of one topic, but several are read: " + topics
+                            + "; use ofTopics");
         }
         byTopic.forEach((topic, byPartition) -> byPartition.keySet().forEach(partition -> {
             if (parts.stream()

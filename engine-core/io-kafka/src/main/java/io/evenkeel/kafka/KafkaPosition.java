@@ -126,9 +126,9 @@ final class KafkaPosition implements SourcePosition {
         if (hasMoved) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "what is read since the last run of '" + name
-                            + "' has one output, and that is written: another one needs a reader with a name of its"
-                            + " own");
+                    "the rows read since the last run of '" + name
+                            + "' can have only one output, which is already written: another output"
+                            + " needs a reader with its own name");
         }
     }
 }

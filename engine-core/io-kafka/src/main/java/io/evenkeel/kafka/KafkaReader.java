@@ -138,7 +138,8 @@ public final class KafkaReader {
     /** How many partitions are wanted at least; twice the task slots unless said. Few records give fewer. */
     public KafkaReader minPartitions(int partitions) {
         if (partitions < 1) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "there is at least 1 partition, not " + partitions);
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT, "at least 1 partition is required, not " + partitions);
         }
         return with(new Cut(cut.areCut(), partitions));
     }

@@ -130,7 +130,7 @@ final class KafkaSource<R> implements RowSource<R> {
     @Override
     public Serializable split(int partition) {
         if (splits == null) {
-            throw new IllegalStateException("the ranges of " + describe() + " are known at the driver only");
+            throw new IllegalStateException("the ranges of " + describe() + " are only available on the driver");
         }
         return new Split(new ArrayList<>(splits.get(partition)));
     }

@@ -81,7 +81,7 @@ final class KafkaTransaction implements AutoCloseable {
 
     /** Finds the topic, which the broker makes where it is set up for that. */
     void requireTopic(String topic) {
-        calling("looking for the topic " + topic, () -> producer.partitionsFor(topic));
+        calling("looking up the topic " + topic, () -> producer.partitionsFor(topic));
     }
 
     void begin() {
@@ -123,7 +123,7 @@ final class KafkaTransaction implements AutoCloseable {
                 if (tries == COMMIT_TRIES) {
                     throw new EngineException(
                             ErrorCode.OUTPUT_NOT_WRITABLE,
-                            "no broker says whether the transaction " + id
+                            "no broker reports whether the transaction " + id
                                     + " is committed; the next start of the program"
                                     + " finds out, if it reads since its last run",
                             e);
@@ -162,8 +162,8 @@ final class KafkaTransaction implements AutoCloseable {
                         ? "the broker aborted the transaction " + id + " after its timeout of " + timeout.toSeconds()
                                 + " s, and nothing is written: raise the writer's transaction.timeout.ms (the brokers'"
                                 + " transaction.max.timeout.ms is its limit), or write less at a time"
-                        : "another program has taken over from this one, which wrote in the transaction " + id
-                                + "; nothing of this one is written",
+                        : "this program was fenced by another one while it wrote in the transaction " + id
+                                + "; it has written nothing",
                 failure);
     }
 
@@ -176,7 +176,7 @@ final class KafkaTransaction implements AutoCloseable {
                     producer.abortTransaction();
                 } catch (KafkaException | IllegalStateException e) {
                     LoggerFactory.getLogger(KafkaTransaction.class)
-                            .debug("The transaction {} is aborted by the broker", id, e);
+                            .debug("The transaction {} was aborted by the broker", id, e);
                 }
             }
             state = State.ENDED;

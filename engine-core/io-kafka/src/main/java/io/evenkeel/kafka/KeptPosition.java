@@ -188,6 +188,7 @@ record KeptPosition(String run, Map<TopicPart, Long> offsets, Optional<Pending> 
 
     private static EngineException unknown(String place) {
         return new EngineException(
-                ErrorCode.INPUT_UNREADABLE, "the last record of " + place + " is no position that this version knows");
+                ErrorCode.INPUT_UNREADABLE,
+                "the last record of " + place + " is not a position that this version can read");
     }
 }

@@ -29,8 +29,8 @@ record LostRecords(boolean areAllowed) implements Serializable {
             throw new EngineException(
                     ErrorCode.INPUT_UNREADABLE,
                     notice
-                            + ". Keep them longer (retention.ms, retention.bytes of the topic), or read on without"
-                            + " them by allowLostRecords()");
+                            + ". Retain them longer (retention.ms, retention.bytes of the topic), or"
+                            + " skip them with allowLostRecords()");
         }
         LoggerFactory.getLogger(LostRecords.class).warn("{}", notice);
         return range.start() + missing;

@@ -83,7 +83,7 @@ record MessageEncoder<T>(String topic, ClientSettings settings, MessageParts<T> 
         try {
             return Utils.newInstance(className, Serializer.class);
         } catch (ClassNotFoundException e) {
-            throw KafkaFailures.of("looking for the serializer " + className, e);
+            throw KafkaFailures.of("looking up the serializer " + className, e);
         }
     }
 

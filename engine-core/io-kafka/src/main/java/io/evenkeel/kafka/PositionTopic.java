@@ -61,8 +61,8 @@ record PositionTopic(ClientSettings settings, String topic) implements Serializa
         if (!NAME.matcher(name).matches()) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "a name such as daily-report has letters, digits, dots, underscores and hyphens, and not '" + name
-                            + "'");
+                    "a name such as daily-report may contain only letters, digits, dots, underscores and hyphens, not '"
+                            + name + "'");
         }
         return new PositionTopic(settings, PREFIX + name);
     }
@@ -221,7 +221,7 @@ record PositionTopic(ClientSettings settings, String topic) implements Serializa
     EngineException overtaken() {
         return new EngineException(
                 ErrorCode.OUTPUT_NOT_WRITABLE,
-                "another run has gone on from the same position, which is kept in " + topic
+                "another run has continued from the same position, which is stored in " + topic
                         + ": this one has written nothing; start it again. If the program has two readers with this name,"
                         + " give each its own");
     }

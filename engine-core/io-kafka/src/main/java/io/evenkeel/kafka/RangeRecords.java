@@ -173,7 +173,7 @@ final class RangeRecords<R> implements Records<R> {
         } else if (nanoClock.getAsLong() - lastProgress > PATIENCE.toNanos()) {
             throw new EngineException(
                     ErrorCode.BROKER_FAILED,
-                    "Kafka gives nothing of " + partition + " from offset " + before + " on since "
+                    "Kafka has returned no records of " + partition + " from offset " + before + " for "
                             + PATIENCE.toSeconds() + " s, though it had records up to " + range
                             + " when the job was planned");
         }
@@ -185,7 +185,7 @@ final class RangeRecords<R> implements Records<R> {
         if (earliest <= before) {
             throw new EngineException(
                     ErrorCode.INPUT_UNREADABLE,
-                    current.part() + " ends before offset " + before + " by now: Kafka has lost records");
+                    current.part() + " now ends before offset " + before + ": Kafka has lost records");
         }
         consumer.seek(partition, lost.check(new OffsetRange(current.part(), before, current.end()), earliest));
     }

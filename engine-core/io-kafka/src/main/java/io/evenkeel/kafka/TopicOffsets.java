@@ -103,7 +103,7 @@ final class TopicOffsets {
     }
 
     private boolean isDeleted(String topic) {
-        return KafkaFailures.asking("looking for the topic " + topic, () -> {
+        return KafkaFailures.asking("looking up the topic " + topic, () -> {
             try {
                 admin.describeTopics(List.of(topic)).allTopicNames().get();
                 return false;
@@ -140,8 +140,8 @@ final class TopicOffsets {
                 throw new EngineException(
                         ErrorCode.INPUT_UNREADABLE,
                         part + " ends at offset " + latest.get(part) + " and was read up to " + begin
-                                + ": Kafka has lost records, and what stands in their places now can't be told from"
-                                + " them");
+                                + ": Kafka has lost records, and new records at the same offsets cannot"
+                                + " be distinguished from them");
             }
             begins.put(part, begin);
         });
@@ -166,7 +166,7 @@ final class TopicOffsets {
             if (given.isPresent() && given.getAsLong() > last) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
-                        part + " ends at offset " + last + ", before the wanted " + given.getAsLong());
+                        part + " ends at offset " + last + ", before the requested " + given.getAsLong());
             }
             return given.orElse(offset);
         });
@@ -201,7 +201,7 @@ final class TopicOffsets {
         }
         List<TopicPart> parts = new ArrayList<>();
         admin.describeTopics(names).topicNameValues().forEach((name, described) -> {
-            TopicDescription topic = KafkaFailures.get("looking for " + name, described);
+            TopicDescription topic = KafkaFailures.get("looking up " + name, described);
             topic.partitions()
                     .forEach(partition ->
                             parts.add(new TopicPart(name, topic.topicId().toString(), partition.partition())));
@@ -217,7 +217,7 @@ final class TopicOffsets {
         for (TopicPart part : parts) {
             offsets.put(
                     part,
-                    KafkaFailures.get("looking for the offsets of " + part, result.partitionResult(part.asKafkas()))
+                    KafkaFailures.get("looking up the offsets of " + part, result.partitionResult(part.asKafkas()))
                             .offset());
         }
         return offsets;

@@ -19,7 +19,8 @@ sealed interface TopicSelection {
         public Named {
             names = names.stream().distinct().toList();
             if (names.isEmpty() || names.stream().anyMatch(String::isBlank)) {
-                throw new EngineException(ErrorCode.INVALID_ARGUMENT, "a topic has a name, and there is one at least");
+                throw new EngineException(
+                        ErrorCode.INVALID_ARGUMENT, "at least one topic is required, and its name must not be empty");
             }
         }
 
@@ -37,7 +38,9 @@ sealed interface TopicSelection {
                 return new Matching(Pattern.compile(pattern));
             } catch (PatternSyntaxException e) {
                 throw new EngineException(
-                        ErrorCode.INVALID_ARGUMENT, "'" + pattern + "' is no regular expression: " + e.getMessage(), e);
+                        ErrorCode.INVALID_ARGUMENT,
+                        "'" + pattern + "' is not a valid regular expression: " + e.getMessage(),
+                        e);
             }
         }
 

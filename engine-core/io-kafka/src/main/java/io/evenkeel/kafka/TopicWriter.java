@@ -109,9 +109,9 @@ final class TopicWriter<T> implements KafkaWriter<T> {
         if (positions.size() > 1) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "one transaction moves on one name, and these rows are read since the last runs of "
+                    "a transaction can advance only one named position, but these rows are read since the last runs of "
                             + positions.stream().map(SourcePosition::name).toList()
-                            + ": read their topics by one reader, Kafka.topics(\"a\", \"b\")");
+                            + ": read their topics with one reader, Kafka.topics(\"a\", \"b\")");
         }
         try (Admin admin = encoder.settings().admin()) {
             String cluster = KafkaFailures.get(
@@ -142,8 +142,8 @@ final class TopicWriter<T> implements KafkaWriter<T> {
             position.moveOn();
             LoggerFactory.getLogger(TopicWriter.class)
                     .info(
-                            "An earlier start has written what is read since the last run of '{}'; the next one goes"
-                                    + " on behind it",
+                            "An earlier attempt has already written the rows read since the last"
+                                    + " run of '{}'; the next run continues after them",
                             position.name());
             return 0;
         }
@@ -187,7 +187,7 @@ final class TopicWriter<T> implements KafkaWriter<T> {
     private void requireTopic() {
         try (Producer<byte[], byte[]> producer = encoder.settings().producer(Map.of())) {
             KafkaFailures.asking(
-                    "looking for the topic " + encoder.topic(), () -> producer.partitionsFor(encoder.topic()));
+                    "looking up the topic " + encoder.topic(), () -> producer.partitionsFor(encoder.topic()));
         }
     }
 

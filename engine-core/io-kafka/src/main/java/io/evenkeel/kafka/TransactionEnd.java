@@ -51,7 +51,7 @@ final class TransactionEnd {
         try {
             settle(admin, id, topics);
         } catch (EngineException e) {
-            log().warn("All is written, but not all readers see it yet: {}", Thrown.textOf(e));
+            log().warn("All messages are written, but not all readers see them yet: {}", Thrown.textOf(e));
         }
     }
 
@@ -77,8 +77,8 @@ final class TransactionEnd {
                 if (System.nanoTime() - since > PATIENCE.toNanos()) {
                     throw new EngineException(
                             ErrorCode.BROKER_FAILED,
-                            "the transaction " + id + " has ended, but not all partitions know after "
-                                    + PATIENCE.toSeconds() + " s: is a broker missing?");
+                            "the transaction " + id + " has ended, but not all partitions have recorded that after "
+                                    + PATIENCE.toSeconds() + " s: is a broker down?");
                 }
                 Thread.sleep(PAUSE_MILLIS);
             }
@@ -86,10 +86,10 @@ final class TransactionEnd {
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof TimeoutException) {
-                throw KafkaFailures.of("asking how the transaction " + id + " ended", e.getCause());
+                throw KafkaFailures.of("checking how the transaction " + id + " ended", e.getCause());
             }
             // There was none, brokers before 3.0 can't be asked, others may not let this user.
-            log().debug("How the transaction {} ended can't be looked at: {}", id, Thrown.textOf(e.getCause()));
+            log().debug("Cannot determine how the transaction {} ended: {}", id, Thrown.textOf(e.getCause()));
         }
     }
 
@@ -155,9 +155,10 @@ final class TransactionEnd {
                         ErrorCode.BROKER_FAILED,
                         "a broker has left the transaction " + id + " open in " + partition + ", though it is "
                                 + (isCommitted ? "committed" : "aborted")
-                                + " (KAFKA-20734, in brokers 4.3 and 4.4), and readers wait there. The next start ends"
-                                + " it if this user may: kafka-acls.sh --add --allow-principal User:NAME --operation"
-                                + " Alter --cluster (" + Thrown.textOf(failure.get()) + ")",
+                                + " (KAFKA-20734, in brokers 4.3 and 4.4), and readers wait there. The next"
+                                + " start ends it if this user has the permission: kafka-acls.sh --add"
+                                + " --allow-principal User:NAME --operation Alter --cluster ("
+                                + Thrown.textOf(failure.get()) + ")",
                         failure.get());
             }
             log().warn(
@@ -172,12 +173,12 @@ final class TransactionEnd {
     static EngineException leftOpen(TopicPartition partition, long offset) {
         return new EngineException(
                 ErrorCode.BROKER_FAILED,
-                "the topic " + partition.topic() + " has a transaction from offset " + offset + " of partition "
-                        + partition.partition() + " on that a broker has left open, and does not tell any more how it"
-                        + " ended. Look first whether the output has the rows of the last run. Then end it with"
+                "the topic " + partition.topic() + " has a hanging transaction from offset " + offset + " of partition "
+                        + partition.partition() + ", and the broker no longer reports how it ended. First check whether"
+                        + " the output has the rows of the last run. Then end it with"
                         + " kafka-transactions.sh abort --topic " + partition.topic() + " --partition "
                         + partition.partition() + " --start-offset " + offset
-                        + ", and what kafka-transactions.sh find-hanging names");
+                        + ", and any others that kafka-transactions.sh find-hanging lists");
     }
 
     private static Logger log() {

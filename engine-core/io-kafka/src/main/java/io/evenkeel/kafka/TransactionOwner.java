@@ -71,7 +71,7 @@ record TransactionOwner(String machine) {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) { // Brokers before 3.0 list none; the others may not let this user.
-            LoggerFactory.getLogger(TransactionOwner.class).debug("Open transactions can't be looked at", e);
+            LoggerFactory.getLogger(TransactionOwner.class).debug("Cannot list open transactions", e);
         }
     }
 }

@@ -40,7 +40,8 @@ final class TransactionTimeout {
         } catch (NumberFormatException e) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    ProducerConfig.TRANSACTION_TIMEOUT_CONFIG + " is a number of milliseconds, not '" + millis + "'",
+                    ProducerConfig.TRANSACTION_TIMEOUT_CONFIG + " must be a number of milliseconds, not '" + millis
+                            + "'",
                     e);
         }
     }

@@ -123,14 +123,14 @@ class KafkaReaderTest {
                 .isEqualTo(range(0, 21));
         assertThat(read(reader(topic).from(twenty.plusSeconds(1000)))).isEmpty();
         assertThatThrownBy(() -> read(reader(topic).from(twenty).to(twenty.minusSeconds(1))))
-                .hasMessageContaining("ends before that, at 2023-11-14T22:13:39Z");
+                .hasMessageContaining("is after the ending offset 2023-11-14T22:13:39Z");
         assertThat(read(reader(topic).from(KafkaOffsets.latest()))).isEmpty();
         assertThat(read(reader(topic).to(KafkaOffsets.earliest()))).isEmpty();
         assertThat(read(reader(topic).from(KafkaOffsets.ofTopics(Map.of(topic, Map.of(0, 98L))))))
                 .containsExactly(98, 99);
         assertThatThrownBy(
                         () -> reader(topic).to(KafkaOffsets.of(Map.of(0, 101L))).values(session, KafkaFormat.text()))
-                .hasMessageContaining("ends at offset 100, before the wanted 101");
+                .hasMessageContaining("ends at offset 100, before the requested 101");
         for (KafkaOffsets offsets : List.of(
                 KafkaOffsets.of(Map.of(1, 0L)), KafkaOffsets.ofTopics(Map.of("other-" + topic, Map.of(0, 0L))))) {
             assertThatThrownBy(() -> reader(topic).from(offsets).values(session, KafkaFormat.text()))
@@ -199,7 +199,7 @@ class KafkaReaderTest {
         assertThatThrownBy(() -> read(Kafka.topics("many." + mark + ".2", "many." + mark + ".0")
                         .bootstrap(broker.address())
                         .from(KafkaOffsets.of(Map.of(0, 0L)))))
-                .hasMessageContaining("ofTopics has those of several");
+                .hasMessageContaining("use ofTopics");
         assertThatThrownBy(() -> read(Kafka.topicsLike("none-" + mark).bootstrap(broker.address())))
                 .hasMessageContaining("no topic whose name matches none-" + mark);
         assertThatThrownBy(() -> read(reader("none-" + mark)))
@@ -231,7 +231,7 @@ class KafkaReaderTest {
                 .hasSize(1);
         assertThat(noLongs.value())
                 .first()
-                .satisfies(row -> assertThat(row.reason()).contains("LongDeserializer refuses it"));
+                .satisfies(row -> assertThat(row.reason()).contains("LongDeserializer rejects it"));
     }
 
     @Test
@@ -302,7 +302,7 @@ class KafkaReaderTest {
                         .toString())
                 .isEqualTo("[sasl.jaas.config]");
         assertThatThrownBy(() -> Kafka.topic("t").setting("auto.offset.reset", "latest"))
-                .hasMessageContaining("from() says where reading begins");
+                .hasMessageContaining("from() sets the starting offsets");
         assertThatThrownBy(() -> Kafka.topic("t").records(session, Order.class))
                 .hasMessageContaining("bootstrap(\"host:9092\")");
         assertThatThrownBy(() -> Kafka.topic("t").bootstrap("no port").records(session, Order.class))
@@ -337,6 +337,6 @@ class KafkaReaderTest {
     @Test
     void theMissingOneOfSeveralTopicsIsNamed() throws Exception {
         KafkaReader reader = Kafka.topics(topic(1), "misspelled").bootstrap(broker.address());
-        assertThatThrownBy(() -> read(reader)).hasMessageContaining("looking for misspelled failed");
+        assertThatThrownBy(() -> read(reader)).hasMessageContaining("looking up misspelled failed");
     }
 }

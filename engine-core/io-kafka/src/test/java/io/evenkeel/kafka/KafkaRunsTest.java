@@ -93,7 +93,7 @@ class KafkaRunsTest {
         }
         assertThat(numbers(from, "to-topic-" + from).count()).isZero();
         assertThat(numbers(from, "another-" + from).count())
-                .as("a name of its own")
+                .as("a reader with its own name")
                 .isEqualTo(300);
         assertThat(broker.committed(to).stream()
                         .map(record -> Long.parseLong(new String(record.value(), StandardCharsets.UTF_8)))
@@ -112,14 +112,14 @@ class KafkaRunsTest {
                 .hasMessageContaining("by zero");
         first.saveAsTextFile(scratch + "/" + name + "/0");
         assertThatThrownBy(() -> first.saveAsTextFile(scratch + "/" + name + "/twice"))
-                .hasMessageContaining("has one output")
-                .hasMessageContaining("a name of its own");
+                .hasMessageContaining("can have only one output")
+                .hasMessageContaining("a reader with its own name");
         write(from, 100, 150);
         Dataset<Long> slow = numbers(from, name);
         numbers(from, name).saveAsTextFile(scratch + "/" + name + "/1");
         assertThatThrownBy(() -> slow.saveAsTextFile(scratch + "/" + name + "/2"))
                 .as("two at a time")
-                .hasMessageContaining("another run has gone on from the same position");
+                .hasMessageContaining("another run has continued from the same position");
         assertThat(session.textFile(scratch + "/" + name + "/*")
                         .map(Long::parseLong)
                         .collect())

@@ -130,7 +130,7 @@ record ChosenColumns<R>(List<Column> columns, boolean asMaps, MergedSchema merge
                                 + (first == null ? "one file" : first.file().path()) + " and a "
                                 + other.type().getSimpleName() + " in "
                                 + file.file().path()
-                                + "; read these files by themselves, or leave the column out"));
+                                + "; read these files separately, or leave the column out"));
     }
 
     /** A column that is an integer or a float in this file may be widened to double. */

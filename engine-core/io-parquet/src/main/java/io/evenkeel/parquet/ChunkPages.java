@@ -118,7 +118,7 @@ final class ChunkPages {
         }
         long missing = (long) length - kept;
         if (missing > end + MOST_UNCOUNTED_BYTES - position) {
-            throw new IOException("a page reaches beyond the end of its column");
+            throw new IOException("a page extends past the end of its column");
         }
         int more = Math.toIntExact(Math.max(missing, Math.min(missing + aheadBytes, end - position)));
         byte[] buffer = PageBytes.room(read.array(), (long) kept + more);

@@ -245,7 +245,7 @@ final class ColumnFiller {
             signs |= highest - numbers[i];
         }
         if (signs < 0) {
-            throw pages.damaged("has numbers that its dictionary has not");
+            throw pages.damaged("has dictionary ids that are out of range");
         }
     }
 

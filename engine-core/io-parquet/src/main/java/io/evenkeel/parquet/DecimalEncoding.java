@@ -82,12 +82,12 @@ final class DecimalEncoding {
         } catch (ArithmeticException e) {
             throw new IllegalArgumentException(
                     "it has more than " + scale
-                            + " digits behind the point; round it, or declare another type with @Decimal",
+                            + " digits after the decimal point; round it, or declare another type with @Decimal",
                     e);
         }
         if (scaled.precision() > precision) {
             throw new IllegalArgumentException("it has more than " + (precision - scale)
-                    + " digits before the point; declare another type with @Decimal");
+                    + " digits before the decimal point; declare another type with @Decimal");
         }
         return scaled.unscaledValue();
     }

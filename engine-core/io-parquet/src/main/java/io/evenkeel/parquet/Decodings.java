@@ -161,7 +161,7 @@ final class Decodings {
      */
     private static float half(Binary bytes) {
         if (bytes.length() != HALF_BYTES) {
-            throw new IllegalArgumentException("it has not 16 bits");
+            throw new IllegalArgumentException("it does not have 16 bits");
         }
         int bits = bytes.toByteBuffer().order(ByteOrder.LITTLE_ENDIAN).getShort();
         int exponent = bits >>> 10 & 0x1F;

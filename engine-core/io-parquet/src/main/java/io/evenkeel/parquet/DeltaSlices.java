@@ -45,7 +45,7 @@ final class DeltaSlices {
             int same = beginnings.readInt(Integer.BYTES);
             int own = slices.lengths()[i];
             if (same < 0 || same > lastLength) {
-                throw new ParquetDecodingException("a value begins with more bytes than the one before it has");
+                throw new ParquetDecodingException("a value has a prefix that is longer than the previous value");
             }
             long needed = (long) end + same + own + Slices.SLACK;
             if (needed > whole.length) {

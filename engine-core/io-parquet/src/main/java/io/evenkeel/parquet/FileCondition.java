@@ -40,8 +40,8 @@ record FileCondition(ConditionNode condition, List<String> columns, Map<String, 
             if (!column.isPrimitive() || column.isRepetition(Type.Repetition.REPEATED)) {
                 throw new BadValueException(
                         name,
-                        "it is '" + ColumnReading.shown(column) + "', which has no single values to compare; filter"
-                                + " the rows that were read");
+                        "it is '" + ColumnReading.shown(column)
+                                + "', which is not a scalar and cannot be compared; filter the rows that were read");
             }
             types.put(name, Decodings.natural(column.asPrimitiveType()).orElse(Void.class));
         }

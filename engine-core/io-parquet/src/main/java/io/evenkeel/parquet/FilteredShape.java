@@ -34,8 +34,8 @@ record FilteredShape<R>(RowShape<R> shape, ConditionNode condition) implements R
                 Footer first = files.read().get(0);
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
-                        "the condition " + condition + " names the column '" + column + "', which "
-                                + first.file().path() + " has not; its columns are "
+                        "the predicate " + condition + " names the column '" + column + "', which "
+                                + first.file().path() + " does not have; its columns are "
                                 + RecordColumns.shown(first.names()));
             }
             if (shape instanceof RowShape.OfRecords) {

@@ -79,7 +79,7 @@ final class FlatSchema {
 
     static void requireUsual(boolean isUsual) {
         if (!isUsual) {
-            throw new IllegalArgumentException("the footer is an unusual one");
+            throw new IllegalArgumentException("the footer has an unusual layout");
         }
     }
 
@@ -133,7 +133,7 @@ final class FlatSchema {
                         of.isTrue(1), UNITS.get(of.struct(2).choice() - 1));
             case INTEGER -> LogicalTypeAnnotation.intType(of.count(1), of.isTrue(2));
             case UNIQUE_ID -> LogicalTypeAnnotation.uuidType();
-            default -> throw new IllegalArgumentException("the meaning is an unusual one");
+            default -> throw new IllegalArgumentException("the logical type is unusual");
         };
     }
 

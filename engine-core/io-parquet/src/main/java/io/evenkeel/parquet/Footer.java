@@ -38,7 +38,7 @@ record Footer(
                         .distinct()
                         .sorted()
                         .collect(Collectors.joining(", ", ", ", ""));
-        return "Parquet by its footer" + packed
+        return "Parquet (detected from its footer)" + packed
                 + (createdBy.isEmpty() ? "" : ", written by " + createdBy.replaceAll("\\s*\\(.*", ""));
     }
 

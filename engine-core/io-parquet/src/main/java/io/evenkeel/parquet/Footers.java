@@ -52,7 +52,7 @@ final class Footers {
         try {
             return Stream.of(Footer.read(file));
         } catch (EngineException e) {
-            LoggerFactory.getLogger(Footers.class).debug("{} is left out", file.name(), e);
+            LoggerFactory.getLogger(Footers.class).debug("{} is skipped", file.name(), e);
             return Stream.empty();
         }
     }

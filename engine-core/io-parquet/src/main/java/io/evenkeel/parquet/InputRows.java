@@ -95,7 +95,7 @@ record InputRows<R>(RowShape<R> shape, PrunedFiles files, List<ParquetSource.Spl
             return !file.metadata().hasUsableStatistics(file.columns(), condition.columns())
                     || StatisticsPruning.hasAny(condition, group);
         } catch (BadValueException e) {
-            throw OpenFile.failed(file.file(), "the condition", e);
+            throw OpenFile.failed(file.file(), "the predicate", e);
         }
     }
 

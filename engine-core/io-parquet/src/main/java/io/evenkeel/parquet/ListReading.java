@@ -27,7 +27,7 @@ record ListReading(GroupType projection, ColumnReading element, boolean isWrappe
     /** Reads a list, given how the column of its elements is read at a dotted path. */
     static ListReading bind(BiFunction<Type, String, ColumnReading> elements, Type stored, String place) {
         if (!isList(stored)) {
-            throw new BadValueException(place, "it is '" + ColumnReading.shown(stored) + "', which is no list");
+            throw new BadValueException(place, "it is '" + ColumnReading.shown(stored) + "', which is not a list");
         }
         GroupType list = stored.asGroupType();
         Type repeated = list.getType(0);

@@ -36,7 +36,7 @@ record MapReading(GroupType projection, List<ColumnReading> entry) implements Co
             Type stored,
             String place) {
         if (!isMap(stored)) {
-            throw new BadValueException(place, "it is '" + ColumnReading.shown(stored) + "', which is no map");
+            throw new BadValueException(place, "it is '" + ColumnReading.shown(stored) + "', which is not a map");
         }
         GroupType entries = stored.asGroupType().getType(0).asGroupType();
         List<ColumnReading> entry = new ArrayList<>();

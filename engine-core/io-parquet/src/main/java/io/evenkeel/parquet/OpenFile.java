@@ -60,7 +60,7 @@ final class OpenFile implements Closeable {
 
     /** Explains a failure to open a file, which may have another format or be truncated. */
     private static EngineException cause(FilePiece piece, Exception failure) {
-        EngineException said = failed(piece, "it has no readable footer, which stands at the end", failure);
+        EngineException said = failed(piece, "it has no readable footer at its end", failure);
         return said.code() == ErrorCode.MALFORMED_INPUT
                 ? WrongFormat.insteadOf(FileKind.PARQUET, piece.file())
                         .map(found -> new EngineException(said.code(), piece.path() + " is " + found, failure))
@@ -145,7 +145,7 @@ final class OpenFile implements Closeable {
             if (each instanceof ParquetCryptoRuntimeException) {
                 return new EngineException(
                         ErrorCode.INPUT_UNREADABLE,
-                        piece.path() + " is encrypted, which can't be read; write it anew without encryption",
+                        piece.path() + " is encrypted, which can't be read; rewrite it without encryption",
                         cause);
             }
             if (each instanceof BadValueException bad) {
@@ -160,7 +160,7 @@ final class OpenFile implements Closeable {
         String reason = String.valueOf(cause.getMessage());
         return new EngineException(
                 ErrorCode.MALFORMED_INPUT,
-                piece.path() + " is not a whole Parquet file: " + where + ": " + reason.replaceAll("\\s+", " "),
+                piece.path() + " is not a complete Parquet file: " + where + ": " + reason.replaceAll("\\s+", " "),
                 cause);
     }
 

@@ -18,7 +18,7 @@ final class PageBytes {
         private static final long serialVersionUID = 1;
 
         EndedException() {
-            super("a page ends before all that it should have");
+            super("a page is truncated");
         }
     }
 

@@ -107,7 +107,7 @@ final class PageCodecs implements CompressionCodecFactory {
                 case UNCOMPRESSED, LZO -> throw unreadable(name);
             };
         } catch (ZstdException | LZ4Exception e) {
-            throw new IOException("a page can't be unpacked: " + e.getMessage(), e);
+            throw new IOException("a page can't be decompressed: " + e.getMessage(), e);
         }
         if (length != plainBytes) {
             throw new IOException("a page has " + length + " bytes instead of " + plainBytes);
@@ -140,8 +140,8 @@ final class PageCodecs implements CompressionCodecFactory {
     private static EngineException unreadable(CompressionCodecName name) {
         return new EngineException(
                 ErrorCode.INPUT_UNREADABLE,
-                "pages packed by " + name
-                        + " can't be read; write the file anew, packed by Snappy, Zstandard, gzip, LZ4" + " or Brotli");
+                "pages compressed with " + name
+                        + " can't be read; rewrite the file with Snappy, Zstandard, gzip, LZ4 or Brotli");
     }
 
     @Override

@@ -260,7 +260,7 @@ final class PageValues {
             signs |= maxLevel - into[row];
         }
         if (signs < 0) {
-            throw damaged("has levels that it can't have");
+            throw damaged("has invalid repetition or definition levels");
         }
         return rows - absent;
     }
@@ -284,7 +284,7 @@ final class PageValues {
     /** Returns the plain dictionary entries, which start at offset 0 of their buffer. Each row group has its own. */
     Slices dictionary() {
         if (dictionary == null) {
-            throw damaged("has no dictionary for its numbers");
+            throw damaged("has dictionary ids but no dictionary");
         }
         return dictionary;
     }

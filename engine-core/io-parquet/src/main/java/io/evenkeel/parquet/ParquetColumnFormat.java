@@ -127,6 +127,6 @@ public final class ParquetColumnFormat implements ColumnFormat {
         return new EngineException(
                 ErrorCode.MALFORMED_INPUT,
                 piece.path() + ": '" + name + "' is '" + ColumnReading.shown(found)
-                        + "', which is no key; name a column of" + " single values");
+                        + "', which cannot be a key; name a scalar column");
     }
 }

@@ -89,7 +89,8 @@ public final class ParquetOutput<R> {
      */
     public ParquetOutput<R> rowGroupSize(ByteSize size) {
         if (size.bytes() < MIN_ROW_GROUP_BYTES) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "row groups have at least 1 KB, not " + size);
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT, "the row group size must be at least 1 KB, not " + size);
         }
         return new ParquetOutput<>(rows, directory, mode, compression, size, partitionColumns, sparkCompatible);
     }

@@ -88,7 +88,7 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
     @Override
     public void write(R row) throws IOException {
         if (row == null) {
-            throw refused(rows, "it is null, and a row of Parquet is a record");
+            throw refused(rows, "it is null, and a Parquet row must be a record");
         }
         try {
             fields.write(row, 0, 0, 0);

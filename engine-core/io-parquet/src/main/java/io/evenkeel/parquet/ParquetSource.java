@@ -89,7 +89,7 @@ final class ParquetSource<R> implements FileSource<R> {
             long maxSplitBytes) {
         if (minPartitions < 1) {
             throw new EngineException(
-                    ErrorCode.INVALID_ARGUMENT, "there is at least 1 partition, not " + minPartitions);
+                    ErrorCode.INVALID_ARGUMENT, "at least 1 partition is required, not " + minPartitions);
         }
         return new ParquetSource<>(
                 input, InputRows.of(input, shape, where, minPartitions, minSplitBytes, maxSplitBytes));
@@ -148,7 +148,7 @@ final class ParquetSource<R> implements FileSource<R> {
 
     private List<Split> splits() {
         if (splits == null) {
-            throw new IllegalStateException("the splits of " + describe() + " are known at the driver only");
+            throw new IllegalStateException("the splits of " + describe() + " are only available on the driver");
         }
         return splits;
     }

@@ -79,6 +79,6 @@ final class PlainPages {
     }
 
     private static RuntimeException damaged() {
-        return new ParquetDecodingException("the numbers of a page are damaged");
+        return new ParquetDecodingException("the encoded values of a page are corrupt");
     }
 }

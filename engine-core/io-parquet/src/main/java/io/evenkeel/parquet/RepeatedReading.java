@@ -23,6 +23,6 @@ record RepeatedReading(Type projection, ColumnReading element) implements Column
 
     @Override
     public Converter converter(Slot slot) {
-        throw new IllegalStateException("the group around a repeated column puts its elements together");
+        throw new IllegalStateException("the group around a repeated column assembles its elements");
     }
 }

@@ -40,7 +40,7 @@ final class ScalarConverter extends PrimitiveConverter {
         if (value == null) {
             Dictionary known = dictionary;
             if (known == null) {
-                throw new BadValueException(place, "it refers to a dictionary that is not there");
+                throw new BadValueException(place, "it refers to a missing dictionary");
             }
             value = ofBinary(known.decodeToBinary(id));
             if (!(value instanceof byte[])) {

@@ -217,8 +217,7 @@ record StoredScalar(
 
     private static long wholeMicros(long nanos) {
         if (nanos % NANOS_PER_MICRO != 0) {
-            throw new IllegalArgumentException(
-                    "columns of times have microseconds; cut it with" + " truncatedTo(ChronoUnit.MICROS)");
+            throw new IllegalArgumentException("time columns have microseconds; use truncatedTo(ChronoUnit.MICROS)");
         }
         return nanos / NANOS_PER_MICRO;
     }

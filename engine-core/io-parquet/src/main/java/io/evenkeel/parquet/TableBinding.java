@@ -191,7 +191,7 @@ final class TableBinding {
     /** Numbers that were promoted need nothing here, because reading widens them. */
     private static ScalarReading scalar(Class<?> wanted, TableType.Scalar type, Type stored, String place) {
         if (!stored.isPrimitive() || stored.isRepetition(Type.Repetition.REPEATED)) {
-            throw new BadValueException(place, "it is '" + ColumnReading.shown(stored) + "', which is no " + type);
+            throw new BadValueException(place, "it is '" + ColumnReading.shown(stored) + "', which is not a " + type);
         }
         PrimitiveType column = stored.asPrimitiveType();
         LogicalTypeAnnotation annotation = column.getLogicalTypeAnnotation();

@@ -158,6 +158,6 @@ final class ThriftStruct {
     }
 
     private static RuntimeException damaged() {
-        return new ParquetDecodingException("a header is damaged");
+        return new ParquetDecodingException("a header is corrupt");
     }
 }

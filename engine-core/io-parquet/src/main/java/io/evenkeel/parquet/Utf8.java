@@ -21,7 +21,7 @@ final class Utf8 {
             try {
                 StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
             } catch (CharacterCodingException e) {
-                throw new IllegalArgumentException("it is no UTF-8 text; declare the component as byte[]", e);
+                throw new IllegalArgumentException("it is not valid UTF-8; declare the component as byte[]", e);
             }
         }
         return text;
@@ -38,7 +38,7 @@ final class Utf8 {
                     StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
                     return bytes;
                 } catch (CharacterCodingException e) {
-                    throw new IllegalArgumentException("half of a surrogate pair has no bytes in UTF-8", e);
+                    throw new IllegalArgumentException("an unpaired surrogate cannot be encoded in UTF-8", e);
                 }
             }
         }

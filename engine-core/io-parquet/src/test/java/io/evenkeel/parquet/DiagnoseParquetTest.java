@@ -104,12 +104,12 @@ class DiagnoseParquetTest {
         assertThat(diagnose("--data", "--key", "nope", file).err())
                 .contains("visits.parquet: no column 'nope'; its columns are id, user, pages");
         assertThat(diagnose("--data", "--key", "user.nope", file).err()).contains("its columns are number, name");
-        assertThat(diagnose("--data", "--key", "user", file).err()).contains("which is no key");
-        assertThat(diagnose("--data", "--key", "pages", file).err()).contains("which is no key");
+        assertThat(diagnose("--data", "--key", "user", file).err()).contains("cannot be a key");
+        assertThat(diagnose("--data", "--key", "pages", file).err()).contains("cannot be a key");
         Path damaged = Files.writeString(directory.resolve("damaged.parquet"), "PAR1....PAR1");
         Ran ran = diagnose("--data", "--key", "id", damaged.toString());
         assertThat(ran.exitCode()).isEqualTo(2);
-        assertThat(ran.err()).contains("damaged.parquet is not a whole Parquet file");
+        assertThat(ran.err()).contains("damaged.parquet is not a complete Parquet file");
     }
 
     /** A column that stands in the paths is counted for each row, in every format. */

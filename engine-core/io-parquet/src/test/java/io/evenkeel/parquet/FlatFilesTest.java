@@ -209,7 +209,7 @@ class FlatFilesTest {
                     options -> options.withDictionaryEncoding(hasDictionary));
 
             assertThatThrownBy(() -> GroupFile.read(file, Named.class))
-                    .hasMessageContainingAll("row 1500", kind % 2 == 0 ? "null" : "no UTF-8");
+                    .hasMessageContainingAll("row 1500", kind % 2 == 0 ? "null" : "not valid UTF-8");
         }
     }
 

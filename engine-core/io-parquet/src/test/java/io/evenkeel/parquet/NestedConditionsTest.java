@@ -74,7 +74,7 @@ final class NestedConditionsTest {
     void aNestedComponentCannotBeCompared() {
         for (String name : List.of("user", "tags", "labels")) {
             assertThatThrownBy(() -> ids(column(name).notEqualTo("a")))
-                    .hasMessageContaining("column '" + name + "' has no single values");
+                    .hasMessageContaining("column '" + name + "' is not a scalar and cannot be compared");
         }
     }
 

@@ -231,7 +231,7 @@ class ParquetJobsTest {
                                     session.of(List.of(new Price(new BigDecimal("1e-19")))), path("prices"))
                             .saveRecords(Price.class))
                     .hasMessageContaining("column 'amount'")
-                    .hasMessageContaining("behind the point");
+                    .hasMessageContaining("after the decimal point");
             assertThatThrownBy(() -> ParquetFiles.write(session.of(List.of(new Row(1, "\uD800"))), path("texts"))
                             .saveRecords(Row.class))
                     .hasMessageContaining("surrogate");

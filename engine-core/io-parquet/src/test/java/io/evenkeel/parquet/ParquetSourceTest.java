@@ -165,9 +165,9 @@ class ParquetSourceTest {
         assertRefused(file, NoSuch.class, "no column 'nope'", "its columns are id, first, second, third, inner");
         assertRefused(file, TextId.class, "column 'id'", "int32", "which can't be a String");
         assertRefused(file, TimeId.class, "column 'id'", "which can't be a Instant");
-        assertRefused(file, ListId.class, "column 'id'", "which is no list");
-        assertRefused(file, MapId.class, "column 'id'", "which is no map");
-        assertThatThrownBy(() -> read(file, String.class)).hasMessageContaining("is no record class");
+        assertRefused(file, ListId.class, "column 'id'", "which is not a list");
+        assertRefused(file, MapId.class, "column 'id'", "which is not a map");
+        assertThatThrownBy(() -> read(file, String.class)).hasMessageContaining("is not a record class");
     }
 
     @Test
@@ -198,19 +198,19 @@ class ParquetSourceTest {
     @Test
     void filesOfOtherKindsAreNamedWithTheirReaders() throws Exception {
         byte[] whole = Files.readAllBytes(write("ids.parquet", Id.class, List.of(new Id(1)), 1 << 12));
-        assertRefused(file(new byte[0]), Id.class, "is empty", "write or copy it anew");
+        assertRefused(file(new byte[0]), Id.class, "is empty", "write or copy it again");
         assertRefused(file(text("id\n1\n2\n3\n4\n5\n")), Id.class, "is text", "session.csv(…)");
         assertRefused(file(text("{\"id\": 1}\n{\"id\": 2}\n")), Id.class, "is text", "session.json(…)");
         assertRefused(file(text("version https://git-lfs.github.com/spec/v1\noid sha256:1")), Id.class, "git lfs pull");
-        assertRefused(file(gzip(whole)), Id.class, "packed by gzip", "holds a Parquet file", "unpacked");
-        assertRefused(file(gzip(text("id\n1\n"))), Id.class, "packed by gzip", "holds text", "session.csv(…)");
+        assertRefused(file(gzip(whole)), Id.class, "compressed with gzip", "contains a Parquet file", "decompressed");
+        assertRefused(file(gzip(text("id\n1\n"))), Id.class, "compressed with gzip", "contains text", "session.csv(…)");
         assertRefused(file(text("ORC\0\1\2\3")), Id.class, "is an ORC file");
-        assertRefused(file(text("\0\1\2\3".repeat(9))), Id.class, "damaged or encrypted");
+        assertRefused(file(text("\0\1\2\3".repeat(9))), Id.class, "corrupt or encrypted");
         assertThat(ParquetSource.of(directory.resolve("ids.parquet").toString(), Id.class, 1, 1, 1)
                         .findings())
-                .startsWith("Parquet by its footer, UNCOMPRESSED, written by parquet-mr version 1");
+                .startsWith("Parquet (detected from its footer, UNCOMPRESSED, written by parquet-mr version 1");
         for (int length = 1; length < whole.length; length++) {
-            assertRefused(file(Arrays.copyOf(whole, length)), Id.class, "not a whole Parquet file", "at the end");
+            assertRefused(file(Arrays.copyOf(whole, length)), Id.class, "not a complete Parquet file", "at its end");
         }
     }
 

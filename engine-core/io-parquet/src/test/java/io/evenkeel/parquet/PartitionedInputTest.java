@@ -155,7 +155,7 @@ class PartitionedInputTest {
         for (String input : List.of("files", "names", "depths")) {
             assertThatThrownBy(() -> session.csv(path(input)).maps())
                     .as(input)
-                    .hasMessageContainingAll("same columns in their paths", input, "differ");
+                    .hasMessageContainingAll("same partition columns", input, "differ");
         }
         file("others/2026/a.csv", "item\npen\n");
         assertThatThrownBy(() -> session.csv(path("others")).maps())

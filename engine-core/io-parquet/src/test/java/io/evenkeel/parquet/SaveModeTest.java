@@ -128,9 +128,9 @@ class SaveModeTest {
             write(format, third, table, SaveMode.OVERWRITE_PARTITIONS, "dt");
         }
         assertThatThrownBy(() -> write(format, readBefore(format, 3), table.resolve("dt=2"), SaveMode.OVERWRITE))
-                .hasMessageContaining("holds the input");
+                .hasMessageContaining("contains the input");
         assertThatThrownBy(() -> write(format, readBefore(format, 0), table, SaveMode.OVERWRITE))
-                .hasMessageContaining("holds the input");
+                .hasMessageContaining("contains the input");
         assertThat(read(format))
                 .containsExactlyInAnyOrder(
                         new Sale(1, 1, "a"), new Sale(2, 2, "b"), new Sale(1, 3, "c"), new Sale(2, 3, "c"));
@@ -240,7 +240,7 @@ class SaveModeTest {
         file("dt=1/data_0." + extension, "{\"id\":1}");
         Dataset<Sale> rows = sales(new Sale(2, 1, "a"));
         assertThatThrownBy(() -> write("csv", rows, table, SaveMode.APPEND, "dt"))
-                .hasMessageContaining("another format");
+                .hasMessageContaining("a different format");
         write("json", rows, table, SaveMode.APPEND, "dt");
         assertThat(read("json")).containsExactlyInAnyOrder(new Sale(1, 1, null), new Sale(2, 1, "a"));
     }
@@ -289,7 +289,7 @@ class SaveModeTest {
                     .hasMessageContaining("does not fit");
         }
         assertThatThrownBy(() -> write("parquet", rows, table, SaveMode.OVERWRITE, "dt"))
-                .hasMessageContaining("another format");
+                .hasMessageContaining("a different format");
         assertThatThrownBy(() -> write("csv", rows, table, SaveMode.OVERWRITE_PARTITIONS))
                 .hasMessageContaining("needs partitionBy");
         assertThatThrownBy(() -> write("csv", rows, table, SaveMode.OVERWRITE, "dt"))

@@ -67,7 +67,7 @@ class SnappyBlockTest {
             byte[] cut = Arrays.copyOf(whole, length);
             assertThatThrownBy(() -> unpack(cut))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("damaged");
+                    .hasMessageContaining("corrupt");
         }
     }
 }

@@ -58,7 +58,7 @@ final class BlockChunks implements SerializedBatches {
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {
-            throw new IllegalStateException("no function is called for rows that are kept", e);
+            throw new IllegalStateException("no function is called for cached rows", e);
         }
         return one.isEmpty() ? null : one.get(0);
     }

@@ -73,7 +73,7 @@ final class BlockLoader {
                 fits = unroll.add(chunk);
             }
             if (!fits) {
-                throw new IOException("what was reserved for " + block.id().name() + " can't be used");
+                throw new IOException("the memory reserved for " + block.id().name() + " can't be used");
             }
             chunks.close();
             return loaded(unroll.finish());

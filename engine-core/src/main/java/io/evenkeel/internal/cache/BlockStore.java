@@ -192,7 +192,7 @@ public final class BlockStore implements CachedBlocks {
         DiskBlock lost = table.damaged(block);
         if (lost != null) {
             transfer.lost(block.id());
-            log().warn("{} is lost on {} and will be computed again", block.id().name(), executor, problem);
+            log().warn("{} is lost on {} and will be recomputed", block.id().name(), executor, problem);
             delete(lost.path());
         }
     }
@@ -250,8 +250,8 @@ public final class BlockStore implements CachedBlocks {
         }
         if (warned.compareAndSet(false, true)) {
             log().warn(
-                            "{} asks for {} copies, but there are too few other executors with room: of {} there are"
-                                    + " {}",
+                            "{} requests {} replicas, but there are too few other executors with"
+                                    + " room: of {} there are {}",
                             level,
                             level.copies(),
                             id.name(),
@@ -289,7 +289,7 @@ public final class BlockStore implements CachedBlocks {
                 fromDisk.close();
                 delete(Objects.requireNonNull(disk).path());
             }
-            throw new EngineException(ErrorCode.EXECUTOR_LOST, executor + " has ended; it keeps no more blocks");
+            throw new EngineException(ErrorCode.EXECUTOR_LOST, executor + " has ended; it no longer stores blocks");
         }
         return memory == null ? Objects.requireNonNull(fromDisk) : rowsOf(memory);
     }

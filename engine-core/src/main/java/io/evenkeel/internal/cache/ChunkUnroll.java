@@ -123,7 +123,7 @@ abstract class ChunkUnroll implements Closeable {
                 }
                 return true;
             } catch (EngineException e) {
-                LoggerFactory.getLogger(ChunkUnroll.class).warn("A block is not kept outside the heap", e);
+                LoggerFactory.getLogger(ChunkUnroll.class).warn("A block is not cached off-heap", e);
                 return false;
             }
         }

@@ -44,9 +44,9 @@ final class DiskBlockReader implements SerializedBatches {
         if ((int) crc.getValue() != part.checksum()) {
             throw new EngineException(
                     ErrorCode.CORRUPT_DATA,
-                    block.name() + ": its file " + form.path() + " is damaged at byte " + part.offset()
-                            + ". What it held is computed again. The disk may be failing; evenkeel.local.dirs says which"
-                            + " directories are used.");
+                    block.name() + ": its file " + form.path() + " is corrupt at byte " + part.offset()
+                            + ". Its rows are recomputed. The disk may be failing;"
+                            + " evenkeel.local.dirs sets the directories.");
         }
         next++;
         return new SerializedBatch(part.codec(), part.rows(), buffer, part.length());

@@ -60,7 +60,7 @@ final class WatchedChunks implements SerializedBatches {
             onDamage.accept(e);
             throw new EngineException(
                     ErrorCode.CORRUPT_DATA,
-                    block.name() + " can't be read to its end: " + e.getMessage() + ". What it held is computed again.",
+                    block.name() + " can't be read to its end: " + e.getMessage() + ". Its rows are recomputed.",
                     e);
         }
     }

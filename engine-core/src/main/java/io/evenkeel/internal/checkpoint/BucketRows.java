@@ -28,15 +28,16 @@ record BucketRows(Records<Object> rows, FilePath file, int bucket, int buckets) 
     private Object checked(Object row) {
         if (!(row instanceof Pair<?, ?> pair)) {
             throw new EngineException(
-                    ErrorCode.INVALID_ARGUMENT, file + " holds " + row + ", which is no pair; read it with objectFile");
+                    ErrorCode.INVALID_ARGUMENT,
+                    file + " holds " + row + ", which is not a pair; read it with objectFile");
         }
         int right = StructuralHash.reducer(StructuralHash.hash(pair.key()), buckets);
         if (right != bucket) {
             throw new EngineException(
                     ErrorCode.CORRUPT_DATA,
-                    file + " holds the key " + pair.key() + ", which belongs into bucket " + right + " of " + buckets
-                            + ": the directory is no whole output of saveBucketed, or of a version with another hash;"
-                            + " read it with objectFile and save it anew");
+                    file + " holds the key " + pair.key() + ", which belongs in bucket " + right + " of " + buckets
+                            + ": the directory is not a complete output of saveBucketed, or was written by a version"
+                            + " with another hash; read it with objectFile and save it again");
         }
         return row;
     }

@@ -41,7 +41,7 @@ final class CheckpointChunks implements Closeable {
                 file.readFully(0, words, 0, Long.BYTES);
                 require(
                         CheckpointFormat.isReadable(ByteBuffer.wrap(words).getLong(), path),
-                        "it is no checkpoint file");
+                        "it is not a checkpoint file");
                 position = Long.BYTES;
             }
             file.readFully(position, words, 0, CheckpointFormat.CHUNK_HEADER);
@@ -53,7 +53,7 @@ final class CheckpointChunks implements Closeable {
             }
             return chunk(rowsOfChunk, header);
         } catch (EOFException e) {
-            throw corrupt("it was cut", e);
+            throw corrupt("it is truncated", e);
         }
     }
 
@@ -88,7 +88,7 @@ final class CheckpointChunks implements Closeable {
         int expected = header.getInt();
         int actual = CheckpointFormat.checksum(position, ByteBuffer.wrap(words, 0, 12), new byte[0], new byte[0], 0);
         require(actual == expected, "the checksum of its end is wrong");
-        require(count == rows && count == part.records(), "it holds " + rows + " rows, and not " + part.records());
+        require(count == rows && count == part.records(), "it holds " + rows + " rows instead of " + part.records());
         ended = true;
     }
 
@@ -101,8 +101,8 @@ final class CheckpointChunks implements Closeable {
     private EngineException corrupt(String problem, @Nullable Throwable cause) {
         return new EngineException(
                 ErrorCode.CORRUPT_DATA,
-                "the checkpoint file " + path + " is damaged at byte " + position + ": " + problem
-                        + ". Run the program from its beginning that wrote it.",
+                "the checkpoint file " + path + " is corrupt at byte " + position + ": " + problem
+                        + ". Rerun the program that wrote it from the beginning.",
                 cause);
     }
 

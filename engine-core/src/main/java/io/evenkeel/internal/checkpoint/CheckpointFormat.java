@@ -67,15 +67,15 @@ final class CheckpointFormat {
         if (!name.equals(WrittenPart.fileName(partition))) {
             throw new EngineException(
                     ErrorCode.INPUT_UNREADABLE,
-                    file.path() + " stands where " + WrittenPart.fileName(partition)
+                    file.path() + " was found where " + WrittenPart.fileName(partition)
                             + " of an output of saveAsObjectFile or checkpoint should be");
         }
         ByteBuffer words = ByteBuffer.wrap(end);
         if (checksum(endsAt, words.slice(0, 12), new byte[0], new byte[0], 0) != words.getInt(12)) {
             throw new EngineException(
                     ErrorCode.CORRUPT_DATA,
-                    file.path() + " has lost its end, or is damaged there; copy it anew, or run the program again that"
-                            + " wrote it");
+                    file.path()
+                            + " is truncated or has a corrupt footer; copy it again, or rerun the program that wrote it");
         }
         return new WrittenPart(partition, name, words.getLong(Integer.BYTES), file.size());
     }

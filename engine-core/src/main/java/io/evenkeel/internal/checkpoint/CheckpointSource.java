@@ -72,7 +72,7 @@ public final class CheckpointSource implements RowSource<Object> {
         if (directory == null || !isComplete(directory)) {
             throw new EngineException(
                     ErrorCode.INPUT_UNREADABLE,
-                    path + " is no complete output of saveAsObjectFile or checkpoint: it has no "
+                    path + " is not a complete output of saveAsObjectFile or checkpoint: it has no "
                             + OutputDirectory.SUCCESS);
         }
         return new CheckpointSource(directory, parts);
@@ -83,7 +83,7 @@ public final class CheckpointSource implements RowSource<Object> {
         try {
             return mark.store().look(mark).isPresent();
         } catch (IOException e) {
-            throw new EngineException(ErrorCode.INPUT_UNREADABLE, mark + " can't be looked at: " + e, e);
+            throw new EngineException(ErrorCode.INPUT_UNREADABLE, mark + " cannot be accessed: " + e, e);
         }
     }
 
@@ -104,7 +104,7 @@ public final class CheckpointSource implements RowSource<Object> {
 
     @Override
     public String findings() {
-        return "object files by their mark, " + rows + " rows";
+        return "object files (detected from magic bytes), " + rows + " rows";
     }
 
     @Override
@@ -134,7 +134,7 @@ public final class CheckpointSource implements RowSource<Object> {
             throw new EngineException(
                     ErrorCode.INPUT_UNREADABLE,
                     "the checkpoint file " + file + " can't be read: " + e
-                            + ". Run the program from its beginning that wrote it.",
+                            + ". Rerun the program that wrote it from the beginning.",
                     e);
         }
         CheckpointRows rows = new CheckpointRows(

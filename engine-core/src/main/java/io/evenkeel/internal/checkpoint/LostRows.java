@@ -31,7 +31,7 @@ public record LostRows(int partitions, String madeAt) implements RowSource<Objec
         throw new EngineException(
                 ErrorCode.INPUT_UNREADABLE,
                 "partition " + split + " of the local checkpoint of " + madeAt
-                        + " is gone, with the executor that held it or by unpersist(), and what made it was not kept."
-                        + " checkpoint(directory) survives executors.");
+                        + " was lost with its executor or removed by unpersist(), and its lineage was"
+                        + " truncated. checkpoint(directory) survives executor loss.");
     }
 }

@@ -22,7 +22,7 @@ final class BigNumberCodecs {
     private static int readLength(ByteReader in) {
         int length = in.readVarInt();
         if (length == 0) {
-            throw new MalformedEncodingException("a number of no bytes");
+            throw new MalformedEncodingException("a number of zero bytes");
         }
         return length;
     }

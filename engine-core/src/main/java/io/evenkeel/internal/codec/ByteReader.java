@@ -108,7 +108,7 @@ public final class ByteReader {
 
     private void require(int length) {
         if (length < 0 || length > limit - position) {
-            throw new MalformedEncodingException("wanted " + length + " bytes at offset " + position + ", but only "
+            throw new MalformedEncodingException("expected " + length + " bytes at offset " + position + ", but only "
                     + (limit - position) + " are left");
         }
     }

@@ -27,7 +27,7 @@ final class CodecNumbers {
             Codec<Object> other = codecs.set(codec.number(), codec);
             if (other != FREE) {
                 throw new IllegalArgumentException("the codecs " + other.descriptor() + " and " + codec.descriptor()
-                        + " have one number, " + codec.number());
+                        + " have the same number, " + codec.number());
             }
         }
     }
@@ -41,7 +41,7 @@ final class CodecNumbers {
         Codec<Object> codec = number >= 0 && number < codecs.size() ? codecs.get(number) : FREE;
         if (codec == FREE) {
             throw new MalformedEncodingException("no codec has the number " + number
-                    + ": the data is damaged, or written by a newer version of Evenkeel");
+                    + ": the data is corrupt, or written by a newer version of Evenkeel");
         }
         return codec;
     }

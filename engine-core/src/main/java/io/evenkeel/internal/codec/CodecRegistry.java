@@ -297,7 +297,7 @@ public final class CodecRegistry {
         if (!RecordDescriptor.of(codec.shape()).fingerprint().equals(descriptor.fingerprint())) {
             throw new EngineException(
                     ErrorCode.VALUE_NOT_SERIALIZABLE,
-                    "values of record " + type.getName() + " were written with other components than it has now");
+                    "values of record " + type.getName() + " were written with different components than it has now");
         }
         if (descriptor.chosen().isEmpty()) {
             return codec;
@@ -305,7 +305,7 @@ public final class CodecRegistry {
         List<Codec<Object>> chosen =
                 descriptor.chosen().stream().map(this::fromDescriptor).toList();
         if (chosen.size() != codec.parts().stream().filter(RecordCodec::isOpen).count()) {
-            throw new MalformedEncodingException("record " + type.getName() + " has not " + chosen.size()
+            throw new MalformedEncodingException("record " + type.getName() + " does not have " + chosen.size()
                     + " components" + " that may be of any class");
         }
         return codec.narrowed(chosen, descriptor.text());

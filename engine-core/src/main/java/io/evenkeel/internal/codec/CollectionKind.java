@@ -123,7 +123,7 @@ enum CollectionKind {
         Set<Object> set = new LinkedHashSet<>(Arrays.asList(elements));
         if (set.size() != elements.length) {
             throw new MalformedEncodingException("a set of " + elements.length + " elements, of which only "
-                    + set.size() + " differ; classes of elements need equals and hashCode that last");
+                    + set.size() + " differ; classes of elements need equals and hashCode that are stable");
         }
         return switch (this) {
             case MUTABLE -> set;
@@ -140,8 +140,9 @@ enum CollectionKind {
             map.put(keys[i], values[i]);
         }
         if (map.size() != keys.length || keys.length != values.length) {
-            throw new MalformedEncodingException("a map of " + keys.length + " keys and " + values.length
-                    + " values has " + map.size() + " entries; classes of keys need equals and hashCode that last");
+            throw new MalformedEncodingException(
+                    "a map of " + keys.length + " keys and " + values.length + " values has " + map.size()
+                            + " entries; classes of keys need equals and hashCode that are stable");
         }
         return switch (this) {
             case MUTABLE, ACCESS_ORDERED -> map;

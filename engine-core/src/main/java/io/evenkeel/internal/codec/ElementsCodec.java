@@ -44,7 +44,7 @@ final class ElementsCodec {
             written++;
         }
         if (written != size) {
-            throw new IllegalStateException("a collection of size " + size + " gave " + written + " elements");
+            throw new IllegalStateException("a collection of size " + size + " returned " + written + " elements");
         }
     }
 

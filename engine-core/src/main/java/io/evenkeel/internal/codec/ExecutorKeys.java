@@ -60,8 +60,9 @@ public final class ExecutorKeys {
             return part -> {
                 throw new EngineException(
                         ErrorCode.KEY_WITHOUT_EQUALITY,
-                        type.getName() + " can't be part of a key when tasks run in several JVMs: it has no hashCode of"
-                                + " its own; write one, or let the key hash what the object contains");
+                        type.getName()
+                                + " can't be part of a key when tasks run in several JVMs: it has no hashCode of its"
+                                + " own; write one, or hash the object's contents in the key");
             };
         }
         Set<Class<?>> hashed = ClassFiles.isJdk(type) ? Set.of() : HashedTypes.of(type, isFollowed);

@@ -82,7 +82,7 @@ abstract class KeyShape {
         if (!declares(type, "equals", Object.class) || !declares(type, "hashCode")) {
             return new Refused(
                     type.getName() + " can't be a key: it has no equals and hashCode of its own, so equal keys"
-                            + " would not meet; make it a record, or write both methods");
+                            + " would not match; make it a record, or write both methods");
         }
         if (StableHashCode.isFollowed(type)) {
             return new Own(type);

@@ -114,7 +114,7 @@ final class KryoCodec extends SerializerCodec {
         }
         if (format != LOSSLESS) {
             throw new MalformedEncodingException("no Kryo format has the number " + format
-                    + ": the data is damaged, or written by a newer version of Evenkeel");
+                    + ": the data is corrupt, or written by a newer version of Evenkeel");
         }
         Instance instance = take();
         Object value = read(instance.kryo(), new Input(bytes, offset + HEADER_BYTES, length - HEADER_BYTES));

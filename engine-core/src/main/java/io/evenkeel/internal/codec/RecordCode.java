@@ -165,7 +165,7 @@ public final class RecordCode {
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
-            throw new LinkageError("code that moves components can't be made", e);
+            throw new LinkageError("cannot generate code to copy components", e);
         }
     }
 }

@@ -197,7 +197,7 @@ final class RecordCodec implements Codec<Object> {
         return new EngineException(
                 ErrorCode.VALUE_NOT_SERIALIZABLE,
                 "the constructor of " + (shape.type().isRecord() ? "record " : "")
-                        + shape.type().getName() + " refuses the components that a value of it had: "
+                        + shape.type().getName() + " rejects the components of a stored value: "
                         + Thrown.textOf(e),
                 e);
     }

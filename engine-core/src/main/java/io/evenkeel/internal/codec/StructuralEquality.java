@@ -70,8 +70,8 @@ public final class StructuralEquality {
                     ErrorCode.KEY_WITHOUT_EQUALITY,
                     key.getClass().getName() + " can't be a key: a copy of " + key
                             + (hasOtherHash ? " has another hashCode" : " is not equal to it")
-                            + ", so equal keys would not meet; let equals and hashCode depend on nothing but what the"
-                            + " key contains");
+                            + ", so equal keys would not match; equals and hashCode must depend only"
+                            + " on the key's contents");
         }
     }
 }

@@ -51,7 +51,7 @@ public abstract class RecordFactory {
             record = MethodHandles.lookup().unreflectConstructor(constructor);
         } catch (ReflectiveOperationException | RuntimeException e) {
             throw new EngineException(
-                    ErrorCode.INVALID_ARGUMENT, "records of " + type.getName() + " can't be made: " + e, e);
+                    ErrorCode.INVALID_ARGUMENT, "records of " + type.getName() + " can't be created: " + e, e);
         }
         int[] arrays = new int[types.length];
         for (int component = types.length - 1; component >= 0; component--) {

@@ -50,9 +50,7 @@ public record ConfigurationLayer(String origin, Map<String, String> values) {
             throw new EngineException(ErrorCode.INVALID_CONFIGURATION, file + " is not UTF-8 text", e);
         } catch (IllegalArgumentException e) {
             throw new EngineException(
-                    ErrorCode.INVALID_CONFIGURATION,
-                    file + " has an escape that is not understood: " + e.getMessage(),
-                    e);
+                    ErrorCode.INVALID_CONFIGURATION, file + " has an invalid escape sequence: " + e.getMessage(), e);
         } catch (IOException e) {
             String problem = Files.exists(file) ? "can't be read: " + e.getMessage() : "does not exist";
             throw new EngineException(ErrorCode.INVALID_CONFIGURATION, "the settings file " + file + " " + problem, e);

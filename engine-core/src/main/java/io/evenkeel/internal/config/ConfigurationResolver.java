@@ -91,7 +91,7 @@ public final class ConfigurationResolver {
                             other + " and " + name + "=" + value + " (" + layer.origin()
                                     + ") set the same thing to different values: keep one of them");
                 }
-                notices.add(name + "=" + value, other + " holds");
+                notices.add(name + "=" + value, other + " applies");
             }
         }
         return values;
@@ -143,7 +143,7 @@ public final class ConfigurationResolver {
         } catch (EngineException e) {
             throw new EngineException(
                     ErrorCode.INVALID_CONFIGURATION,
-                    written + " (" + layer.origin() + "): not a valid value; valid is: " + setting.form(),
+                    written + " (" + layer.origin() + "): not a valid value; expected: " + setting.form(),
                     e);
         }
     }

@@ -17,7 +17,7 @@ public record JobMaster(
 
     /** What can be written, in words. */
     public static final String FORM = Master.FORM.replace(", or ", ", ") + ", " + LocalCluster.FORM
-            + ", or a cluster of Spark: spark://HOST:PORT, yarn, k8s://URL";
+            + ", or a Spark cluster: spark://HOST:PORT, yarn, k8s://URL";
 
     private static final Pattern SPARK = Pattern.compile("spark://\\S+|yarn|k8s://\\S+");
 

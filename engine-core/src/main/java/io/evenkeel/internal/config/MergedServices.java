@@ -46,7 +46,7 @@ public final class MergedServices {
             if (!lost.isEmpty()) {
                 throw new EngineException(
                         ErrorCode.INVALID_CONFIGURATION,
-                        "the program's jar was put together without merging the files of META-INF/services, and lacks "
+                        "the program's jar was built without merging the files of META-INF/services, and lacks "
                                 + lost.size() + " parts of the engine, such as " + lost.get(0)
                                 + ": maven-shade-plugin merges them by its ServicesResourceTransformer, Gradle's shadow"
                                 + " plugin by mergeServiceFiles()");

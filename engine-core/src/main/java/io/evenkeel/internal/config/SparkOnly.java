@@ -88,7 +88,7 @@ public final class SparkOnly {
             }
             for (String name : line.strip().split(" ")) {
                 if (advice.put(SettingCatalog.SPARK_FAMILY + name, current) != null) {
-                    throw new IllegalArgumentException(name + " is there twice");
+                    throw new IllegalArgumentException(name + " is listed twice");
                 }
             }
         }

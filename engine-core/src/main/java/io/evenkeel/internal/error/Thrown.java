@@ -159,7 +159,7 @@ public record Thrown(Throwable thrown, String text, String message, String stack
             text.append(characters, offset, Math.min(length, MAX_TRACE - text.length()));
             printed += length;
             if (printed > MAX_PRINTED) {
-                throw new IllegalStateException("a stack trace without end");
+                throw new IllegalStateException("an endless stack trace");
             }
         }
 

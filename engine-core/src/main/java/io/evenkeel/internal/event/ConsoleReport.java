@@ -121,7 +121,7 @@ public final class ConsoleReport implements EventListener, AutoCloseable {
                     && hotStages.size() < MOST_HOT_KEYS
                     && hotStages.add(stage == null ? writer : stage.name())) {
                 clear();
-                out.println("evenkeel: hot key behind " + writer + ": " + Credentials.redact(key));
+                out.println("evenkeel: hot key after " + writer + ": " + Credentials.redact(key));
             }
         }
     }

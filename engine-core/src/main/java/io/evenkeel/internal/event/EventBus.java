@@ -98,7 +98,7 @@ public final class EventBus implements AutoCloseable {
         if (isTelling()) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    call + " is called by a listener, which jobs wait for. Hand it over to another thread.");
+                    call + " is called by a listener, which jobs wait for. Call it from another thread.");
         }
     }
 

@@ -126,7 +126,7 @@ final class ProgramListeners implements AutoCloseable {
             started.start();
             thread = started;
         } catch (OutOfMemoryError e) {
-            log().debug("No thread can be had for listeners now; the next event looks for one again", e);
+            log().debug("Cannot start the listener thread; retrying at the next event", e);
         }
     }
 
@@ -149,7 +149,7 @@ final class ProgramListeners implements AutoCloseable {
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
             } catch (InterruptedException e) {
-                log().debug("The thread of listeners does not end by interrupts", e);
+                log().debug("The listener thread does not stop on interrupts", e);
             }
         }
         Entry next = waiting.poll();
@@ -177,7 +177,7 @@ final class ProgramListeners implements AutoCloseable {
         }
         boolean ignored = Thread.interrupted(); // a listener's own business
         if (lost > 0) {
-            log().warn("Listeners were not told of {} events, since one of them took too long", lost);
+            log().warn("Dropped {} listener events, because a listener was too slow", lost);
         }
     }
 
@@ -222,7 +222,7 @@ final class ProgramListeners implements AutoCloseable {
     private void warnIf(boolean isLate) {
         if (isLate) {
             log().warn(
-                            "A listener takes longer than {} s for one event. Jobs go on without waiting for it.",
+                            "A listener takes longer than {} s for one event. Jobs continue without waiting for it.",
                             TimeUnit.NANOSECONDS.toSeconds(patienceNanos));
         }
     }

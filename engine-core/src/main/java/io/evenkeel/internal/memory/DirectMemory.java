@@ -136,7 +136,7 @@ public final class DirectMemory {
         } catch (OutOfMemoryError e) {
             throw new EngineException(
                     ErrorCode.OUT_OF_MEMORY,
-                    "the JVM has no memory outside the heap left, though " + MemorySettings.OFF_HEAP_SIZE.key()
+                    "the JVM has run out of off-heap memory, although " + MemorySettings.OFF_HEAP_SIZE.key()
                             + " grants it: give it that much with -XX:MaxDirectMemorySize, or lower the setting",
                     e);
         }

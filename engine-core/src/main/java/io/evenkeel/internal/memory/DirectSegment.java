@@ -71,7 +71,7 @@ final class DirectSegment {
         int depth = order - Integer.numberOfTrailingZeros(block.bytes() / smallest);
         int node = (1 << depth) + block.offset() / block.bytes();
         if (largest[node] != 0) {
-            throw new IllegalStateException("a block outside the heap was given back twice");
+            throw new IllegalStateException("an off-heap block was freed twice");
         }
         largest[node] = whole(node);
         updateAbove(node);

@@ -39,8 +39,8 @@ public record MemoryLayout(Mode mode, ByteSize managed, ByteSize storage, ByteSi
             throw new EngineException(
                     ErrorCode.INVALID_CONFIGURATION,
                     "a heap of " + heap + " is too small, at least " + SMALLEST_HEAP
-                            + " is needed. Set --driver-memory (evenkeel.driver.memory), for executors of their own"
-                            + " --executor-memory (evenkeel.executor.memory).");
+                            + " is needed. Set --driver-memory (evenkeel.driver.memory), or for executor"
+                            + " processes --executor-memory (evenkeel.executor.memory).");
         }
         return switch (settings.mode()) {
             case UNIFIED -> unified(heap, settings);

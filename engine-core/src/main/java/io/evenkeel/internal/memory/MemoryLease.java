@@ -74,7 +74,7 @@ public final class MemoryLease implements AutoCloseable {
     public void shrink(long less) {
         if (less < 0 || less > bytes) {
             throw new IllegalArgumentException(
-                    "the " + owner.name() + " gives back " + less + " bytes of a lease of " + bytes);
+                    "the " + owner.name() + " releases " + less + " bytes of a lease of " + bytes);
         }
         bytes -= less;
         memory.release(less, owner);

@@ -76,7 +76,7 @@ public final class MemoryManager {
     /** Registers a task; it counts among the N from now until its memory is closed. */
     public synchronized TaskMemory forTask(TaskAttemptId task) {
         if (!tasks.add(task)) {
-            throw new IllegalStateException("task is registered already: " + task);
+            throw new IllegalStateException("task is already registered: " + task);
         }
         wakeAll();
         return new TaskMemory(this, task);

@@ -106,7 +106,7 @@ final class MemoryPool {
     void giveExecution(TaskAttemptId task, long bytes) {
         long rest = heldBy(task) - bytes;
         if (bytes < 0 || rest < 0) {
-            throw new IllegalStateException(task + " gave back " + bytes + " bytes, but holds " + heldBy(task));
+            throw new IllegalStateException(task + " released " + bytes + " bytes, but holds " + heldBy(task));
         }
         byTask.put(task, rest);
         executionHeld -= bytes;
@@ -127,7 +127,7 @@ final class MemoryPool {
 
     void giveStorage(long bytes, boolean unroll) {
         if (bytes < 0 || bytes > storageHeld || (unroll && bytes > unrollHeld)) {
-            throw new IllegalStateException("storage gave back " + bytes + " bytes, but holds " + storageHeld
+            throw new IllegalStateException("storage released " + bytes + " bytes, but holds " + storageHeld
                     + ", of which " + unrollHeld + " in blocks that are being stored");
         }
         storageHeld -= bytes;
@@ -138,8 +138,7 @@ final class MemoryPool {
 
     void unrolled(long bytes) {
         if (bytes < 0 || bytes > unrollHeld) {
-            throw new IllegalStateException(
-                    bytes + " bytes are stored, but only " + unrollHeld + " were in the making");
+            throw new IllegalStateException(bytes + " bytes are stored, but only " + unrollHeld + " were reserved");
         }
         unrollHeld -= bytes;
     }

@@ -123,8 +123,8 @@ public record MemorySettings(
         } else if (!shares.isEmpty() && !chosen) {
             legacy = true;
             notice = Optional.of("the heap is divided by fixed shares, because " + shares
-                    + " is set; to let storage and"
-                    + " execution use each other's free memory, leave it out and set " + FRACTION.key() + " and "
+                    + " is set; to let storage and execution use each other's free memory, unset it and set "
+                    + FRACTION.key() + " and "
                     + STORAGE_FRACTION.key());
         }
         return new MemorySettings(
@@ -146,7 +146,7 @@ public record MemorySettings(
             throw new EngineException(
                     ErrorCode.INVALID_CONFIGURATION,
                     OFF_HEAP_ENABLED.key() + " is true, but " + OFF_HEAP_SIZE.key()
-                            + " is 0: set it to how much memory outside the heap may be used, such as 1g");
+                            + " is 0: set it to the amount of off-heap memory, such as 1g");
         }
         return size;
     }

@@ -99,8 +99,8 @@ public final class TaskMemory implements AutoCloseable {
             throw new EngineException(
                     ErrorCode.OUT_OF_MEMORY,
                     task + ": the " + consumer.name() + " needs " + bytes + " bytes of execution memory, but only "
-                            + granted + " could be had; the task holds " + heldBytes
-                            + ", stored blocks " + manager.storageHeld(consumer.mode())
+                            + granted + " were available; the task holds " + heldBytes
+                            + ", cached blocks " + manager.storageHeld(consumer.mode())
                             + ". " + wayOut(consumer.mode()));
         }
     }
@@ -216,7 +216,7 @@ public final class TaskMemory implements AutoCloseable {
         long rest = held.getOrDefault(consumer, 0L) - bytes;
         if (rest < 0) {
             throw new IllegalStateException(
-                    "the " + consumer.name() + " gave back " + bytes + " bytes, " + -rest + " more than it holds");
+                    "the " + consumer.name() + " released " + bytes + " bytes, " + -rest + " more than it holds");
         }
         if (rest == 0) {
             held.remove(consumer);

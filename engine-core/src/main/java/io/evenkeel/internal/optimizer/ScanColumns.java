@@ -89,12 +89,12 @@ final class ScanColumns {
                         ? RowWork.componentsRead(reads, combined.value(), combined.inputs())
                         : reads.components(function);
                 if (more == null) {
-                    return all(", since " + reader.node().callSite() + " may look at any");
+                    return all(", since " + reader.node().callSite() + " may read any");
                 }
                 some.or(more);
             }
             if (reader.functions().isEmpty()) {
-                return all(", since " + reader.node().callSite() + " takes the rows as they are");
+                return all(", since " + reader.node().callSite() + " needs whole rows");
             }
             read.or(some);
         }
@@ -102,6 +102,6 @@ final class ScanColumns {
             return all("");
         }
         String names = read.stream().mapToObj(rows.names()::get).collect(Collectors.joining(", "));
-        return new Scan(read.isEmpty() ? "reads no column, only rows" : "reads " + names, true);
+        return new Scan(read.isEmpty() ? "reads no columns, only the row count" : "reads " + names, true);
     }
 }

@@ -76,8 +76,8 @@ public sealed interface Partitioning {
         public Partitioning withPartitions(int changed) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "the partitioner " + partitioner + " says that there are " + partitions()
-                            + " partitions; make one that says " + changed);
+                    "the partitioner " + partitioner + " has " + partitions() + " partitions; create one that has "
+                            + changed);
         }
 
         @Override

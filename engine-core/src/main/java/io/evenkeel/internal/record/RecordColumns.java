@@ -41,7 +41,7 @@ public final class RecordColumns {
                         ErrorCode.INVALID_ARGUMENT,
                         "the components '" + properties.get(other).name() + "' and '"
                                 + properties.get(i).name() + "' of "
-                                + rows.type().getName() + " both stand for the column '" + names.get(i) + "'");
+                                + rows.type().getName() + " both map to the column '" + names.get(i) + "'");
             }
             alike.merge(key(names.get(i)), i, (one, another) -> SEVERAL);
         }
@@ -165,7 +165,7 @@ public final class RecordColumns {
 
     /** What helps where a column is not found. */
     public static String advice() {
-        return "say which one it is with @ColumnName(\"…\") at the component";
+        return "choose one with @ColumnName(\"…\") on the component";
     }
 
     /** What helps where a primitive property has no value. */

@@ -81,7 +81,7 @@ public final class RowClass implements Serializable {
         } else if (!isRowClass(type)) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    type.getName() + " is no record class, JavaBean, or class with getters or non-private fields");
+                    type.getName() + " is not a record class, JavaBean, or class with getters or non-private fields");
         }
         return new RowClass(type, PropertyFinder.find(type, arguments), null, false);
     }

@@ -177,7 +177,7 @@ final class RowCreator {
                     ? "constructor of " + constructor.getDeclaringClass().getName()
                     : "setter of " + current;
             throw new RowCreationException(
-                    "the " + member + " refused " + RowText.of(values) + ": " + Thrown.textOf(e.getCause()), e);
+                    "the " + member + " rejected " + RowText.of(values) + ": " + Thrown.textOf(e.getCause()), e);
         } catch (ReflectiveOperationException e) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,

@@ -56,7 +56,7 @@ public final class FileGroups {
             number = next++;
         }
         String stem = "shuffle-" + spec.shuffle().value() + "-group-" + number;
-        Path directory = Objects.requireNonNull(directories.fileFor(stem).getParent(), "files lie in a directory");
+        Path directory = Objects.requireNonNull(directories.fileFor(stem).getParent(), "files must be in a directory");
         return new Lease(new FileGroup(spec, new FileFamily(directory, stem)));
     }
 

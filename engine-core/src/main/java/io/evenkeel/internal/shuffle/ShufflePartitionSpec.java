@@ -18,7 +18,7 @@ public record ShufflePartitionSpec(int first, int end, int part, int parts) impl
     /** Refuses what is no part of a shuffle. */
     public ShufflePartitionSpec {
         if (first < 0 || end <= first || part < 0 || part >= parts) {
-            throw new IllegalArgumentException("no part of a shuffle: part " + part + " of " + parts
+            throw new IllegalArgumentException("not a valid part of a shuffle: part " + part + " of " + parts
                     + " of the reducers from " + first + " to " + end);
         }
     }

@@ -250,8 +250,8 @@ public final class Spiller implements Closeable {
     private EngineException corrupt(Entry entry, String problem, @Nullable Throwable cause) {
         return new EngineException(
                 ErrorCode.CORRUPT_DATA,
-                "spill file " + path + " is damaged at byte " + entry.position() + ": " + problem
-                        + ". The disk may be failing; evenkeel.local.dirs says which directories are used.",
+                "spill file " + path + " is corrupt at byte " + entry.position() + ": " + problem
+                        + ". The disk may be failing; evenkeel.local.dirs sets the directories.",
                 cause);
     }
 

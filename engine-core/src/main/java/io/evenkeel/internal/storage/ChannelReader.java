@@ -21,7 +21,7 @@ record ChannelReader(Path path, FileChannel channel) implements ReadableFile {
         while (buffer.hasRemaining()) {
             long at = position + length - buffer.remaining();
             if (Interrupts.aside(() -> channel.read(buffer, at)) < 0) {
-                throw new EOFException(path + " ends at " + at + ", wanted " + length + " bytes from " + position);
+                throw new EOFException(path + " ends at " + at + ", expected " + length + " bytes from " + position);
             }
         }
     }

@@ -58,14 +58,15 @@ final class ChannelWriter implements WritableFile {
             long left = length - done;
             long moved = Interrupts.aside(() -> source.channel().transferTo(from, left, channel));
             if (moved <= 0) {
-                throw new EOFException(source.path() + " gave nothing at " + (offset + done) + ", wanted "
+                throw new EOFException(source.path() + " returned no data at " + (offset + done) + ", expected "
                         + (length - done) + " more bytes for " + path);
             }
             done += moved;
         }
         long end = Interrupts.aside(channel::position);
         if (end != position + length) {
-            throw new IOException(path + " stands at " + end + " after a transfer, expected " + (position + length));
+            throw new IOException(
+                    path + " is at position " + end + " after a transfer, expected " + (position + length));
         }
     }
 

@@ -29,7 +29,7 @@ public record DirectoryName(String text, long pid, long startMillis) {
         String text = "evenkeel-" + label + "-" + process.pid() + "-" + start + "-" + random;
         return parse(text)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "a label has letters, digits, dots and underscores only: '" + label + "'"));
+                        "a label may contain only letters, digits, dots and underscores: '" + label + "'"));
     }
 
     public static Optional<DirectoryName> parse(String text) {

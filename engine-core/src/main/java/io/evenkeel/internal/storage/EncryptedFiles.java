@@ -175,7 +175,7 @@ public final class EncryptedFiles implements BlockFiles {
         try {
             int done = cipher.update(ByteBuffer.wrap(from, offset, length), ByteBuffer.wrap(to, toOffset, length));
             if (done != length) {
-                throw new IllegalStateException("the cipher has kept bytes back");
+                throw new IllegalStateException("the cipher has buffered bytes");
             }
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("there is room for each byte", e);

@@ -71,12 +71,12 @@ final class OwnedDirectory {
             throw new IOException(path + " is closed");
         }
         if (Files.notExists(path)) {
-            Files.createDirectories(Objects.requireNonNull(path.getParent(), "it lies under a root"));
+            Files.createDirectories(Objects.requireNonNull(path.getParent(), "it must be under a root"));
             OwnerFile lost = owner;
             owner = Interrupts.aside(() -> claim(path)); // a task may be the first to notice
             lost.close();
             log().warn(
-                            "{} was removed while it was in use, and is made again. What was in it is computed again. Keep"
+                            "{} was removed while it was in use, and is recreated. Its contents are recomputed. Keep"
                                     + " cleaners of temporary files away from it, or name other directories in {}.",
                             path,
                             LocalDirectories.ROOTS.key());

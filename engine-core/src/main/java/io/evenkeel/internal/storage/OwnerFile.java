@@ -73,7 +73,7 @@ public final class OwnerFile implements Closeable {
         } catch (NoSuchFileException e) {
             removeEmpty(directory);
         } catch (IOException | OverlappingFileLockException e) {
-            log().debug("Cannot tell whether {} is owned", directory, e);
+            log().debug("Cannot determine whether {} is owned", directory, e);
             close(channel);
         }
         return Optional.empty();

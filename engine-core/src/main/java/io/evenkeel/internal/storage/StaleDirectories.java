@@ -62,7 +62,7 @@ final class StaleDirectories {
                     .toInstant()
                     .isBefore(Instant.now().minus(GRACE));
         } catch (IOException e) {
-            log().debug("Cannot tell how old {} is", directory, e);
+            log().debug("Cannot determine how old {} is", directory, e);
             return false;
         }
     }

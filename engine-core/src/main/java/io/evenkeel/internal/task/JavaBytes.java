@@ -75,7 +75,7 @@ public final class JavaBytes {
         } catch (ClassNotFoundException e) {
             throw new EngineException(
                     ErrorCode.INVALID_CONFIGURATION,
-                    "the JVM that runs the task does not know the class " + e.getMessage()
+                    "the JVM that runs the task cannot find the class " + e.getMessage()
                             + ", which a function of the program needs: put it on the class path as a jar or directory",
                     e);
         } catch (IOException e) {

@@ -72,9 +72,7 @@ final class LastRow {
     @Nullable
     String text() {
         Object last = row;
-        return last == null
-                ? null
-                : RowText.of(last) + (isPartial ? " (columns that nobody reads are empty here)" : "");
+        return last == null ? null : RowText.of(last) + (isPartial ? " (pruned columns are empty here)" : "");
     }
 
     private boolean accept(Object next, Sink<? super Object> sink, boolean isOfPartial, Counter counter)

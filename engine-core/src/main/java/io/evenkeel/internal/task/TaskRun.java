@@ -267,8 +267,8 @@ public final class TaskRun implements TaskContext, ScanMemory {
                 && services.directories().hold(Path.of(missing.getFile()))) {
             return new EngineException(
                     ErrorCode.CORRUPT_DATA,
-                    description.attempt() + ": somebody removed " + missing.getFile() + " while it was in use (see "
-                            + LocalDirectories.ROOTS.key() + ")",
+                    description.attempt() + ": another process removed " + missing.getFile()
+                            + " while it was in use (see " + LocalDirectories.ROOTS.key() + ")",
                     thrown);
         }
         return thrown instanceof OutOfMemoryError ? outOfHeap(thrown) : thrown;
@@ -281,9 +281,9 @@ public final class TaskRun implements TaskContext, ScanMemory {
                 description.attempt() + ": the heap of " + Runtime.getRuntime().maxMemory() / (1024 * 1024)
                         + " MB ran out (" + thrown.getMessage()
                         + ")" + (function.isEmpty() ? "" : ", in " + function)
-                        + ". Give the process more (--driver-memory, or --executor-memory where executors are"
-                        + " processes), run fewer tasks at a time (local[N]), or look at the record at hand: it may be"
-                        + " very large.",
+                        + ". Give the process more memory (--driver-memory, or --executor-memory where"
+                        + " executors are processes), run fewer tasks at a time (local[N]), or check"
+                        + " the current record: it may be very large.",
                 thrown);
     }
 
@@ -415,11 +415,11 @@ public final class TaskRun implements TaskContext, ScanMemory {
             if (!Interrupts.aside(() -> services.commits().mayCommit(description.attempt()))) {
                 throw new EngineException(
                         ErrorCode.COMMIT_DENIED,
-                        description.attempt() + " may not publish: another attempt of this partition does");
+                        description.attempt() + " may not commit: another attempt of this partition does");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw cancelled("interrupted while it waited to publish", e);
+            throw cancelled("interrupted while it waited to commit", e);
         }
     }
 

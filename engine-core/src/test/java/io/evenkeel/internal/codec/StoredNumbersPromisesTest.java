@@ -86,7 +86,7 @@ class StoredNumbersPromisesTest {
     @Test
     void refusesANumberThatIsUsedTwice() {
         assertThatThrownBy(() -> new CodecNumbers(List.of(new Numbered("one", 7), new Numbered("other", 7))))
-                .hasMessage("the codecs one and other have one number, 7");
+                .hasMessage("the codecs one and other have the same number, 7");
         assertThatThrownBy(() -> new CodecNumbers(List.of(new Numbered("none", 0))))
                 .hasMessageContaining("the codec none has no number");
     }

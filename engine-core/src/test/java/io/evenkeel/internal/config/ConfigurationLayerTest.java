@@ -87,7 +87,7 @@ final class ConfigurationLayerTest {
 
         assertThatExceptionOfType(EngineException.class)
                 .isThrownBy(() -> ConfigurationLayer.ofFile(file))
-                .withMessageContaining("escape.conf has an escape");
+                .withMessageContaining("escape.conf has an invalid escape");
     }
 
     @Test

@@ -84,7 +84,7 @@ final class ConfigurationResolverTest {
         assertThat(resolved.configuration().get(ApplicationSettings.DEFAULT_PARALLELISM))
                 .isEqualTo(48);
         assertThat(resolved.notices())
-                .containsExactly("no effect: spark.sql.shuffle.partitions=200 (spark.default.parallelism=48 holds)");
+                .containsExactly("no effect: spark.sql.shuffle.partitions=200 (spark.default.parallelism=48 applies)");
 
         ResolvedConfiguration higher =
                 resolver.resolve(List.of(layer("--conf", "spark.sql.shuffle.partitions", "7"), file));

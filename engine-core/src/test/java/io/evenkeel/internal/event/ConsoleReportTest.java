@@ -162,8 +162,8 @@ class ConsoleReportTest {
             report.on(new EngineEvent.StageEnded(stage, FIRST, Optional.empty()));
         }
         assertThat(text())
-                .isEqualTo("evenkeel: hot key behind stage 0, groupByKey at Main.java:3: 'de' has 60 % of"
-                        + " 200.0 thousand records\n");
+                .isEqualTo("evenkeel: hot key after stage 0, groupByKey at Main.java:3: 'de' has 60 % of 200.0"
+                        + " thousand records\n");
     }
 
     @Test

@@ -67,6 +67,6 @@ class RecordColumnsTest {
         assertThatThrownBy(() -> find(Alike.class, "AB", "a_b")).hasMessageContaining("no column 'ab'");
         assertThatThrownBy(() -> RecordColumns.of(Twice.class))
                 .isInstanceOf(EngineException.class)
-                .hasMessageContainingAll("'x' and 'a'", "both stand for the column 'a'");
+                .hasMessageContainingAll("'x' and 'a'", "both map to the column 'a'");
     }
 }

@@ -70,7 +70,7 @@ final class ShortTransfersTest {
             channel.position(5); // what the next transfer is appended behind
             assertThatThrownBy(() -> file.append(source, 0, 10))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("stands at 15")
+                    .hasMessageContaining("is at position 15")
                     .hasMessageContaining("expected 20");
         }
     }

@@ -82,7 +82,7 @@ final class GroupByKeyTest {
                     assertThatThrownBy(values.get(0)::iterator).isInstanceOf(IllegalStateException.class);
                     assertThatThrownBy(stale::next)
                             .isInstanceOf(IllegalStateException.class)
-                            .hasMessageContaining("copy what is needed longer");
+                            .hasMessageContaining("copy those that are needed longer");
                     assertThat(values.get(1)).hasSizeBetween(555, 556);
                 }
                 assertThat(scene.spills() > 0).isEqualTo(memory == LITTLE);

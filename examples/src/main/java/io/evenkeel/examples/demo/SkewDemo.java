@@ -24,7 +24,7 @@ public final class SkewDemo implements Command {
     private static final String USAGE = """
         usage: demo [DIRECTORY]
 
-        Makes a skewed table, joins it plainly and as the engine does by itself, and shows how long the tasks ran. The table,
+        Generates a skewed table, joins it without and with skew handling, and shows how long the tasks ran. The table,
         the event logs and a report for the browser go to DIRECTORY, or else to a new temporary one. Takes half a minute.
         """;
 
@@ -59,7 +59,7 @@ public final class SkewDemo implements Command {
             return DONE;
         }
         if (arguments.size() > 1 || arguments.stream().anyMatch(argument -> argument.startsWith("-"))) {
-            streams.err().println("evenkeel: demo: it takes a directory or nothing; 'evenkeel demo --help' says more");
+            streams.err().println("evenkeel: demo: expected at most one directory; see 'evenkeel demo --help'");
             return WRONG_USAGE;
         }
         try {

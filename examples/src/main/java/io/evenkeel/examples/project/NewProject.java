@@ -29,7 +29,7 @@ public final class NewProject implements Command {
         usage: new DIRECTORY
 
         Writes a Maven project with a small report, its data and a test. The last part of DIRECTORY, such as my-report, is
-        its name: lower-case words joined by hyphens. Nothing may be in DIRECTORY yet.
+        its name: lower-case words joined by hyphens. DIRECTORY must be new or empty.
         """;
 
     private static final String NEXT = """
@@ -109,19 +109,21 @@ public final class NewProject implements Command {
             return DONE;
         }
         if (arguments.size() != 1) {
-            return refuse(streams, "it takes one argument, the project's directory", WRONG_USAGE);
+            return refuse(streams, "expected one argument, the project's directory", WRONG_USAGE);
         }
         Path directory = Path.of(arguments.get(0));
         Path last = directory.toAbsolutePath().normalize().getFileName();
         String name = last == null ? "" : last.toString();
         if (!NAME.matcher(name).matches()) {
             return refuse(
-                    streams, "a project's name has lower-case words and hyphens, and not '" + name + "'", WRONG_USAGE);
+                    streams,
+                    "a project's name must be lower-case words joined by hyphens, not '" + name + "'",
+                    WRONG_USAGE);
         }
         try {
             write(directory, name);
         } catch (FileAlreadyExistsException e) {
-            return refuse(streams, directory + " is there already, and not empty", WRONG_USAGE);
+            return refuse(streams, directory + " already exists and is not empty", WRONG_USAGE);
         } catch (IOException e) {
             return refuse(streams, "can't write the project: " + e, FAILED);
         }
@@ -133,7 +135,7 @@ public final class NewProject implements Command {
     }
 
     private static int refuse(CommandStreams streams, String complaint, int exitCode) {
-        streams.err().println("evenkeel: new: " + complaint + "; 'evenkeel new --help' says more");
+        streams.err().println("evenkeel: new: " + complaint + "; see 'evenkeel new --help'");
         return exitCode;
     }
 

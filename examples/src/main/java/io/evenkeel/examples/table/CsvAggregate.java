@@ -37,20 +37,20 @@ public final class CsvAggregate implements ExampleProgram {
     public String usage() {
         return """
                 --by COL[,COL] --agg MEASURE[,MEASURE] [--strategy STRATEGY] [--overwrite] [--partitions N] IN.csv OUT
-                Puts the rows of IN (a file, directory or pattern) together that have equal texts in the columns COL, and
+                Groups the rows of IN (a file, directory or pattern) by the strings in the columns COL, and
                 writes CSV files with a row for each group to the directory OUT: the columns COL, then a column for each
                 MEASURE, named count or, for example, sum_price. The order of the rows is not defined.
-                  count         how many rows            count:COL     how many rows in which COL is not empty
+                  count         the number of rows       count:COL     the number of rows in which COL is not empty
                   sum:COL       their sum                avg:COL       their mean
-                  min:COL       the least value          max:COL       the greatest value
-                  distinct:COL  how many different texts
-                  p95:COL       the least value that at least 95 % of the values are not above (p1 to p99.99)
-                An empty field is null: empty fields are one group, and no measure but count looks at them; of no values at
-                all, count and distinct are 0 and the others are empty. "" is an empty text.
-                Numbers are decimal (12, -0.5, 1e3). sum is exact, as long as it may get; avg is the exact mean as a double;
-                in a column with a text that is no number both fail. min, max and p95 put numbers, by their value, before
-                other texts, by their code points, and give the text as it stands.
-                STRATEGY tells what to do about groups with very many rows: auto (unless said) looks at a sample and works
+                  min:COL       the minimum              max:COL       the maximum
+                  distinct:COL  the number of distinct strings
+                  p95:COL       the smallest value that is at least as large as 95 % of the values (p1 to p99.99)
+                An empty field is null: empty fields are one group, and every measure except count ignores them; with no values at
+                all, count and distinct are 0 and the others are empty. "" is an empty string.
+                Numbers are decimal (12, -0.5, 1e3). sum is exact, with arbitrary precision; avg is the exact mean as a double;
+                in a column with a non-numeric value both fail. min, max and p95 put numbers, by their value, before
+                other strings, by their code points, and return the original string.
+                STRATEGY selects the handling of hot keys: auto (the default) takes a sample and works
                 in two stages where it helps, salt always does, each group in ten parts first, and shuffle never. The result
                 is the same.
                 """ + TableArguments.USAGE;

@@ -42,20 +42,20 @@ public final class CsvJoin implements ExampleProgram {
                 --on COL[,COL] [--type TYPE] [--strategy STRATEGY] [--overwrite] [--partitions N] LEFT.csv RIGHT.csv OUT
                 Joins the rows of LEFT and RIGHT (files, directories or patterns) whose columns COL are equal, and writes
                 CSV files to the directory OUT.
-                TYPE is inner (unless said), left, right, full, semi or anti, as in SQL: left, right and full also give the
-                rows that match nothing, semi gives the rows of LEFT that match something, anti those that match nothing.
-                Columns are compared as text, as they stand: 1 and 01 differ. An empty field is null and matches nothing, ""
-                is an empty text and matches another one.
+                TYPE is inner (the default), left, right, full, semi or anti, as in SQL: left, right and full also return the
+                rows that match nothing, semi returns the rows of LEFT that match something, anti those that match nothing.
+                Columns are compared as strings, unchanged: 1 and 01 differ. An empty field is null and matches nothing, ""
+                is an empty string and matches another one.
                 The result has the columns COL first, then the others of LEFT, then those of RIGHT; a column of RIGHT whose
-                name is taken gets _right behind it. Of semi and anti it has the columns of LEFT. Its order is not defined.
-                STRATEGY tells what to do about keys with very many rows. The rows of the result are the same with all.
-                  auto       (unless said) by a sample: broadcast a small side, else split keys that have many rows
-                  shuffle    bring equal keys together, and no more
-                  broadcast  send the smaller side to every task whole, if it is small enough
-                  split      find keys that have many rows, and deal the rows of each over several tasks
-                  salt       deal all rows of LEFT over ten tasks for each key, and copy those of RIGHT ten times
+                name is taken gets the suffix _right. For semi and anti it has the columns of LEFT. Its order is not defined.
+                STRATEGY selects the handling of hot keys. The rows of the result are the same with all.
+                  auto       (the default) decide from a sample: broadcast a small side, else split hot keys
+                  shuffle    a plain shuffle join
+                  broadcast  send the smaller side to every task, if it is small enough
+                  split      find hot keys, and distribute the rows of each over several tasks
+                  salt       distribute all rows of LEFT over ten tasks for each key, and copy those of RIGHT ten times
                   replicate  the same the other way round
-                A strategy that would have to copy rows of which the TYPE gives those without a match is refused.
+                A strategy that would have to copy a side whose unmatched rows TYPE returns is rejected.
                 """ + TableArguments.USAGE;
     }
 

@@ -36,8 +36,8 @@ public final class DistinctRows implements ExampleProgram {
                 [--csv] [--overwrite] INPUT OUTPUT
                 Writes each line of INPUT (a file, directory or pattern) once to files in the directory OUTPUT, in no
                 defined order. Lines are compared by their bytes, as LC_ALL=C sort -u does.
-                With --csv, INPUT is CSV with a header, and rows are equal when all their fields are, as text; an empty
-                field (null) is equal to another one, but not to "" (an empty text). OUTPUT is CSV too.
+                With --csv, INPUT is CSV with a header, and rows are equal when all their fields are, as strings; an empty
+                field (null) is equal to another one, but not to "" (an empty string). OUTPUT is CSV too.
                 """ + TableArguments.USAGE;
     }
 

@@ -34,7 +34,7 @@ public final class Flights implements ExampleProgram {
 
     @Override
     public String summary() {
-        return "delays of real flights by airport, from tables that come with it";
+        return "delays of real flights by airport, from bundled tables";
     }
 
     @Override
@@ -69,7 +69,7 @@ public final class Flights implements ExampleProgram {
     @Override
     public void run(List<String> arguments, PrintStream out) {
         if (!arguments.isEmpty()) {
-            throw new UsageException("there is nothing to say, and not " + arguments);
+            throw new UsageException("expected no arguments, not " + arguments);
         }
         try {
             Path directory = Files.createTempDirectory("evenkeel-flights");

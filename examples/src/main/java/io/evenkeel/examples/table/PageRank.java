@@ -37,10 +37,10 @@ public final class PageRank implements ExampleProgram {
         return """
                 [--iterations N] [--overwrite] [--partitions N] [--spreadsheet-safe] EDGES OUT
                 Reads lines with two names, separated by white space: a link from the first to the second. Blank lines and
-                lines that begin with # are left out, a link that stands twice counts once.
+                lines that begin with # are skipped, and a duplicate link counts once.
                 Writes CSV files with the columns vertex and rank to the directory OUT. A rank is the share of time that
-                somebody spends at a vertex who follows a random link 85 % of the time and jumps anywhere otherwise, and from
-                where there is no link; ranks sum up to 1. After N iterations (10 unless said) they are close to it.""";
+                a visitor spends at a vertex if it follows a random link 85 % of the time and jumps anywhere otherwise, and from
+                where there is no link; ranks sum up to 1. After N iterations (default 10) they are close to it.""";
     }
 
     /** A link, with how many leave its vertex. */

@@ -40,7 +40,7 @@ record Tally(long count, @Nullable BigDecimal sum, @Nullable String extreme) {
                                 .orElseThrow(() -> new EngineException(
                                         ErrorCode.MALFORMED_INPUT,
                                         "column '" + measure.column() + "': '" + text
-                                                + "' is no number, which sum and avg need")),
+                                                + "' is not a number, which sum and avg need")),
                         null);
         };
     }

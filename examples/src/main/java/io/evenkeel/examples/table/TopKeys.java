@@ -37,9 +37,9 @@ public final class TopKeys implements ExampleProgram {
     public String usage() {
         return """
                 --key COL [-n ROWS] IN.csv
-                Prints the ROWS (20 unless said) most frequent values of the column COL of IN (a file, directory or pattern),
+                Prints the ROWS (default 20) most frequent values of the column COL of IN (a file, directory or pattern),
                 most frequent first and equally frequent ones in their order: lines with count, share of all rows in per cent,
-                and value, with tabs between them. Values are compared as text; (null) stands for empty fields.
+                and value, with tabs between them. Values are compared as strings; (null) stands for empty fields.
                 """ + InputFlags.TABLE_USAGE;
     }
 

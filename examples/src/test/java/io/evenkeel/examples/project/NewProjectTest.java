@@ -77,9 +77,9 @@ class NewProjectTest {
         assertThat(run(directory.resolve("My Report").toString())).isEqualTo(2);
         assertThat(run()).isEqualTo(2);
         assertThat(written.toString(StandardCharsets.UTF_8))
-                .contains("is there already, and not empty")
+                .contains("already exists and is not empty")
                 .contains("not 'My Report'")
-                .contains("it takes one argument");
+                .contains("expected one argument");
         assertThat(taken).isDirectoryContaining("glob:**/mine.txt");
         assertThat(directory.resolve("My Report")).doesNotExist();
     }

@@ -284,7 +284,7 @@ class TableJobsTest {
         CsvTables.write(file, List.of("k", "v"), rows);
         assertThatThrownBy(() ->
                         run(new CsvAggregate(), "--by", "k", "--agg", "sum:v", file.toString(), output().toString()))
-                .hasStackTraceContaining("column 'v': '12 apples' is no number");
+                .hasStackTraceContaining("column 'v': '12 apples' is not a number");
     }
 
     @Test
@@ -416,8 +416,8 @@ class TableJobsTest {
         assertUsage(new CsvAggregate(), "none of count", "--by", "x", "--agg", "p0:y", file, out);
         assertUsage(new CsvAggregate(), "no column 'z'", "--by", "x", "--agg", "sum:z", file, out);
         assertUsage(new TopKeys(), "are needed", file);
-        assertUsage(new TopKeys(), "-n is a whole number", file, "--key", "x", "-n", "0");
-        assertUsage(new Flights(), "nothing to say", file);
+        assertUsage(new TopKeys(), "-n must be a positive integer", file, "--key", "x", "-n", "0");
+        assertUsage(new Flights(), "expected no arguments,", file);
         assertThat(Path.of(out)).doesNotExist();
     }
 

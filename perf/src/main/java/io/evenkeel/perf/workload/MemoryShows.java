@@ -55,8 +55,8 @@ public final class MemoryShows {
     }
 
     private boolean runAll() throws IOException, InterruptedException {
-        System.out.println("| case | pages | result | seconds | in collections | peak resident | spilled | spills |\n"
-                + "| --- | --- | --- | --- | --- | --- | --- | --- |");
+        System.out.println("| case | pages | result | seconds | in GC | peak resident | spilled | spills"
+                + " |\n| --- | --- | --- | --- | --- | --- | --- | --- |");
         boolean right = true;
         for (MemoryCase each : cases) {
             for (String where : pages) {

@@ -80,7 +80,7 @@ public final class PerfCommand implements Command {
             }
             return run(options, streams);
         } catch (IllegalArgumentException e) {
-            streams.err().println("perf: " + e.getMessage() + "; 'perf --help' says what is possible");
+            streams.err().println("perf: " + e.getMessage() + "; see 'perf --help'");
             return WRONG_USAGE;
         } catch (IOException e) {
             streams.err().println("perf: " + e.getMessage());
@@ -105,7 +105,7 @@ public final class PerfCommand implements Command {
                         run.measurement().workload(), run.measurement().variant()))
                 .toList();
         if (runs.isEmpty()) {
-            throw new IOException("nothing is recorded in " + results + ": 'perf compare' comes first");
+            throw new IOException("nothing is recorded in " + results + ": run 'perf compare' first");
         }
         String old = Files.exists(options.page()) ? Files.readString(options.page()) : "";
         Files.writeString(

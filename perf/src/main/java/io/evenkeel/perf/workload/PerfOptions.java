@@ -38,7 +38,8 @@ record PerfOptions(
     static PerfOptions parse(List<String> arguments) {
         String action = arguments.isEmpty() ? "" : arguments.get(0);
         if (!List.of("run", "compare", "report", "list").contains(action)) {
-            throw new IllegalArgumentException("run, compare, report or list comes first, not '" + action + "'");
+            throw new IllegalArgumentException(
+                    "the first argument must be run, compare, report or list, not '" + action + "'");
         }
         String workload = "";
         String variant = "";

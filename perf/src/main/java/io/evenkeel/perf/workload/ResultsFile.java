@@ -48,7 +48,7 @@ final class ResultsFile {
                 try {
                     runs.add(Recorded.ofJson(line));
                 } catch (RuntimeException e) {
-                    throw new IOException(file + ", line " + number + " is no run: " + line, e);
+                    throw new IOException(file + ", line " + number + " is not a run: " + line, e);
                 }
             }
         }

@@ -51,7 +51,7 @@ final class CommandGrammar {
                 .description("Runs batch programs on the Evenkeel engine.")
                 .footer(
                         "",
-                        "'evenkeel COMMAND --help' says more.",
+                        "See 'evenkeel COMMAND --help'.",
                         "",
                         "Exit codes: 0 done, 1 job failed, 2 wrong usage, 3 class or jar not found, 130 or 143"
                                 + " interrupted.");
@@ -77,7 +77,7 @@ final class CommandGrammar {
                 .footer(
                         "",
                         "Everything after APP_JAR or EXAMPLE is passed on as it is.",
-                        "The other flags of spark-submit are known, too: each says what to do instead.");
+                        "The other flags of spark-submit are recognized: each prints an alternative.");
         return spec.addPositional(operands());
     }
 
@@ -88,8 +88,8 @@ final class CommandGrammar {
                 OptionSpec.builder(LIST).description("List the examples.").build());
         spec.usageMessage()
                 .customSynopsis("evenkeel example [--list] [FLAGS] NAME [ARGUMENTS]")
-                .description("Runs a program that comes with the distribution.")
-                .footer("", "'evenkeel example NAME --help' says what arguments it takes.");
+                .description("Runs a program that is bundled with the distribution.")
+                .footer("", "'evenkeel example NAME --help' lists its arguments.");
         return spec.addPositional(operands());
     }
 
@@ -101,8 +101,7 @@ final class CommandGrammar {
                 .build());
         spec.usageMessage()
                 .customSynopsis("evenkeel config [FLAGS] [KEY]")
-                .description(
-                        "Prints all settings with their values and where these come from, or one with its meaning.");
+                .description("Prints all settings with their values and origins, or one setting with its description.");
         return spec.addPositional(operands());
     }
 
@@ -152,7 +151,7 @@ final class CommandGrammar {
             spec.addOption(flag.option());
         }
         spec.addOption(OptionSpec.builder("-v", VERBOSE)
-                .description("Tell what is run with which settings, and print whole stack traces.")
+                .description("Print the program and its settings, and full stack traces.")
                 .build());
     }
 
@@ -163,7 +162,8 @@ final class CommandGrammar {
                 .type(String[].class)
                 .description("A setting; can be repeated. 'evenkeel config' lists them.")
                 .build());
-        spec.addOption(value(PROPERTIES_FILE, "FILE", "A file of settings, below flags and above the defaults file."));
+        spec.addOption(value(
+                PROPERTIES_FILE, "FILE", "A settings file; it overrides the defaults file, and flags override it."));
     }
 
     private static OptionSpec value(String flag, String label, String description) {

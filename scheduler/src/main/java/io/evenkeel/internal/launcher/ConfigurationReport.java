@@ -56,12 +56,12 @@ final class ConfigurationReport {
         PrintStream out = environment.out();
         Setting<?> setting = environment.catalog().find(name).orElse(null);
         if (setting == null && SparkOnly.isOfStores(name)) {
-            out.println(name + " is handed to the module evenkeel-io-hadoop, for files in other places");
+            out.println(name + " is passed to the module evenkeel-io-hadoop, for remote file systems");
             return;
         }
         Optional<SparkResultSettings.Rule> rule = SparkResultSettings.find(name);
         if (setting == null && rule.isPresent()) {
-            out.println(name + " has no equal here: " + rule.get().remedy());
+            out.println(name + " has no equivalent: " + rule.get().remedy());
             return;
         }
         if (setting == null) {
@@ -71,7 +71,7 @@ final class ConfigurationReport {
                             ExitCode.WRONG_USAGE,
                             "unknown setting '" + name + "'; "
                                     + environment.catalog().hint(name)));
-            out.println(name + " has no equal here: " + advice);
+            out.println(name + " has no equivalent: " + advice);
             return;
         }
         out.println(line(setting, resolved));

@@ -60,7 +60,7 @@ final class FailureReport {
         if (verbose || isDefect(failure)) {
             err.print(Credentials.stackTrace(shown));
         } else if (shortened) {
-            err.println("(--verbose prints whole stack traces)");
+            err.println("(--verbose prints full stack traces)");
         }
     }
 

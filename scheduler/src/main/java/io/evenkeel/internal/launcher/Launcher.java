@@ -167,7 +167,7 @@ public final class Launcher {
 
     private ExitCode wrongUsage(CommandLine command, String complaint) {
         String name = command.getCommandSpec().qualifiedName(" ");
-        environment.tell(complaint + "; '" + name + " --help' says what is possible");
+        environment.tell(complaint + "; see '" + name + " --help'");
         return ExitCode.WRONG_USAGE;
     }
 

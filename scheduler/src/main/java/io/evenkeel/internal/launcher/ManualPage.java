@@ -21,7 +21,7 @@ final class ManualPage {
         .SH FILES
         .TP
         .I conf/evenkeel\\-defaults.conf
-        Settings that hold unless the command line has others.
+        Default settings, which the command line overrides.
         .TP
         .I docs
         The manual.
@@ -42,7 +42,7 @@ final class ManualPage {
         ManualPage manual = new ManualPage();
         manual.macro(".TH EVENKEEL 1 \"\" \"" + escaped(version) + "\"")
                 .macro(".SH NAME")
-                .text("evenkeel - runs batch programs and keeps skewed jobs level")
+                .text("evenkeel - runs batch programs and keeps skewed jobs balanced")
                 .macro(".SH SYNOPSIS")
                 .text("evenkeel COMMAND [FLAGS] [ARGUMENTS]")
                 .macro(".SH DESCRIPTION")

@@ -100,7 +100,7 @@ record ProgramClassPath(
             } else if (Files.exists(LocalPath.of(entry))) {
                 found.add(LocalPath.of(entry));
             } else {
-                tell.accept("left out of the class path, as it is not there: " + entry);
+                tell.accept("omitted from the class path, because it does not exist: " + entry);
             }
         }
         return found;

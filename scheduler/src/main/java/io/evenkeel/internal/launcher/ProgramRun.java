@@ -66,7 +66,7 @@ final class ProgramRun {
 
     private String firstOperand(String what) {
         if (request.operands().isEmpty()) {
-            throw new LaunchException(ExitCode.WRONG_USAGE, what + " is missing; --help says what is possible");
+            throw new LaunchException(ExitCode.WRONG_USAGE, what + " is missing; see --help");
         }
         return request.operands().get(0);
     }
@@ -80,7 +80,7 @@ final class ProgramRun {
         if (request.mainClass().isPresent()) {
             throw new LaunchException(
                     ExitCode.WRONG_USAGE,
-                    CommandGrammar.CLASS + " goes with an application jar, and '" + name + "' is an example");
+                    CommandGrammar.CLASS + " needs an application jar, but '" + name + "' is an example");
         }
         List<String> arguments = arguments();
         if (!arguments.isEmpty() && arguments.get(0).equals(CommandGrammar.HELP)) {
@@ -180,7 +180,7 @@ final class ProgramRun {
         String wanted = configuration.values().get(setting.key());
         if (wanted != null && !wanted.equals(environment.variables().get(variable))) {
             environment.tell("not applied, as Java was started without it: " + setting.key() + "=" + wanted
-                    + "; start with bin/evenkeel and write the value plainly, without escapes");
+                    + "; start with bin/evenkeel and write the value literally, without escapes");
         }
     }
 

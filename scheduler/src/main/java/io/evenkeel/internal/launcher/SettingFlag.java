@@ -27,12 +27,12 @@ enum SettingFlag {
             "--exclude-packages",
             "NAMES",
             LauncherSettings.EXCLUDED_PACKAGES,
-            "What --packages leaves out: group:artifact, separated by commas."),
+            "Dependencies to exclude from --packages: group:artifact, separated by commas."),
     REPOSITORIES(
             "--repositories",
             "URLS",
             LauncherSettings.REPOSITORIES,
-            "Where --packages looks after Maven's own repositories."),
+            "Repositories that --packages searches after Maven's own repositories."),
     FILES(
             "--files",
             "PATHS",
@@ -42,7 +42,7 @@ enum SettingFlag {
             "--driver-class-path",
             "PATHS",
             LauncherSettings.CLASS_PATH,
-            "Jars and directories whose classes count before those of the jar."),
+            "Jars and directories whose classes take precedence over those of the jar."),
     DRIVER_LIBRARY_PATH(
             "--driver-library-path",
             "PATHS",
@@ -80,7 +80,7 @@ enum SettingFlag {
             "--redact-keys",
             "",
             EventLogSettings.REDACT_KEYS,
-            "Write hashes in place of hot keys, if an event log is written."),
+            "Write hashes instead of hot keys, if an event log is written."),
     UI("--ui", "", LivePageSettings.ENABLED, "Start the web UI and print its address.");
 
     private final String flag;

@@ -12,24 +12,27 @@ import picocli.CommandLine.ParseResult;
  */
 enum SparkFlag {
     QUEUE("--queue", true, "there is no cluster that has queues"),
-    DRIVER_CORES("--driver-cores", true, "the program may use all cores; --master local[N] says how many tasks do"),
-    SUPERVISE("--supervise", false, "the program is not started again: have a service manager do that"),
+    DRIVER_CORES(
+            "--driver-cores",
+            true,
+            "the program may use all cores; --master local[N] sets the number of concurrent tasks"),
+    SUPERVISE("--supervise", false, "the program is not restarted: use a service manager for that"),
     LOAD_SPARK_DEFAULTS("--load-spark-defaults", false, "conf/evenkeel-defaults.conf is always read"),
 
-    PROXY_USER("--proxy-user", "NAME", "the program runs as who starts it: start it with sudo -u NAME"),
-    PRINCIPAL("--principal", "NAME", "log in with kinit before: its ticket is used"),
-    KEYTAB("--keytab", "FILE", "log in with kinit -kt FILE before: its ticket is used"),
+    PROXY_USER("--proxy-user", "NAME", "the program runs as the user who starts it: start it with sudo -u NAME"),
+    PRINCIPAL("--principal", "NAME", "log in with kinit first: its ticket is used"),
+    KEYTAB("--keytab", "FILE", "log in with kinit -kt FILE first: its ticket is used"),
     PY_FILES("--py-files", "FILES", "programs are in Java or another language of the JVM"),
-    ARCHIVES("--archives", "FILES", "unpack them before, and give the program their path as an argument"),
+    ARCHIVES("--archives", "FILES", "extract them first, and give the program their path as an argument"),
     REMOTE("--remote", "URL", "there is no server to connect to: leave it out, and the program runs here"),
-    KILL("--kill", "ID", "a program ends with its process: press Ctrl-C, or use kill with the process's number"),
-    STATUS("--status", "ID", "submit waits for the program: its exit code says how it ended"),
+    KILL("--kill", "ID", "a program ends with its process: press Ctrl-C, or use kill with the process id"),
+    STATUS("--status", "ID", "submit waits for the program: its exit code reports the outcome"),
     DRIVER_DEFAULT_CLASS_PATH("--driver-default-class-path", "PATHS", "use --driver-class-path"),
     EXTRA_PROPERTIES_FILE(
             "--extra-properties-file",
             "FILE",
             "put its lines into the file of --properties-file, or give them with --conf"),
-    USAGE_ERROR("--usage-error", "", "--help says what is possible");
+    USAGE_ERROR("--usage-error", "", "see --help");
 
     private final String flag;
     private final boolean takesValue;

@@ -271,7 +271,7 @@ final class SparkSubmission {
         if (home.isEmpty() || !Files.isDirectory(Path.of(home, "jars"))) {
             throw new LaunchException(
                     ExitCode.WRONG_USAGE,
-                    master() + " is a cluster of Spark: set " + SPARK_HOME
+                    master() + " is a Spark cluster: set " + SPARK_HOME
                             + " to an installed Spark of its version, or to a folder whose 'jars' has that Spark's jars"
                             + (home.isEmpty() ? "" : "; there is no 'jars' in " + home));
         }

@@ -28,7 +28,7 @@ final class FailureReportTest {
                         "caused by java.lang.NumberFormatException: for input: x",
                         "    at " + JDK,
                         "    at " + USER,
-                        "(--verbose prints whole stack traces)");
+                        "(--verbose prints full stack traces)");
     }
 
     @Test
@@ -40,7 +40,7 @@ final class FailureReportTest {
                 .containsExactly(
                         "evenkeel: INPUT_NOT_FOUND: no such file: x",
                         "    at " + EXAMPLE,
-                        "(--verbose prints whole stack traces)");
+                        "(--verbose prints full stack traces)");
     }
 
     @Test

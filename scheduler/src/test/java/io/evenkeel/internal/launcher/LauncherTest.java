@@ -136,7 +136,7 @@ final class LauncherTest {
                 .asString()
                 .startsWith("evenkeel: no effect: spark.yarn.queue (");
         assertThat(launcher.run("config", "spark.yarn.queue")).isZero();
-        assertThat(launcher.out()).contains("spark.yarn.queue has no equal here: ");
+        assertThat(launcher.out()).contains("spark.yarn.queue has no equivalent: ");
     }
 
     @Test

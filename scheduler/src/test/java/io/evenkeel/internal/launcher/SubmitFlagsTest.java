@@ -82,7 +82,7 @@ final class SubmitFlagsTest {
 
         assertThat(answer("--driver-class-path", classes + ":" + jars + "/*:/nowhere/at-all", jar))
                 .isEqualTo("of the directoryof a library");
-        assertThat(launcher.err()).contains("as it is not there: /nowhere/at-all");
+        assertThat(launcher.err()).contains("because it does not exist: /nowhere/at-all");
     }
 
     @Test

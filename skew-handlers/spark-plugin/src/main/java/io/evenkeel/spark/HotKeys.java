@@ -41,6 +41,6 @@ public final class HotKeys implements SparkPlugin {
 
     private static void off(String reason) {
         LoggerFactory.getLogger(HotKeys.class)
-                .warn("Evenkeel looks for no hot keys, and the job runs as if it were not there: {}", reason);
+                .warn("Evenkeel hot key detection is disabled, and the job runs unchanged: {}", reason);
     }
 }

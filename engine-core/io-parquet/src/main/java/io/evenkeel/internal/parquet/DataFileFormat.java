@@ -24,7 +24,8 @@ public record DataFileFormat(
         leftOut = Set.copyOf(leftOut);
         if (targetBytes < MIN_TARGET_BYTES) {
             throw new EngineException(
-                    ErrorCode.INVALID_ARGUMENT, "the target file size is at least 4 KB, not " + targetBytes + " bytes");
+                    ErrorCode.INVALID_ARGUMENT,
+                    "the target file size must be at least 4 KB, not " + targetBytes + " bytes");
         }
     }
 }

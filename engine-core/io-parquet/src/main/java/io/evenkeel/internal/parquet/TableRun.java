@@ -45,7 +45,7 @@ public record TableRun(Optional<String> runId, List<SourcePosition> positions) {
         if (!committed.isEmpty() && committed.size() < positions.size()) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "an earlier start has committed the run of '"
+                    "an earlier attempt has committed the run of '"
                             + committed.get(0).name() + "', which is recorded now; start the program again");
         }
         return !committed.isEmpty();

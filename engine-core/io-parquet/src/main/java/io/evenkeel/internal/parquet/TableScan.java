@@ -27,7 +27,7 @@ public record TableScan(EngineSession session, int minPartitions, Optional<Condi
     public TableScan {
         if (minPartitions < 1) {
             throw new EngineException(
-                    ErrorCode.INVALID_ARGUMENT, "there is at least 1 partition, not " + minPartitions);
+                    ErrorCode.INVALID_ARGUMENT, "at least 1 partition is required, not " + minPartitions);
         }
     }
 

@@ -40,7 +40,8 @@ public final class TableStorage {
                     ? local.path().toAbsolutePath().normalize().toString()
                     : parsed.toString();
         } catch (IllegalArgumentException e) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "'" + path + "' is no path: " + e.getMessage(), e);
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT, "'" + path + "' is not a valid path: " + e.getMessage(), e);
         }
     }
 

@@ -149,6 +149,6 @@ public final class SnappyBlock {
     }
 
     private static IOException damaged() {
-        return new IOException("a block of Snappy is damaged");
+        return new IOException("a block of Snappy is corrupt");
     }
 }

@@ -175,8 +175,8 @@ public final class EventLog implements EventDetail.Listener, AutoCloseable {
         }
         if (!queue.offer(new Entry(clock.getAsLong(), event, detail)) && missing.getAndIncrement() == 0) {
             log().warn(
-                            "The event log {} is incomplete: more happens than it can take. The job goes on. "
-                                    + "A larger {} may help.",
+                            "The event log {} is incomplete: its event queue is full. The job"
+                                    + " continues. A larger {} may help.",
                             place,
                             EventLogSettings.QUEUE_CAPACITY.key());
         }
@@ -194,7 +194,7 @@ public final class EventLog implements EventDetail.Listener, AutoCloseable {
             flush();
             sink.finish();
         } catch (IOException | RuntimeException e) {
-            log().warn("The event log {} is incomplete: it can't be written any more. The job goes on.", place, e);
+            log().warn("The event log {} is incomplete: writing it failed. The job continues.", place, e);
             sink.abandon();
             discard();
         }

@@ -39,7 +39,7 @@ public record BroadcastValue(String codec, int rawLength, List<BroadcastChunk> p
         if (bytes.length > settings.maxSize().bytes()) {
             throw new EngineException(
                     ErrorCode.OUT_OF_MEMORY,
-                    "the value to broadcast takes " + bytes.length + " bytes encoded, more than "
+                    "the value to broadcast takes " + bytes.length + " bytes when encoded, more than "
                             + BroadcastSettings.MAX_SIZE.key() + " = " + settings.maxSize()
                             + ": raise it, or make the value a dataset and join it");
         }
@@ -111,6 +111,6 @@ public record BroadcastValue(String codec, int rawLength, List<BroadcastChunk> p
 
     private static EngineException corrupt(String what, @Nullable Throwable cause) {
         return new EngineException(
-                ErrorCode.CORRUPT_DATA, "a piece of a broadcast arrived damaged: its " + what + " is wrong", cause);
+                ErrorCode.CORRUPT_DATA, "a broadcast block arrived corrupt: its " + what + " is wrong", cause);
     }
 }

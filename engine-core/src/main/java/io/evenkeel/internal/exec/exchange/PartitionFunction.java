@@ -279,7 +279,7 @@ public abstract class PartitionFunction {
             if (partition < 0 || partition >= partitions()) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
-                        "the partitioner " + partitioner + " gave partition " + partition + " for key " + key
+                        "the partitioner " + partitioner + " returned partition " + partition + " for key " + key
                                 + "; it must be from 0 to below " + partitions());
             }
             return partition;

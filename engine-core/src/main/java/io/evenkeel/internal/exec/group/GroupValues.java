@@ -32,7 +32,7 @@ public final class GroupValues extends Detachable implements Iterable<@Nullable 
     private void checkCurrent() {
         if (owner.ordinal() != ordinal) {
             throw new IllegalStateException(
-                    "the values of a key are valid until the next key; copy what is needed longer");
+                    "the values of a key are valid until the next key; copy those that are needed longer");
         }
     }
 

@@ -54,7 +54,8 @@ public final class ZippedRows implements Records<Object> {
         if (hasLeft != hasRight) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "zip needs as many rows on both sides of a partition; the " + (hasLeft ? "right" : "left")
+                    "zip needs the same number of rows on both sides of a partition; the "
+                            + (hasLeft ? "right" : "left")
                             + " side ended after " + rows + ". Where they may differ, use zipPartitions, or join by"
                             + " zipWithIndex.");
         }

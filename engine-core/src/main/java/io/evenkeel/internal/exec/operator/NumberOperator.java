@@ -105,8 +105,9 @@ public final class NumberOperator<I, O> implements Operator<I, O> {
             if (expected >= 0 && !isSo) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
-                        "the rows to be numbered were " + expected + " when they were counted and are others now;"
-                                + " persist() or checkpoint() rows that differ from one computation to the next");
+                        "the number of rows was " + expected
+                                + " when they were counted and has changed since; persist() or checkpoint()"
+                                + " rows that differ from one computation to the next");
             }
         }
 

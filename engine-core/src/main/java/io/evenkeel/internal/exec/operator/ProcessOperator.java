@@ -23,7 +23,7 @@ public record ProcessOperator<I>(List<String> command) implements Operator<I, St
     public ProcessOperator {
         command = List.copyOf(command);
         if (command.isEmpty()) {
-            throw new IllegalArgumentException("a command has a program");
+            throw new IllegalArgumentException("a command must not be empty");
         }
     }
 

@@ -81,7 +81,8 @@ final class RunningProgram implements Closeable {
         if (failure != null) {
             throw new EngineException(
                     ErrorCode.DISK_FAILED,
-                    "pipe: what " + command + " writes can't be put into a file below evenkeel.local.dirs: " + failure,
+                    "pipe: the output of " + command + " cannot be written to a file in evenkeel.local.dirs: "
+                            + failure,
                     failure);
         }
         return process.exitValue();

@@ -46,7 +46,7 @@ final class Runs {
     /** Moves to the next row. */
     void accept(long position, @Nullable Object key) {
         if (gap != null && key == null) {
-            throw new IllegalArgumentException("a row without a time belongs to no session");
+            throw new IllegalArgumentException("a row without a time cannot be assigned to a session");
         }
         if (count == 0 || !continues(key)) {
             count++;

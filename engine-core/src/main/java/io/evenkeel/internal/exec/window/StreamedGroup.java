@@ -156,7 +156,7 @@ final class StreamedGroup implements Records<Object> {
                 public boolean hasNext() {
                     if (isClosed) {
                         throw new IllegalStateException(
-                                "the values of a key are valid until the next key; copy what is needed longer");
+                                "the values of a key are valid until the next key; copy those that are needed longer");
                     }
                     return position < size || nextBatch();
                 }

@@ -45,7 +45,7 @@ final class Bzip2Blocks implements CompressedBlocks {
         this.file = file;
         this.fileBits = file.size() * 8;
         if (!isStream(0)) {
-            throw new DamagedFileException("does not begin as a stream of bzip2");
+            throw new DamagedFileException("has no bzip2 header");
         }
         this.position = from * 8;
         if (from == 0) {
@@ -108,7 +108,7 @@ final class Bzip2Blocks implements CompressedBlocks {
                 return;
             }
             if (!isStream(behind)) {
-                throw new DamagedFileException("something else stands behind byte " + behind);
+                throw new DamagedFileException("unexpected data after byte " + behind);
             }
             place = (behind + HEADER_BYTES) * 8;
         }
@@ -162,7 +162,7 @@ final class Bzip2Blocks implements CompressedBlocks {
                     to = find(to + 1, true);
                     if (to < 0 || to - mark > MAX_BLOCK_BITS) {
                         throw new DamagedFileException(
-                                "the block at byte " + mark / 8 + " can't be unpacked: " + e.getMessage(), e);
+                                "the block at byte " + mark / 8 + " can't be decompressed: " + e.getMessage(), e);
                     }
                 }
             }

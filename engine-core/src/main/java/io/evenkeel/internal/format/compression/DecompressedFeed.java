@@ -60,7 +60,8 @@ final class DecompressedFeed implements ByteFeed {
 
     private static UnsupportedCompressionException tooLarge(Throwable e) {
         return new UnsupportedCompressionException(
-                "it needs more memory than there is" + (e instanceof MemoryLimitException ? ": " + e.getMessage() : ""),
+                "it needs more memory than is available"
+                        + (e instanceof MemoryLimitException ? ": " + e.getMessage() : ""),
                 e);
     }
 

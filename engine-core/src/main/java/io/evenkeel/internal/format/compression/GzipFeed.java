@@ -80,7 +80,7 @@ final class GzipFeed implements ByteFeed {
             throw new DamagedFileException("checksum differs");
         }
         if (expectedLength != (inflater.getBytesWritten() & 0xFFFFFFFFL)) {
-            throw new DamagedFileException("unpacked length differs");
+            throw new DamagedFileException("uncompressed length differs");
         }
         inMember = false;
         int following = one();
@@ -101,7 +101,7 @@ final class GzipFeed implements ByteFeed {
             value = one();
         }
         if (value > 0) {
-            throw new DamagedFileException("bytes behind the end that are no gzip member");
+            throw new DamagedFileException("trailing bytes that are not a gzip member");
         }
     }
 

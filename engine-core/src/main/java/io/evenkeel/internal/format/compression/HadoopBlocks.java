@@ -87,7 +87,7 @@ final class HadoopBlocks extends InputStream {
             next = 0;
             leftOfBlock -= unpacked.length;
             if (leftOfBlock < 0) {
-                throw new DamagedFileException("a block is longer than it says");
+                throw new DamagedFileException("a block is longer than its header specifies");
             }
         }
         return true;

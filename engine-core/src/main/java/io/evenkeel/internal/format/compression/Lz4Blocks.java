@@ -86,7 +86,7 @@ final class Lz4Blocks implements CompressedBlocks {
         int descriptor = file.at(start + 4);
         position = start + 7 + ((descriptor & CONTENT_SIZE) != 0 ? 8 : 0) + ((descriptor & DICTIONARY) != 0 ? 4 : 0);
         if (file.at(position - 1) != checksum(file.bytes(start + 4, position - 1))) {
-            throw new DamagedFileException("the header of the frame at byte " + start + " is damaged");
+            throw new DamagedFileException("the header of the frame at byte " + start + " is corrupt");
         }
         if ((descriptor & Lz4Stream.INDEPENDENT) != 0 && (descriptor & BLOCK_CHECKSUM) != 0) {
             flags = descriptor;
@@ -157,7 +157,8 @@ final class Lz4Blocks implements CompressedBlocks {
                 return; // as it should be
             }
             if (unpackedLength > length) {
-                throw new DamagedFileException("the block at byte " + start + " is packed and says that it is not");
+                throw new DamagedFileException(
+                        "the block at byte " + start + " is compressed but marked as uncompressed");
             }
         }
     }

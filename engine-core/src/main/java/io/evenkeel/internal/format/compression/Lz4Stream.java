@@ -110,7 +110,7 @@ final class Lz4Stream extends InputStream {
                         ? new LZ4FrameInputStream(kept, true)
                         : new FramedLZ4CompressorInputStream(kept, false);
             } else {
-                throw new DamagedFileException("something else stands where a frame should begin");
+                throw new DamagedFileException("unexpected data where a frame should begin");
             }
         }
     }

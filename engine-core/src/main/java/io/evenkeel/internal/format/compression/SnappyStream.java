@@ -21,7 +21,7 @@ final class SnappyStream {
             return new FramedSnappyCompressorInputStream(packed);
         }
         if (!HadoopBlocks.mayBegin(head)) {
-            throw new DamagedFileException("does not begin as frames or blocks of Snappy do");
+            throw new DamagedFileException("has no Snappy frame or block header");
         }
         return new HadoopBlocks(packed, (chunk, most) -> unpack(chunk));
     }

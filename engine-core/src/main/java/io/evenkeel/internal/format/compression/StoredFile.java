@@ -71,15 +71,16 @@ public record StoredFile(URI place, long size, long modifiedMicros) implements S
     private static EngineException gone(FilePath path, @Nullable IOException cause) {
         return new EngineException(
                 ErrorCode.INPUT_UNREADABLE,
-                path + " is no longer there: it was listed when the input was named",
+                path + " no longer exists: it was listed when the input was defined",
                 cause);
     }
 
     /** What to throw when the file has become another one. */
     public EngineException changed(long sizeNow) {
-        String what = sizeNow == size ? "was written to" : "went from " + size + " to " + sizeNow + " bytes";
+        String what = sizeNow == size ? "was modified" : "changed from " + size + " to " + sizeNow + " bytes";
         return new EngineException(
                 ErrorCode.INPUT_UNREADABLE,
-                path() + " " + what + " since the input was listed; name the input again once nobody writes to it");
+                path() + " " + what
+                        + " since the input was listed; define the input again when no process is writing to it");
     }
 }

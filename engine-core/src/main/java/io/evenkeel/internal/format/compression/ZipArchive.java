@@ -70,11 +70,11 @@ public final class ZipArchive implements Closeable {
             throw new DamagedFileException("holds no file " + name);
         }
         if (entry.getGeneralPurposeBit().usesEncryption()) {
-            throw new UnsupportedCompressionException("it is encrypted; unpack it with its password first");
+            throw new UnsupportedCompressionException("it is encrypted; extract it with its password first");
         }
         if (!zip.canReadEntryData(entry)) {
             throw new UnsupportedCompressionException(
-                    "its zip method " + entry.getMethod() + " is not known; pack it by deflate");
+                    "its zip method " + entry.getMethod() + " is not supported; compress it with deflate");
         }
         return new EntryFeed(this, entry, zip.getInputStream(entry));
     }

@@ -33,7 +33,7 @@ final class ZstdStream extends FilterInputStream {
         long window = window(packed.readNBytes(HEADER_BYTES));
         packed.reset();
         if (window > 1L << MAX_WINDOW_LOG) {
-            throw new DamagedFileException("a frame of it would need a window of " + mib(window));
+            throw new DamagedFileException("one of its frames would need a window of " + mib(window));
         }
         if (window > Math.max(memoryBytes, 1L << USUAL_WINDOW_LOG)) {
             throw new UnsupportedCompressionException(tooLarge("a window of " + mib(window), memoryBytes));
@@ -50,7 +50,8 @@ final class ZstdStream extends FilterInputStream {
 
     private static String tooLarge(String window, long memoryBytes) {
         return "it needs " + window + ", and the heap has " + mib(memoryBytes)
-                + "; give the process more memory, or pack the file with zstd --long=" + USUAL_WINDOW_LOG + " or less";
+                + "; give the process more memory, or compress the file with zstd --long=" + USUAL_WINDOW_LOG
+                + " or less";
     }
 
     /** The window that the frame with this header wants (RFC 8878, 3.1.1.1); 0 if no frame begins here. */
@@ -95,7 +96,7 @@ final class ZstdStream extends FilterInputStream {
                 throw new UnsupportedCompressionException(tooLarge("a larger window", memoryBytes), e);
             }
             if (code == Zstd.errDictionaryWrong()) {
-                throw new UnsupportedCompressionException("it needs the dictionary that it was packed with", e);
+                throw new UnsupportedCompressionException("it needs the dictionary that it was compressed with", e);
             }
             throw e;
         }

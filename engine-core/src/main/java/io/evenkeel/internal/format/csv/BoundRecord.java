@@ -155,7 +155,7 @@ final class BoundRecord<R> extends CsvRowMapper.Bound<R> {
             throw e;
         } catch (Throwable e) {
             throw new BadFieldException(
-                    "", parser.excerpt(), "the record's constructor refused it: " + Thrown.textOf(e));
+                    "", parser.excerpt(), "the record's constructor rejected it: " + Thrown.textOf(e));
         }
     }
 

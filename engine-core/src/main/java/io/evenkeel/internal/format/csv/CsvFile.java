@@ -120,7 +120,7 @@ record CsvFile(
                 && options.separator().isEmpty()) {
             throw new EngineException(
                     ErrorCode.MALFORMED_INPUT,
-                    sample.name() + ": its header ends behind the " + text.length
+                    sample.name() + ": its header extends past the " + text.length
                             + " bytes that are examined to detect the"
                             + " separator; set it with separator(…), or on the command line with --separator");
         }

@@ -111,7 +111,7 @@ public final class CsvFileSource<R> implements FileSource<R> {
 
     private CsvInput driverFiles() {
         if (files == null) {
-            throw new IllegalStateException("the files of " + describe() + " are known at the driver only");
+            throw new IllegalStateException("the files of " + describe() + " are only available on the driver");
         }
         return files;
     }

@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 record CsvHeader(List<String> names, int own, long bytes, long lines, HeaderLine line) implements Serializable {
 
     /** What is wrong with a row that {@link #isRepeatedBy} tells. */
-    static final String REPEATED = "it repeats the names of the columns, as where files were put together";
+    static final String REPEATED = "it repeats the column names, as in concatenated files";
 
     private static final int BUFFER_BYTES = 1 << 13;
 
@@ -206,7 +206,7 @@ record CsvHeader(List<String> names, int own, long bytes, long lines, HeaderLine
         return new EngineException(
                 ErrorCode.MALFORMED_INPUT,
                 file + ": " + problem
-                        + " in the header; where files have none, say withoutHeader(), or on the command line --header"
-                        + " no");
+                        + " in the header; if the files have no header, use withoutHeader(), or"
+                        + " on the command line --header no");
     }
 }

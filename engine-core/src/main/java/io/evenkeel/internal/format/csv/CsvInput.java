@@ -109,7 +109,7 @@ public final class CsvInput {
                 look(List.of(skipped), options)
                         .forEach(found -> add(names, found.file().file(), found.file()));
             } catch (EngineException e) {
-                LoggerFactory.getLogger(CsvInput.class).debug("{} is left out", skipped.name(), e);
+                LoggerFactory.getLogger(CsvInput.class).debug("{} is skipped", skipped.name(), e);
             }
         });
         List<String> all = wanted.listed().stream()
@@ -173,7 +173,7 @@ public final class CsvInput {
     CsvFile file(FilePiece piece) {
         CsvFile file = files.get(piece.file());
         if (file == null) {
-            throw new IllegalArgumentException(piece + " is of another input");
+            throw new IllegalArgumentException(piece + " belongs to another input");
         }
         return file;
     }

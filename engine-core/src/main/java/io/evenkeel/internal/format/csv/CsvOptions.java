@@ -95,7 +95,7 @@ public final class CsvOptions implements Serializable {
         if (isWrong || !isMark(quote())) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "separator and quote must be two different ASCII characters that end no line, not '"
+                    "separator and quote must be two different ASCII characters other than line breaks, not '"
                             + (said.separator == null ? "" : said.separator) + "' and '" + quote() + "'");
         }
         return this;
@@ -125,7 +125,7 @@ public final class CsvOptions implements Serializable {
         if (!isMark(changed) || (said.separator != null && changed == said.separator)) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "the escape character must be an ASCII character that separates nothing, not '" + changed + "'");
+                    "the escape character must be an ASCII character other than a delimiter, not '" + changed + "'");
         }
         return with(options -> options.escape = changed);
     }
@@ -143,7 +143,8 @@ public final class CsvOptions implements Serializable {
     /** How many lines stand above the header. */
     public CsvOptions withLinesAbove(int changed) {
         if (changed < 0) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "lines to skip are 0 or more, not " + changed);
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT, "the number of lines to skip must be 0 or more, not " + changed);
         }
         return with(options -> options.linesAbove = changed);
     }
@@ -151,7 +152,8 @@ public final class CsvOptions implements Serializable {
     /** How many lines stand below the last row, such as a total. */
     public CsvOptions withLinesBelow(int changed) {
         if (changed < 0) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "lines to skip are 0 or more, not " + changed);
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT, "the number of lines to skip must be 0 or more, not " + changed);
         }
         return with(options -> options.linesBelow = changed);
     }
@@ -186,7 +188,7 @@ public final class CsvOptions implements Serializable {
     public CsvOptions withDecimalMark(char changed) {
         if (changed != '.' && changed != ',') {
             throw new EngineException(
-                    ErrorCode.INVALID_ARGUMENT, "the decimal mark is a point or a comma, not '" + changed + "'");
+                    ErrorCode.INVALID_ARGUMENT, "the decimal mark must be a point or a comma, not '" + changed + "'");
         }
         return with(options -> options.decimalMark = changed);
     }

@@ -491,9 +491,9 @@ final class CsvParser implements AutoCloseable {
         return new BadFieldException(
                 column,
                 excerpt(),
-                "it has bytes that are no " + dialect.text().charsetName()
-                        + ", which malformed(Malformed.REPLACE) reads as \uFFFD; if the file has another charset, say"
-                        + " it by charset(…), or on the command line --charset");
+                "it has bytes that are not valid " + dialect.text().charsetName()
+                        + ", which malformed(Malformed.REPLACE) reads as \uFFFD; if the file has another"
+                        + " charset, set it with charset(…), or on the command line --charset");
     }
 
     private EngineException tooLong() {

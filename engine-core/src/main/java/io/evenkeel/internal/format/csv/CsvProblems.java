@@ -7,15 +7,15 @@ import io.evenkeel.internal.format.file.HeapLimit;
 final class CsvProblems {
 
     private static final String WITHOUT_QUOTES =
-            "where quotes are characters like any other, say withoutQuotes(), or on the command line --quote none";
+            "if quotes are ordinary characters, use withoutQuotes(), or on the command line --quote none";
 
     static final String NOT_CLOSED = "a quote is not closed; " + WITHOUT_QUOTES;
 
-    static final String TEXT_AFTER_QUOTE = "text stands behind a closing quote; " + WITHOUT_QUOTES;
+    static final String TEXT_AFTER_QUOTE = "text follows a closing quote; " + WITHOUT_QUOTES;
 
     static final String TEXT_AFTER_ESCAPED_QUOTE =
-            "a quote stands behind a backslash and text behind it; where backslashes mean that quotes are part of the"
-                    + " field, say escape('\\\\'), or on the command line --escape '\\'";
+            "a quote follows a backslash and is followed by text; if backslashes escape"
+                    + " quotes, use escape('\\\\'), or on the command line --escape '\\'";
 
     static final String COMMENT_OPTION = "comment('#'), or on the command line --comment '#'";
 
@@ -23,11 +23,11 @@ final class CsvProblems {
 
     /** @param mayBeComment whether the row starts with {@code #} */
     static String fieldCount(int count, int columns, boolean mayBeComment) {
-        return "it has " + count + (count == 1 ? " field" : " fields") + " and not " + columns
+        return "it has " + count + (count == 1 ? " field" : " fields") + " instead of " + columns
                 + (mayBeComment ? "; if it is a comment, use " + COMMENT_OPTION : "")
                 + (count < columns
-                        ? "; where empty fields may be missing at the end of a row, say fillShortRows(), or on the"
-                                + " command line --short-rows fill"
+                        ? "; if empty fields may be missing at the end of a row, use"
+                                + " fillShortRows(), or on the command line --short-rows fill"
                         : "");
     }
 
@@ -35,8 +35,8 @@ final class CsvProblems {
     static String tooLong(boolean isQuoted, CsvOptions options) {
         ByteSize limit = new ByteSize(options.maxRowBytes());
         return (isQuoted
-                        ? "a quote is not closed, nor does anything close it in the " + limit
-                                + " behind it; mend it, or " + WITHOUT_QUOTES + "; where rows are that long "
+                        ? "a quote is not closed within the next " + limit + "; fix it, or " + WITHOUT_QUOTES
+                                + "; if rows are that long "
                         : "the row is longer than " + limit + "; if rows are meant to be that long ")
                 + options.raisingRowLength(options.maxRowBytes());
     }

@@ -129,7 +129,7 @@ public record CsvRecordMapper<R>(RowClass rows, boolean byName) implements CsvRo
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
                     file + " has " + columns.size() + " columns, but " + rows.title() + " has " + count
-                            + " components; without a header they must be as many");
+                            + " components; without a header the numbers must be equal");
         }
         int[] places = new int[count];
         Arrays.setAll(places, i -> i);

@@ -28,7 +28,7 @@ final class CsvRecords<R> implements Records<R>, Divisible {
     private static final int REPORT_EVERY = 1 << 10;
 
     private static final String EMPTY_ROW =
-            "; the row has no values at all: where a spreadsheet left such rows at the end of a table, say"
+            "; the row has no values at all: if a spreadsheet left such rows at the end of a table, use"
                     + " skipLastLines(…) with their number, or on the command line --skip-last";
 
     private final CsvOptions options;

@@ -157,7 +157,7 @@ final class CsvRowWriter<T> implements RowWriter<T> {
         Optional<String> text = ScalarText.of(value);
         if (text.isEmpty()) {
             throw refused("has a " + value.getClass().getTypeName() + " in column '" + columns.get(column)
-                    + "', which has no text in CSV");
+                    + "', which CSV cannot represent");
         }
         if (quoting.breaksRow(text.get())) {
             throw refused("has a line break in column '" + columns.get(column)

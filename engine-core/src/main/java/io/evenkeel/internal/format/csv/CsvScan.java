@@ -37,7 +37,7 @@ final class CsvScan implements RowSource<PieceScan> {
 
     @Override
     public String describe() {
-        return "look for cuts in quotes of csv " + input;
+        return "find splits inside quotes of csv " + input;
     }
 
     @Override

@@ -32,7 +32,7 @@ public record CsvWriteOptions(
         if (separator >= 0x80 || separator == '"' || separator == '\n' || separator == '\r') {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "a separator must be an ASCII character that is no quote and ends no line, not '" + separator
+                    "a separator must be an ASCII character other than a quote or a line break, not '" + separator
                             + "'");
         }
     }

@@ -36,8 +36,8 @@ final class DialectDetector {
             throw new EngineException(
                     ErrorCode.MALFORMED_INPUT,
                     text.name()
-                            + ": line 1 is drawn above a table that is meant for people; have its program write CSV,"
-                            + " or say skipLines(1), on the command line --skip-lines 1");
+                            + ": line 1 is the border of a formatted table; have its program write CSV, or"
+                            + " use skipLines(1), on the command line --skip-lines 1");
         }
         Optional<Character> named = text.namedSeparator();
         char quote = said.saysQuote() || !text.hasApostrophesAround() ? said.quote() : '\'';
@@ -89,9 +89,9 @@ final class DialectDetector {
                 dialect.marks().separator(),
                 said);
         String why = "separator " + shown(dialect.marks().separator()) + " " + separator.why()
-                + (quote == said.quote() ? "" : ", fields in apostrophes")
+                + (quote == said.quote() ? "" : ", single-quoted fields")
                 + (values.suggestsComma() ? ", decimal comma" : "")
-                + (titles > 0 ? ", without what stands above its header in line " + (titles + 1) : "");
+                + (titles > 0 ? ", skipping the lines above the header in line " + (titles + 1) : "");
         boolean isUsual = titles == 0
                 && quote == said.quote()
                 && dialect.marks().separator() == SeparatorDetector.USUAL
@@ -116,12 +116,12 @@ final class DialectDetector {
             if (named.isPresent() && !named.equals(said.separator())) {
                 LoggerFactory.getLogger(DialectDetector.class)
                         .warn(
-                                "{} is read with the separator that was said, though its first line names another",
+                                "{} is read with the configured separator, although its first line names another",
                                 text.name());
             }
-            return new SeparatorDetector.Found(said.separator().get(), "as said");
+            return new SeparatorDetector.Found(said.separator().get(), "as configured");
         }
-        return named.map(found -> new SeparatorDetector.Found(found, "by its first line"))
+        return named.map(found -> new SeparatorDetector.Found(found, "from its first line"))
                 .orElseGet(() -> SeparatorDetector.find(text, dialect));
     }
 
@@ -140,8 +140,8 @@ final class DialectDetector {
             throw new EngineException(
                     ErrorCode.MALFORMED_INPUT,
                     text.name()
-                            + ": a quote stands behind a backslash, which can mean that it is part of the field; if"
-                            + " so, say escape('\\\\'), or on the command line --escape '\\'; if not, escape('\"')");
+                            + ": a quote follows a backslash, which may escape it; if so, use escape('\\\\'),"
+                            + " or on the command line --escape '\\'; if not, escape('\"')");
         }
     }
 

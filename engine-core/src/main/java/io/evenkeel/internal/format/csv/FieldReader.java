@@ -52,7 +52,7 @@ sealed interface FieldReader<T> extends Serializable {
         }
         if (leftOut.containsAll(fields.columns())) {
             throw new EngineException(
-                    ErrorCode.INVALID_ARGUMENT, "all columns stand in the paths, so that none is left for the files");
+                    ErrorCode.INVALID_ARGUMENT, "all columns are partition columns, so none is left for the files");
         }
         return leftOut.isEmpty() ? fields : new Without<>(fields, leftOut);
     }

@@ -46,7 +46,7 @@ final class InferredRows<R> extends CsvRowMapper.Bound<R> {
         if (text != null
                 && !TypeInference.admits(type.javaClass(), text, spellings[index])
                 && !isNull(parser, places[index], text)) {
-            throw new BadFieldException(column.name(), text, "it is no " + type);
+            throw new BadFieldException(column.name(), text, "it is not a valid " + type);
         }
     }
 

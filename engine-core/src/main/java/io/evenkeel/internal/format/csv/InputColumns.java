@@ -35,12 +35,12 @@ final class InputColumns {
                                 .map(RecordColumns::key)
                                 .anyMatch(keys::contains)
                         ? "the names differ in case or punctuation: read the files separately, and combine them with union"
-                        : "if these are no names, its header is missing: read it by itself, withoutHeader()";
+                        : "if these are not column names, its header is missing: read it separately with withoutHeader()";
                 throw refused(file, "has none of the columns of " + first + ", but " + shown(names) + "; " + advice);
             } else if (same && !Set.copyOf(names).equals(all)) {
                 throw refused(
                         file,
-                        "has other columns than " + first + ": " + shown(names) + ", and not "
+                        "has different columns from " + first + ": " + shown(names) + " instead of "
                                 + shown(List.copyOf(all)));
             }
             all.addAll(names);

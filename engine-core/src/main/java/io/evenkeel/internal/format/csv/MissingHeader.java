@@ -67,10 +67,10 @@ final class MissingHeader {
             String text = String.join(" ", first.fields());
             throw new EngineException(
                     ErrorCode.MALFORMED_INPUT,
-                    file + ": line " + first.line() + " looks like a row, not like the names of columns: '"
+                    file + ": line " + first.line() + " looks like a row, not like column names: '"
                             + text.substring(0, Math.min(SHOWN, text.length()))
-                            + "'. If it is one, say withoutHeader(), or on the command line --header no; if it names"
-                            + " the columns, use skipLines(0), or --skip-lines 0");
+                            + "'. If it is one, use withoutHeader(), or on the command line --header no; if it"
+                            + " names the columns, use skipLines(0), or --skip-lines 0");
         }
     }
 

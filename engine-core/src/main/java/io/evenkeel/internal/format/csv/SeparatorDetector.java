@@ -63,7 +63,7 @@ final class SeparatorDetector {
         if (best == null || best.fitting() == 1) {
             char behind = behindTitle(head, dialect);
             if (best == null || behind != USUAL) {
-                return new Found(behind, behind == USUAL ? "as usual" : "below a title");
+                return new Found(behind, behind == USUAL ? "by default" : "below a title");
             }
         }
         if (other != null) {
@@ -71,8 +71,8 @@ final class SeparatorDetector {
                     ErrorCode.MALFORMED_INPUT,
                     head.name() + " can be read in two ways: " + DialectDetector.shown(best.separator()) + " and "
                             + DialectDetector.shown(other.separator())
-                            + " both cut its rows into equally many fields; say which by separator(…), or on the command line by"
-                            + " --separator");
+                            + " both split its rows into the same number of fields; choose one with"
+                            + " separator(…), or on the command line with --separator");
         }
         return new Found(best.separator(), "in " + best.fitting() + " of the first " + best.rows() + " rows");
     }

@@ -172,7 +172,7 @@ final class TableEnd {
                     ErrorCode.MALFORMED_INPUT,
                     file.file().name() + ": the last row looks like a "
                             + (isRemark ? "remark below the table" : "total of those above") + ": '"
-                            + String.join(" ", rows.get(last).fields()).strip() + "'. If it is one, say skipLastLines("
+                            + String.join(" ", rows.get(last).fields()).strip() + "'. If it is one, use skipLastLines("
                             + count
                             + "), or on the command line --skip-last " + count
                             + "; if not, use skipLastLines(0), or --skip-last 0");
@@ -185,7 +185,7 @@ final class TableEnd {
                         : 0;
         return empty == 0
                 ? ""
-                : ", empty rows at its end, which skipLastLines(" + empty + ") or --skip-last " + empty + " leaves out";
+                : ", empty rows at its end, which skipLastLines(" + empty + ") or --skip-last " + empty + " skips";
     }
 
     /** Whether a row says how many there are, or is drawn, as programs for databases end tables. */

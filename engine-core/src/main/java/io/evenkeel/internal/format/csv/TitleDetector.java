@@ -39,14 +39,14 @@ final class TitleDetector {
             throw refused(
                     file + ": line " + first.line() + " has " + first.count() + " fields and the rows below have "
                             + rows.get(table).count()
-                            + ". If it names the columns, a name is missing: add it, or say skipLines(" + first.line()
+                            + ". If it names the columns, a name is missing: add it, or use skipLines(" + first.line()
                             + ") and withoutHeader(), on the command line --skip-lines " + first.line()
                             + " --header no; if it is a title, ",
                     rows.get(table));
         }
         String text = first.fields().get(0);
         throw refused(
-                file + ": line " + first.line() + " looks like a title, not like the names of columns: '"
+                file + ": line " + first.line() + " looks like a title, not like column names: '"
                         + text.substring(0, Math.min(60, text.length())) + "'. If it is one, ",
                 rows.get(header));
     }
@@ -61,7 +61,7 @@ final class TitleDetector {
         if (hasGap && rows.get(1).count() == groups.size() && areNames(rows, 1)) {
             throw refused(
                     file + ": line " + rows.get(0).line()
-                            + " looks like names of groups of columns, whose own names stand in line "
+                            + " looks like names of column groups, with the column names in line "
                             + rows.get(1).line() + ". If so, ",
                     rows.get(1));
         }
@@ -71,7 +71,7 @@ final class TitleDetector {
         long skipped = header.line() - 1;
         return new EngineException(
                 ErrorCode.MALFORMED_INPUT,
-                problem + "say skipLines(" + skipped + "), or on the command line --skip-lines " + skipped
+                problem + "use skipLines(" + skipped + "), or on the command line --skip-lines " + skipped
                         + "; if not, use skipLines(0), or --skip-lines 0");
     }
 

@@ -60,7 +60,7 @@ final class WithoutLastLines implements ByteFeed {
         if (kept > mostBytes) {
             throw new EngineException(
                     ErrorCode.MALFORMED_INPUT,
-                    file + ": the last lines, which are to be left out, are longer than " + new ByteSize(mostBytes)
+                    file + ": the last lines, which are to be skipped, are longer than " + new ByteSize(mostBytes)
                             + "; raise " + CsvSettings.MAX_ROW_LENGTH.key() + " if they are meant to be that long");
         }
         byte[] target = kept > held.length / 2 ? new byte[2 * held.length] : held;

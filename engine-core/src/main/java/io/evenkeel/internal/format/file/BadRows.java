@@ -33,7 +33,7 @@ public sealed interface BadRows extends Serializable {
                     hasAdvice
                             ? row.toString()
                             : row
-                                    + "; mend it, or leave such rows out by skipBadRows(), on the command line --bad-rows skip");
+                                    + "; fix it, or skip such rows with skipBadRows(), on the command line --bad-rows skip");
         }
     }
 

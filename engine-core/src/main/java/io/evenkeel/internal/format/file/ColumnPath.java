@@ -42,7 +42,7 @@ public record ColumnPath(String column, List<String> fields, String input) {
         if (value instanceof Map || value instanceof List) {
             throw new EngineException(
                     ErrorCode.MALFORMED_INPUT,
-                    input + ": '" + column + "' is nested, which is no key; name a column of single values");
+                    input + ": '" + column + "' is nested, so it cannot be a key; name a scalar column");
         }
         return value;
     }

@@ -70,7 +70,7 @@ public final class CompressionDetector {
             if (MagicBytes.contradict(said.get(), head)) {
                 LoggerFactory.getLogger(CompressionDetector.class)
                         .warn(
-                                "{} is read as {}, as was said, though it looks {}",
+                                "{} is read as {} as configured, but its header indicates {}",
                                 file.name(),
                                 said.get().title(),
                                 MagicBytes.of(head, "").title());
@@ -96,12 +96,13 @@ public final class CompressionDetector {
         Packing named = MagicBytes.ofName(name);
         if (packing != named && named != Packing.NONE) {
             LoggerFactory.getLogger(CompressionDetector.class)
-                    .warn("{} is {}, not {} as its name says", packed.name(), packing.title(), named.title());
+                    .warn("{} is {}, not {} as its name suggests", packed.name(), packing.title(), named.title());
         }
         while (packing != Packing.NONE) {
             if (packings.size() == MAX_LAYERS) {
                 throw new EngineException(
-                        ErrorCode.INPUT_UNREADABLE, packed.name() + " is packed more than " + MAX_LAYERS + " times");
+                        ErrorCode.INPUT_UNREADABLE,
+                        packed.name() + " is compressed more than " + MAX_LAYERS + " times");
             }
             packings.add(packing);
             file = packed.withPackings(packings);
@@ -118,7 +119,7 @@ public final class CompressionDetector {
             names = opened.files();
         } catch (DamagedFileException e) {
             throw new EngineException(
-                    ErrorCode.MALFORMED_INPUT, archive.name() + " is not a whole zip file: " + e.getMessage(), e);
+                    ErrorCode.MALFORMED_INPUT, archive.name() + " is not a complete zip file: " + e.getMessage(), e);
         } catch (IOException e) {
             throw archive.failed("byte 0", e);
         }
@@ -139,8 +140,8 @@ public final class CompressionDetector {
         if (isSheet || names.contains("[Content_Types].xml") || names.contains("META-INF/manifest.xml")) {
             throw new EngineException(
                     ErrorCode.INPUT_UNREADABLE,
-                    file.name() + " is " + (isSheet ? "an Excel workbook" : "a document of an office program")
-                            + ", which can't be read; save it there as CSV or text");
+                    file.name() + " is " + (isSheet ? "an Excel workbook" : "an office document")
+                            + ", which can't be read; export it as CSV or text");
         }
     }
 }

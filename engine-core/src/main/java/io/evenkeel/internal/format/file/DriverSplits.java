@@ -61,7 +61,7 @@ public final class DriverSplits<S extends Serializable> implements Serializable 
 
     private <T> T known(@Nullable T atDriver) {
         if (atDriver == null) {
-            throw new IllegalStateException("the splits of " + source + " are known at the driver only");
+            throw new IllegalStateException("the splits of " + source + " are only available on the driver");
         }
         return atDriver;
     }

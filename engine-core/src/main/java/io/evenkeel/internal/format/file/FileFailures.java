@@ -24,7 +24,7 @@ public final class FileFailures {
             return "not a directory";
         }
         if (failure instanceof FileAlreadyExistsException) {
-            return "it exists already";
+            return "it already exists";
         }
         if (failure instanceof FileSystemException named && named.getReason() != null) {
             return named.getReason();

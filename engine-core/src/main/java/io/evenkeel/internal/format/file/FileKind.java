@@ -17,8 +17,8 @@ import java.util.Optional;
  */
 public record FileKind(String title, String advice, int at, String mark) {
 
-    private static final String UNPACK = "unpack it first, or pack it by gzip, zstd or zip";
-    private static final String EXPORT = "save it as CSV, JSON lines or Parquet where it comes from";
+    private static final String UNPACK = "decompress it first, or compress it with gzip, zstd or zip";
+    private static final String EXPORT = "export it as CSV, JSON lines or Parquet";
     private static final String NO_ROWS = "it has no rows; leave it out of the input";
 
     public static final FileKind PARQUET =
@@ -36,46 +36,45 @@ public record FileKind(String title, String advice, int at, String mark) {
             PARQUET,
             OBJECTS,
             PDF,
-            new FileKind("an encrypted Parquet file", "write it anew without encryption", 0, "50415245"),
+            new FileKind("an encrypted Parquet file", "rewrite it without encryption", 0, "50415245"),
             AVRO,
             new FileKind("an ORC file", EXPORT, 0, "4f5243"),
             new FileKind("an Arrow file", EXPORT, 0, "4152524f57310000"),
             new FileKind("a Feather file", EXPORT, 0, "46454131"),
-            new FileKind("a sequence file of Hadoop", EXPORT, 0, "534551"),
+            new FileKind("a Hadoop SequenceFile", EXPORT, 0, "534551"),
             new FileKind("an HDF5 file", EXPORT, 0, "894844460d0a1a0a"),
-            new FileKind("an array of NumPy", EXPORT, 0, "934e554d5059"),
-            new FileKind("a table of SAS", EXPORT, 12, "c2ea8160b31411cfbd92080009c7318c"),
-            new FileKind("a table of SPSS", EXPORT, 0, "24464c3240282329"),
-            new FileKind("a table of Stata", EXPORT, 0, "3c73746174615f6474613e"),
-            new FileKind("a workspace of R", EXPORT, 0, "52445832"),
-            new FileKind("a workspace of R", EXPORT, 0, "52445833"),
-            new FileKind("an object of R", EXPORT, 0, "580a000000"),
+            new FileKind("a NumPy array", EXPORT, 0, "934e554d5059"),
+            new FileKind("a SAS table", EXPORT, 12, "c2ea8160b31411cfbd92080009c7318c"),
+            new FileKind("an SPSS table", EXPORT, 0, "24464c3240282329"),
+            new FileKind("a Stata table", EXPORT, 0, "3c73746174615f6474613e"),
+            new FileKind("an R workspace", EXPORT, 0, "52445832"),
+            new FileKind("an R workspace", EXPORT, 0, "52445833"),
+            new FileKind("an R object", EXPORT, 0, "580a000000"),
             new FileKind("a shapefile", EXPORT, 0, "0000270a00000000"),
-            new FileKind("objects of Java's own serialization", EXPORT, 0, "aced0005"),
+            new FileKind("a Java serialization stream", EXPORT, 0, "aced0005"),
             new FileKind("an SQLite database", "read it with session.jdbc(…)", 0, "53514c69746520666f726d6174203300"),
             new FileKind("a DuckDB database", "read it with session.jdbc(…)", 8, "4455434b"),
-            new FileKind("a database of Access", EXPORT, 4, "5374616e6461726420"),
-            new FileKind("a workbook of old Excel, or another old Office document", EXPORT, 0, "d0cf11e0a1b11ae1"),
+            new FileKind("an Access database", EXPORT, 4, "5374616e6461726420"),
+            new FileKind("an old Excel workbook, or another old Office document", EXPORT, 0, "d0cf11e0a1b11ae1"),
             new FileKind("an image", NO_ROWS, 0, "89504e470d0a1a0a"),
             new FileKind("an image", NO_ROWS, 0, "ffd8ff"),
             new FileKind("an image", NO_ROWS, 0, "47494638"),
             new FileKind("an image", NO_ROWS, 0, "49492a00"),
             new FileKind("an image", NO_ROWS, 0, "4d4d002a"),
-            new FileKind("an image, a sound or a video", NO_ROWS, 0, "52494646"),
+            new FileKind("an image, audio or video", NO_ROWS, 0, "52494646"),
             new FileKind("a sound", NO_ROWS, 0, "494433"),
-            new FileKind("a sound or a video", NO_ROWS, 0, "4f676753"),
+            new FileKind("audio or video", NO_ROWS, 0, "4f676753"),
             new FileKind("an image or a video", NO_ROWS, 4, "66747970"),
             new FileKind("a program", NO_ROWS, 0, "7f454c46"),
-            new FileKind("a class of Java", NO_ROWS, 0, "cafebabe"),
-            new FileKind("a zip archive, or a document of an office program", UNPACK, 0, "504b0304"),
+            new FileKind("a Java class file", NO_ROWS, 0, "cafebabe"),
+            new FileKind("a zip archive, or an office document", UNPACK, 0, "504b0304"),
             new FileKind("a 7z archive", UNPACK, 0, "377abcaf271c"),
             new FileKind("a RAR archive", UNPACK, 0, "526172211a07"),
-            new FileKind("packed by lzop", UNPACK, 0, "894c5a4f000d0a1a0a"),
-            new FileKind("packed by lzip", UNPACK, 0, "4c5a495001"),
-            new FileKind("a stream of snappy-java", UNPACK, 0, "82534e41505059"),
+            new FileKind("compressed with lzop", UNPACK, 0, "894c5a4f000d0a1a0a"),
+            new FileKind("compressed with lzip", UNPACK, 0, "4c5a495001"),
+            new FileKind("a snappy-java stream", UNPACK, 0, "82534e41505059"),
             new FileKind("encrypted by OpenSSL", "decrypt it first", 0, "53616c7465645f5f"),
-            new FileKind(
-                    "a tar archive", "unpack it with tar; its files can be read together then", 257, "7573746172"));
+            new FileKind("a tar archive", "extract it with tar, then read its files together", 257, "7573746172"));
 
     /**
      * The kind of a file that begins with these bytes, unpacked; empty for text, and for what has no mark that is known.

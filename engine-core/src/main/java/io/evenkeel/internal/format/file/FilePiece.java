@@ -66,12 +66,12 @@ public record FilePiece(InputFile file, long start, long end) implements Seriali
 
     /** What to throw when the bytes can't be read on, {@code at} the position of the unpacked ones that was reached. */
     public EngineException failed(long at, IOException cause) {
-        return file.failed("byte " + at + (isPacked() ? " of the unpacked text" : "") + fromWhere(), cause);
+        return file.failed("byte " + at + (isPacked() ? " of the decompressed text" : "") + fromWhere(), cause);
     }
 
     /** What the places in unpacked text are counted from, for messages; empty for the beginning of a file. */
     public String fromWhere() {
-        return isPackedPart() ? " from byte " + start + " of the packed file on" : "";
+        return isPackedPart() ? " from byte " + start + " of the compressed file" : "";
     }
 
     /**

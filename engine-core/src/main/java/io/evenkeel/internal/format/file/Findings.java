@@ -33,7 +33,7 @@ public final class Findings {
         Findings findings = new Findings();
         for (FilePiece piece : files) {
             InputFile file = piece.file();
-            findings.add(file, file.isPacked() ? file.packedAs() + " by its first bytes" : "not packed", true);
+            findings.add(file, file.isPacked() ? file.packedAs() + " from its magic bytes" : "uncompressed", true);
         }
         return findings.line();
     }

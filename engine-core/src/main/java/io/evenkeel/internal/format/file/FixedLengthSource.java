@@ -46,7 +46,8 @@ public final class FixedLengthSource implements FileSource<byte[]> {
     public static FixedLengthSource of(
             String input, int recordBytes, int minPartitions, long minSplitBytes, long maxSplitBytes) {
         if (recordBytes < 1) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "records have at least one byte, not " + recordBytes);
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT, "records must have at least one byte, not " + recordBytes);
         }
         List<FilePiece> files = CompressionDetector.list(input, Optional.empty());
         for (FilePiece file : files) {
@@ -77,7 +78,8 @@ public final class FixedLengthSource implements FileSource<byte[]> {
     private static EngineException cut(FilePiece file, long bytes, int recordBytes) {
         return new EngineException(
                 ErrorCode.MALFORMED_INPUT,
-                file.path() + " has " + bytes + " bytes, which is no multiple of the record length of " + recordBytes);
+                file.path() + " has " + bytes + " bytes, which is not a multiple of the record length of "
+                        + recordBytes);
     }
 
     @Override

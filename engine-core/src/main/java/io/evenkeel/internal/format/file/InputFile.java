@@ -133,12 +133,12 @@ public record InputFile(StoredFile stored, String entry, List<Packing> packings,
         if (cause instanceof DamagedFileException) {
             return new EngineException(
                     ErrorCode.MALFORMED_INPUT,
-                    name() + " is not a whole " + packedAs() + " file: " + cause.getMessage() + ", behind " + at,
+                    name() + " is not a complete " + packedAs() + " file: " + cause.getMessage() + ", after " + at,
                     cause);
         }
         if (cause instanceof UnsupportedCompressionException) {
             return new EngineException(
-                    ErrorCode.INPUT_UNREADABLE, name() + " can't be unpacked: " + cause.getMessage(), cause);
+                    ErrorCode.INPUT_UNREADABLE, name() + " can't be decompressed: " + cause.getMessage(), cause);
         }
         return new EngineException(
                 ErrorCode.INPUT_UNREADABLE,

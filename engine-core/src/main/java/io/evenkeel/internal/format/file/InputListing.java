@@ -53,7 +53,7 @@ public final class InputListing {
      */
     public static List<FilePiece> list(String input) {
         if (input.isBlank()) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "an input needs a path, not an empty text");
+            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "an input needs a path, not an empty string");
         }
         return UnfinishedCommits.listConsistently(input, commits -> list(input, new InputListing(commits)));
     }
@@ -97,7 +97,7 @@ public final class InputListing {
             }
         } catch (IllegalArgumentException e) {
             throw new EngineException(
-                    ErrorCode.INVALID_ARGUMENT, "'" + element + "' is no path pattern: " + e.getMessage(), e);
+                    ErrorCode.INVALID_ARGUMENT, "'" + element + "' is not a valid path pattern: " + e.getMessage(), e);
         } catch (IOException e) {
             throw unreadable(element, e);
         }
@@ -271,7 +271,7 @@ public final class InputListing {
                     ErrorCode.INPUT_UNREADABLE,
                     directory + " is a table of " + table
                             + ", which keeps files with rows that were replaced or deleted; only its log, in " + name
-                            + ", tells them apart. " + advice);
+                            + ", identifies them. " + advice);
         }
     }
 
@@ -314,8 +314,8 @@ public final class InputListing {
                 .orElseThrow(() -> new EngineException(
                         ErrorCode.INPUT_UNREADABLE,
                         entry + " is a directory inside the input " + directory
-                                + "; only those are searched whose names are columns with values, such as"
-                                + " dt=2026-12-01; name its files with " + directory + "/*/*"));
+                                + "; only partition directories are searched, such as dt=2026-12-01; name its files with "
+                                + directory + "/*/*"));
         boolean isOther = before != null
                 && PathColumn.of(before.name())
                         .filter(other -> !other.name().equals(column.name()))
@@ -333,8 +333,8 @@ public final class InputListing {
     private static EngineException differing(FilePath one, FilePath other) {
         return new EngineException(
                 ErrorCode.INPUT_UNREADABLE,
-                "the files of a directory must all have the same columns in their paths: " + one + " and " + other
-                        + " differ; name them as inputs of their own");
+                "the files of a directory must all have the same partition columns: " + one + " and " + other
+                        + " differ; read them as separate inputs");
     }
 
     private void addFile(FileStatus entry, List<PathColumn> columns) {
@@ -377,7 +377,8 @@ public final class InputListing {
         try {
             return FilePath.of(text);
         } catch (IllegalArgumentException e) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "'" + text + "' is no path: " + e.getMessage(), e);
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT, "'" + text + "' is not a valid path: " + e.getMessage(), e);
         }
     }
 

@@ -57,7 +57,8 @@ public sealed interface JobOutput permits OutputDirectory, StoreOutput {
         try {
             return (StorePath) FilePath.of(path);
         } catch (IllegalArgumentException e) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "'" + path + "' is no path: " + e.getMessage(), e);
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT, "'" + path + "' is not a valid path: " + e.getMessage(), e);
         }
     }
 
@@ -113,8 +114,8 @@ public sealed interface JobOutput permits OutputDirectory, StoreOutput {
         } catch (IOException e) {
             throw new EngineException(
                     ErrorCode.INPUT_UNREADABLE,
-                    "whether the last run has written its output to " + output + " can't be told, as it can't be read: "
-                            + FileFailures.reason(e),
+                    "cannot determine whether the last run has written its output to " + output
+                            + ", because it can't be read: " + FileFailures.reason(e),
                     e);
         }
     }

@@ -119,13 +119,13 @@ public final class OutputDirectory implements JobOutput {
         if (cause instanceof FileAlreadyExistsException there) {
             return new EngineException(
                     ErrorCode.OUTPUT_EXISTS,
-                    "the output " + output + " can't be made: " + there.getFile() + " exists"
+                    "the output " + output + " can't be created: " + there.getFile() + " exists"
                             + (Files.isDirectory(Path.of(there.getFile())) ? "" : " and is not a directory"),
                     cause);
         }
         return new EngineException(
                 ErrorCode.OUTPUT_NOT_WRITABLE,
-                "the output directory " + output + " can't be made: " + FileFailures.reason(cause),
+                "the output directory " + output + " can't be created: " + FileFailures.reason(cause),
                 cause);
     }
 
@@ -178,7 +178,7 @@ public final class OutputDirectory implements JobOutput {
         } catch (IOException e) {
             throw new EngineException(
                     ErrorCode.DISK_FAILED,
-                    "the new output stands in " + output + ", but what it replaced could not be removed: remove "
+                    "the new output is in " + output + ", but what it replaced could not be removed: remove "
                             + output.resolve(ATTEMPTS),
                     e);
         }

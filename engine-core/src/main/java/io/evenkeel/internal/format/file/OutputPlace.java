@@ -20,16 +20,18 @@ final class OutputPlace {
     /** The absolute path; of a directory that exists, or a link to one, the real path. */
     static Path resolve(String text) {
         if (text.isBlank()) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "an output needs a path, not an empty text");
+            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "an output needs a path, not an empty string");
         }
         try {
             Path path = text.startsWith("file:/") ? Path.of(URI.create(text.replace(" ", "%20"))) : Path.of(text);
             Path absolute = path.toAbsolutePath().normalize();
             return Files.isDirectory(absolute) ? absolute.toRealPath() : requireNoFile(absolute);
         } catch (InvalidPathException e) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "'" + text + "' is no path: " + e.getReason(), e);
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT, "'" + text + "' is not a valid path: " + e.getReason(), e);
         } catch (IllegalArgumentException e) {
-            throw new EngineException(ErrorCode.INVALID_ARGUMENT, "'" + text + "' is no path: " + e.getMessage(), e);
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT, "'" + text + "' is not a valid path: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new EngineException(
                     ErrorCode.OUTPUT_NOT_WRITABLE, text + " can't be written: " + FileFailures.reason(e), e);
@@ -51,7 +53,7 @@ final class OutputPlace {
             if (real(input).startsWith(output)) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
-                        "the output directory " + output + " holds the input " + input
+                        "the output directory " + output + " contains the input " + input
                                 + ", so it can't be overwritten; choose another");
             }
         }
@@ -60,7 +62,7 @@ final class OutputPlace {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
                     "the output directory " + output
-                            + " holds the working or home directory, so it is not overwritten; choose another");
+                            + " contains the working or home directory, so it is not overwritten; choose another");
         }
         requireNoMountBelow(output);
     }

@@ -92,7 +92,7 @@ final class OutputStaging {
             Files.createDirectory(place.resolve(NEW));
             for (Path other : places(output)) {
                 if (!other.equals(place)) {
-                    throw inUse(output, "choose another directory, or wait for its end", other);
+                    throw inUse(output, "choose another directory, or wait for it to finish", other);
                 }
             }
             return staging;
@@ -105,7 +105,7 @@ final class OutputStaging {
     private static EngineException inUse(Path output, String advice, Path place) {
         return new EngineException(
                 ErrorCode.OUTPUT_NOT_WRITABLE,
-                "another job writes to " + output + " now; " + advice + ". If there is no such job, remove " + place);
+                "another job is writing to " + output + "; " + advice + ". If there is no such job, remove " + place);
     }
 
     /** Refuses a directory that a job writes to which lives. */
@@ -316,11 +316,9 @@ final class OutputStaging {
         boolean isWhole = isBegun(place);
         boolean isMade = Files.exists(place.resolve(MADE));
         log().info(
-                        "The process is gone that wrote an output to {}: {}",
+                        "The process that wrote an output to {} has died: {}",
                         output,
-                        isWhole
-                                ? "the output was whole and takes its place"
-                                : "what there is of the output is removed");
+                        isWhole ? "the output was complete and is committed" : "the partial output is removed");
         try {
             journal().replay();
             complete();

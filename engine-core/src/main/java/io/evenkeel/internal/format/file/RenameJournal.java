@@ -84,7 +84,7 @@ record RenameJournal(Path table, Path file, Renaming renaming) {
         if (lines.size() < 2
                 || !lines.get(0).equals(BEGIN)
                 || !lines.get(lines.size() - 1).equals(END)) {
-            throw new IOException(file + " is damaged or was written by a later version");
+            throw new IOException(file + " is corrupt or was written by a later version");
         }
         List<Move> moves = new ArrayList<>();
         for (String line : lines.subList(1, lines.size() - 1)) {
@@ -103,7 +103,7 @@ record RenameJournal(Path table, Path file, Renaming renaming) {
             }
             return table.resolve(below);
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + " is damaged: '" + relative + "' is not a path", e);
+            throw new IOException(file + " is corrupt: '" + relative + "' is not a path", e);
         }
     }
 

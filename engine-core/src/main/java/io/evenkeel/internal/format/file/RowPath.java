@@ -189,7 +189,7 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
                     "column '" + column + "' has a " + value.getClass().getTypeName()
-                            + ", which can't stand in the path of a file");
+                            + ", which can't be a partition value");
         }
         return Optional.of(value.toString());
     }

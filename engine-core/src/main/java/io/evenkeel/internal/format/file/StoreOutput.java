@@ -96,7 +96,7 @@ final class StoreOutput implements JobOutput {
     private static EngineException notWritable(StorePath output, IOException cause) {
         return new EngineException(
                 ErrorCode.OUTPUT_NOT_WRITABLE,
-                "the output directory " + output + " can't be made: " + FileFailures.reason(cause),
+                "the output directory " + output + " can't be created: " + FileFailures.reason(cause),
                 cause);
     }
 
@@ -124,7 +124,7 @@ final class StoreOutput implements JobOutput {
                     && file.resolve(OutputDirectory.SUCCESS).resolvesBelow(output)) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
-                        "the output directory " + output + " holds the input " + file
+                        "the output directory " + output + " contains the input " + file
                                 + ", so it can't be overwritten; choose another");
             }
         }
@@ -259,8 +259,8 @@ final class StoreOutput implements JobOutput {
     private EngineException superseded() {
         return new EngineException(
                 ErrorCode.OUTPUT_NOT_WRITABLE,
-                "another job has written to " + output + " meanwhile, and its output stands; let one job at a time"
-                        + " write to a directory");
+                "another job has written to " + output
+                        + " meanwhile, and its output remains; let one job at a time write to a directory");
     }
 
     @Override

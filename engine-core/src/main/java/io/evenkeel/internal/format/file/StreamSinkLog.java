@@ -105,7 +105,7 @@ final class StreamSinkLog {
             try (JsonParser json = factory.createParser(ObjectReadContext.empty(), line)) {
                 takeEntry(json);
             } catch (JacksonException | IllegalArgumentException e) {
-                EngineException failure = corrupt(file, "line " + number + " is no valid entry");
+                EngineException failure = corrupt(file, "line " + number + " is not a valid entry");
                 failure.addSuppressed(e);
                 throw failure;
             }

@@ -194,7 +194,7 @@ public record TableUpdate(boolean replacesPartitions, List<String> columns, Stri
         }
         String format = formatOf(name);
         if (!entry.isDirectory() && !format.isEmpty() && !format.equals(formatOf(suffix))) {
-            throw mismatch(entry, "has another format than the " + suffix + " files of the job");
+            throw mismatch(entry, "has a different format from the " + suffix + " files of the job");
         }
     }
 

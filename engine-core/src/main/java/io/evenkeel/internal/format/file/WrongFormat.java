@@ -21,16 +21,16 @@ public final class WrongFormat {
     /** What texts begin with that are no table, and what is said of them. */
     private static final Map<Pattern, String> NO_TABLES = Map.of(
             Pattern.compile("(?i)<(?:!doctype|html|head|body|table|div|meta)\\b"),
-            "a page of HTML, no table. A page to sign in or of an error may have been saved in its place; a table in"
-                    + " it is read by a spreadsheet, which saves it as CSV",
+            "an HTML page, not a table. A login or error page may have been saved instead of the"
+                    + " data; if it contains a table, convert that to CSV with a spreadsheet",
             Pattern.compile("<\\?xml\\b"),
-            "XML, which can't be read; save it as CSV, JSON lines or Parquet where it comes from",
+            "XML, which can't be read; export it as CSV, JSON lines or Parquet",
             Pattern.compile("\\{\\s*\"(?:[^\"\\\\]|\\\\.)*\"\\s*:|\\[\\s*\\{\\s*\""),
-            "JSON, no table; read it with session.json(…), or on the command line with --format json",
+            "JSON, not a table; read it with session.json(…), or on the command line with --format json",
             Pattern.compile("\\{\\\\rtf"),
-            "a text with formats (RTF); save it as plain text",
+            "formatted text (RTF); save it as plain text",
             Pattern.compile(Pattern.quote(LFS_POINTER)),
-            "only a pointer of Git LFS to the file; fetch that with 'git lfs pull'");
+            "only a Git LFS pointer to the file; fetch that with 'git lfs pull'");
 
     private WrongFormat() {}
 
@@ -47,7 +47,7 @@ public final class WrongFormat {
             throw new EngineException(
                     ErrorCode.INPUT_UNREADABLE,
                     file.name() + " is " + kind.get().title() + ", which can't be read as text; "
-                            + (isHidden ? "unpack it first, and " : "") + advice);
+                            + (isHidden ? "decompress it first, and " : "") + advice);
         }
     }
 
@@ -75,7 +75,7 @@ public final class WrongFormat {
      */
     public static Optional<String> insteadOf(FileKind wanted, InputFile file) {
         if (file.stored().size() == 0) {
-            return Optional.of("empty, and not " + wanted.title() + "; write or copy it anew, or leave it out");
+            return Optional.of("empty, and not " + wanted.title() + "; write or copy it again, or leave it out");
         }
         byte[] head = file.head(CompressionDetector.HEAD_BYTES);
         if (wanted.mayBe(head)) {
@@ -86,9 +86,9 @@ public final class WrongFormat {
             return Optional.of(found(head, wanted));
         }
         byte[] unpacked = file.withPackings(List.of(packing)).head(CompressionDetector.HEAD_BYTES);
-        return Optional.of("packed by " + packing.title() + "; it holds "
+        return Optional.of("compressed with " + packing.title() + "; it contains "
                 + (wanted.mayBe(unpacked)
-                        ? wanted.title() + ", which can be read only when it is unpacked"
+                        ? wanted.title() + ", which can be read only after it is decompressed"
                         : found(unpacked, wanted)));
     }
 
@@ -99,12 +99,12 @@ public final class WrongFormat {
                     + kind.get().advice();
         }
         if (head.length == 0 || !MagicBytes.isText(head)) {
-            return "not " + wanted.title() + ", nor anything else that is known; it may be damaged or encrypted";
+            return "not " + wanted.title() + ", nor any other known format; it may be corrupt or encrypted";
         }
         String text =
                 new String(head, StandardCharsets.UTF_8).replace("\uFEFF", "").stripLeading();
         if (text.startsWith(LFS_POINTER)) {
-            return "only a pointer of Git LFS to the file; fetch that with 'git lfs pull'";
+            return "only a Git LFS pointer to the file; fetch that with 'git lfs pull'";
         }
         return "text, and not " + wanted.title() + "; read it with "
                 + (text.startsWith("{") ? "session.json(…)" : "session.csv(…) or session.textFile(…)");

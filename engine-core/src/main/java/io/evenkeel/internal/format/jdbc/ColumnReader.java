@@ -287,8 +287,9 @@ record ColumnReader(
         if (!held.equals(exact)) {
             throw new EngineException(
                     ErrorCode.MALFORMED_INPUT,
-                    column.describe() + " has the value " + exact + ", which java.sql has not in the time zone "
-                            + ZoneId.systemDefault() + "; javaTime() reads it as it is");
+                    column.describe() + " has the value " + exact
+                            + ", which java.sql cannot represent in the time zone " + ZoneId.systemDefault()
+                            + "; javaTime() reads it as it is");
         }
     }
 }

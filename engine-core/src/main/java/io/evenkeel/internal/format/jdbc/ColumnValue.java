@@ -200,6 +200,7 @@ record ColumnValue(RecordField field, Class<?> type, SqlColumn column, Zones zon
     private EngineException bad(String value, String reason) {
         return new EngineException(
                 ErrorCode.MALFORMED_INPUT,
-                "column '" + field.name() + "' has the value '" + value + "', which is no " + field.title() + reason);
+                "column '" + field.name() + "' has the value '" + value + "', which is not a valid " + field.title()
+                        + reason);
     }
 }

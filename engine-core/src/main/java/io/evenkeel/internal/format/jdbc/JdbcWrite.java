@@ -123,7 +123,7 @@ public final class JdbcWrite {
     }
 
     private static RuntimeException failed(SQLException cause) {
-        return JdbcFailures.of("looking for what an earlier start has written", cause);
+        return JdbcFailures.of("checking what an earlier attempt has written", cause);
     }
 
     /** Registers this program as a writer of its runs. Must precede noting them in the positions of their sources. */
@@ -174,7 +174,8 @@ public final class JdbcWrite {
                 }
             }
         } catch (SQLException e) { // All rows are written: to fail now would have them written again.
-            LoggerFactory.getLogger(JdbcWrite.class).warn("Rows of {} are left behind: {}", ledgers, e.getMessage());
+            LoggerFactory.getLogger(JdbcWrite.class)
+                    .warn("Rows of {} could not be removed: {}", ledgers, e.getMessage());
         }
     }
 

@@ -44,7 +44,7 @@ record KeyRange(
         if (lower > upper || partitions < 1) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "a query is cut from a least to a greatest value into at least one partition, not from "
+                    "a query must be split from a lower to an upper bound into at least one partition, not from "
                             + bound.apply(lower) + " to " + bound.apply(upper) + " into " + partitions);
         }
         BigInteger width =

@@ -53,7 +53,7 @@ record LedgerTable(String name) {
                     }
                 }
             } catch (SQLException e) {
-                throw JdbcFailures.of("looking for the table " + name, e);
+                throw JdbcFailures.of("looking up the table " + name, e);
             }
         }
     }
@@ -75,8 +75,8 @@ record LedgerTable(String name) {
         refusal.addSuppressed(unreadable);
         return new EngineException(
                 ErrorCode.OUTPUT_NOT_WRITABLE,
-                "the table " + name + ", which keeps a partition from being written twice, can't be read: "
-                        + JdbcFailures.reason(unreadable) + "; and can't be made: " + JdbcFailures.reason(refusal)
+                "the table " + name + ", which prevents a partition from being written twice, can't be read: "
+                        + JdbcFailures.reason(unreadable) + "; and can't be created: " + JdbcFailures.reason(refusal)
                         + ". If it is missing, an administrator runs, once:\n    "
                         + definition(placed(connection), Database.of(connection))
                         + "\nThe account " + connection.getMetaData().getUserName()

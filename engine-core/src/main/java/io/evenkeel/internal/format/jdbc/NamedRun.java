@@ -95,7 +95,7 @@ final class NamedRun {
         List<Integer> parts = parts();
         Optional<Integer> by = RunNote.STATEMENT.find(parts);
         if (by.isPresent() && by.get() != RunNote.kept(statement)) {
-            throw refused("wrote by another statement; give each statement a run of its own");
+            throw refused("was written with another statement; give each statement its own run id");
         }
         long written = parts.stream().filter(part -> part >= 0).count();
         return RunNote.PARTITIONS.find(parts).filter(all -> written >= all).isPresent();
@@ -121,12 +121,12 @@ final class NamedRun {
         int before = RunNote.PARTITIONS.find(parts).orElse(0);
         Set<Integer> written = new HashSet<>(parts);
         written.removeIf(part -> part < 0);
-        String state = "was cut off with " + written.size() + " of " + before + " partitions written, ";
+        String state = "was interrupted with " + written.size() + " of " + before + " partitions written, ";
         if (before != RunNote.kept(partitions)) {
-            throw refused(state + "and there are " + partitions + " now: partitions of other rows would be missing");
+            throw refused(state + "and there are " + partitions + " now: some rows would be missing");
         }
         if (changing.isPresent()) {
-            throw refused(state + "and its rows may be others when they are computed again, by " + changing.get());
+            throw refused(state + "and its rows may differ when they are recomputed, because of " + changing.get());
         }
         if (!RunNote.PLAN.find(parts).equals(Optional.of(RunNote.kept(plan)))) {
             throw refused(state + "and its rows are computed in another way now, or from other input");
@@ -195,7 +195,7 @@ final class NamedRun {
         return new EngineException(
                 ErrorCode.INVALID_ARGUMENT,
                 "the run '" + id + "' " + reason
-                        + ". To write it anew, take what it has written out of the database, then"
-                        + " run: DELETE FROM " + ledger.table() + " WHERE run = '" + ledger.run() + "'");
+                        + ". To write it again, delete its rows from the database, then run: DELETE FROM "
+                        + ledger.table() + " WHERE run = '" + ledger.run() + "'");
     }
 }

@@ -70,7 +70,7 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
 
     private void setText(PreparedStatement statement, int place, String text) throws SQLException {
         if (text.isEmpty() && !column.isNullable() && database.has(Trait.EMPTY_TEXT_IS_NULL)) {
-            throw refused(text, "the database takes an empty text for null, which the column refuses");
+            throw refused(text, "the database treats an empty string as null, which the column rejects");
         }
         if (database.has(Trait.TEXT_FOR_ANY_TYPE)) {
             statement.setObject(place, text, Types.OTHER);
@@ -168,7 +168,7 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
     /** A number for a database that would round decimals to doubles, and take what is no number for null. */
     private Object inSixtyFourBits(Number value) {
         if (Double.isNaN(value.doubleValue())) {
-            throw new ArithmeticException("the database takes it for null");
+            throw new ArithmeticException("the database treats it as null");
         }
         if (!(value instanceof BigDecimal decimal)) {
             return value;

@@ -34,7 +34,7 @@ final class QueryColumns {
             return DecimalTypes.NONE; // Its constructor may compute other values.
         }
         return describe(connections, query, (described, database) -> {
-                    int[] places = SqlColumn.find(rowClass, SqlColumn.of(described, database), "the query gives");
+                    int[] places = SqlColumn.find(rowClass, SqlColumn.of(described, database), "the query returns");
                     Map<List<String>, DecimalType> types = new HashMap<>();
                     for (int i = 0; i < places.length; i++) {
                         Property property = rowClass.properties().get(i);

@@ -90,7 +90,7 @@ sealed interface ResultSetMapper<R> extends Serializable {
             List<RecordField> fields = RecordField.of(type);
             List<ColumnReader.Getter> readers = new ArrayList<>();
             ColumnValue[] values = new ColumnValue[fields.size()];
-            int[] places = SqlColumn.find(type, columns, "the query gives");
+            int[] places = SqlColumn.find(type, columns, "the query returns");
             for (int i = 0; i < values.length; i++) {
                 SqlColumn column = columns.get(places[i]);
                 column.requireUniqueIn(columns);
@@ -100,7 +100,7 @@ sealed interface ResultSetMapper<R> extends Serializable {
                     throw new EngineException(
                             ErrorCode.INVALID_ARGUMENT,
                             fields.get(i).property() + " has the type "
-                                    + fields.get(i).title() + ", but " + column.describe() + " is no array");
+                                    + fields.get(i).title() + ", but " + column.describe() + " is not an array");
                 }
                 readers.add(new ColumnReader(column, places[i] + 1, times).readerFor(fields.get(i)));
                 values[i] = new ColumnValue(fields.get(i), column, zones);

@@ -59,7 +59,7 @@ public record RowStatement<T>(String sql, SqlBinder<T> binder) {
             }
             return new RowStatement<>(sql(table, quote, parameters), new RecordBinder<>(type, parameters, database));
         } catch (SQLException e) {
-            throw JdbcFailures.of("looking at the table " + table, e);
+            throw JdbcFailures.of("reading the schema of the table " + table, e);
         }
     }
 

@@ -39,7 +39,7 @@ final class TableEngine {
                     ? nonTransactionalEngine(connection, table)
                     : Optional.empty();
         } catch (SQLException e) {
-            throw JdbcFailures.of("looking at the table " + table, e);
+            throw JdbcFailures.of("reading the schema of the table " + table, e);
         }
         if (engine.isPresent()) {
             throw new EngineException(

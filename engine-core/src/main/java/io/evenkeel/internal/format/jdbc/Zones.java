@@ -39,7 +39,7 @@ public record Zones(ZoneId columns, ZoneId components) implements Serializable {
         LocalDateTime local = LocalDateTime.ofInstant(moment, columns);
         if (!local.atZone(columns).toInstant().equals(moment)) {
             throw new DateTimeException("its local time in " + columns + ", " + local
-                    + ", comes twice, and is read as the first; zone(ZoneOffset.UTC) keeps every moment");
+                    + ", occurs twice, and is read as the first; zone(ZoneOffset.UTC) represents every instant");
         }
         return local;
     }
@@ -62,7 +62,7 @@ public record Zones(ZoneId columns, ZoneId components) implements Serializable {
     private static ZonedDateTime existing(LocalDateTime local, ZoneId zone) {
         ZonedDateTime moment = local.atZone(zone);
         if (!moment.toLocalDateTime().equals(local)) {
-            throw new DateTimeException("daylight saving leaves " + local + " out in " + zone);
+            throw new DateTimeException("daylight saving time skips " + local + " in " + zone);
         }
         return moment;
     }

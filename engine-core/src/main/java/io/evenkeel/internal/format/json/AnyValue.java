@@ -47,7 +47,7 @@ final class AnyValue {
             case START_ARRAY -> new ValueReader.OfList(nested).read(json, token, field);
             case START_OBJECT -> new ValueReader.OfMap(nested).read(json, token, field);
             case END_ARRAY, END_OBJECT, PROPERTY_NAME, VALUE_EMBEDDED_OBJECT, NOT_AVAILABLE ->
-                throw new BadValueException(field, token.name(), "it is no value");
+                throw new BadValueException(field, token.name(), "it is not a value");
         };
     }
 

@@ -76,7 +76,7 @@ final class FieldChecks {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
                     source + " has no column '" + unknown.iterator().next()
-                            + "', which the condition names; the top-level fields" + " of its objects are "
+                            + "', which the predicate names; the top-level fields of its objects are "
                             + RecordColumns.shown(List.copyOf(checks.seen)));
         }
     }
@@ -85,7 +85,8 @@ final class FieldChecks {
         if (!(type instanceof ValueType.Scalar || type instanceof ValueType.Any)) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    source + ": column '" + column + "' has no single values to compare; filter the rows instead");
+                    source + ": column '" + column
+                            + "' is not a scalar and cannot be compared; filter the rows instead");
         }
     }
 

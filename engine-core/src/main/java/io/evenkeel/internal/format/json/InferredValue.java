@@ -31,7 +31,8 @@ record InferredValue(Class<?> type, ValueSpelling spelling, ValueReader reader) 
     @Override
     public @Nullable Object read(JsonParser json, JsonToken token, String field) throws BadValueException {
         if (token != JsonToken.VALUE_NULL && !admits(json, token)) {
-            throw new BadValueException(field, AnyValue.shown(json, token), "it is no " + type.getSimpleName());
+            throw new BadValueException(
+                    field, AnyValue.shown(json, token), "it is not a valid " + type.getSimpleName());
         }
         return reader.read(json, token, field);
     }

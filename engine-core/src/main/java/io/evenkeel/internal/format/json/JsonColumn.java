@@ -88,18 +88,18 @@ public final class JsonColumn {
     private @Nullable String value(String line) throws BadValueException {
         try (JsonParser json = factory.createParser(ObjectReadContext.empty(), line)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
-                throw new BadValueException("", JsonObjects.excerpt(line), "it is no JSON object");
+                throw new BadValueException("", JsonObjects.excerpt(line), "it is not a JSON object");
             }
             isNested = false;
             String value = field(json, 0);
             if (json.nextToken() != null) {
-                throw new BadValueException("", JsonObjects.excerpt(line), "something stands behind the object");
+                throw new BadValueException("", JsonObjects.excerpt(line), "unexpected data after the object");
             }
             if (isNested) {
                 throw new EngineException(
                         ErrorCode.MALFORMED_INPUT,
                         file + ": '" + String.join(".", path)
-                                + "' is an object or a list, which is no key; name a field of single values");
+                                + "' is an object or a list, so it cannot be a key; name a scalar field");
             }
             return fixed == null ? value : fixed.value();
         } catch (JacksonException e) {

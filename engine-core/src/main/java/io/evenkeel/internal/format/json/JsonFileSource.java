@@ -168,7 +168,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
 
     @Override
     public List<StoredFile> protectedPaths() {
-        return Objects.requireNonNull(protectedPaths, "known at the driver only");
+        return Objects.requireNonNull(protectedPaths, "only available on the driver");
     }
 
     @Override

@@ -49,7 +49,7 @@ public final class JsonObjects<R> {
 
     /** What is wrong with a text, without advice for programs that use the parser. */
     static String reason(JacksonException e) {
-        return "it is no JSON, "
+        return "it is not valid JSON, "
                 + ADVICE.matcher(String.valueOf(e.getOriginalMessage())).replaceFirst("");
     }
 
@@ -123,11 +123,11 @@ public final class JsonObjects<R> {
     private R read(JsonParser json, @Nullable JsonToken first, Object text) throws BadValueException {
         if (first != JsonToken.START_OBJECT) {
             json.skipChildren(); // which reports a list that is not closed
-            throw new BadValueException("", excerpt(text), "the line is no object");
+            throw new BadValueException("", excerpt(text), "the line is not an object");
         }
         Object row = reader.read(json, first, "");
         if (json.nextToken() != null) {
-            throw new BadValueException("", excerpt(text), "something stands behind the object");
+            throw new BadValueException("", excerpt(text), "unexpected data after the object");
         }
         return (R) row;
     }

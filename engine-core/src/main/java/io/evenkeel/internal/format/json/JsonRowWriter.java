@@ -64,7 +64,7 @@ final class JsonRowWriter<T> implements RowWriter<T> {
         if (row == null) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "row " + lines.lines() + " of the partition is null, which is no line of JSON");
+                    "row " + lines.lines() + " of the partition is null, which cannot be written as a JSON line");
         }
         values.writeRow(row, declared, format.leftOut(), json);
         lines.write(takeText());

@@ -75,7 +75,7 @@ final class RecordReader implements ValueReader, RowReader {
             return null;
         }
         if (token != JsonToken.START_OBJECT) {
-            throw new BadValueException(field, AnyValue.shown(json, token), "it is no object");
+            throw new BadValueException(field, AnyValue.shown(json, token), "it is not an object");
         }
         @Nullable Object[] values = new Object[readers.length];
         boolean[] found = new boolean[readers.length];

@@ -46,7 +46,7 @@ interface ValueReader {
         if (text == null) {
             return missing(field);
         }
-        throw new BadValueException(field, text, "the path of a file has texts only");
+        throw new BadValueException(field, text, "partition values in a path are strings");
     }
 
     /** The reader of a type that JSON {@linkplain DataFormat#holds holds}. */
@@ -119,7 +119,7 @@ interface ValueReader {
                 return missing(field);
             }
             if (!token.isScalarValue() || (plain == String.class && token != JsonToken.VALUE_STRING)) {
-                throw new BadValueException(field, AnyValue.shown(json, token), "it is no " + type.title());
+                throw new BadValueException(field, AnyValue.shown(json, token), "it is not a valid " + type.title());
             }
             String text = json.getString();
             if (token == JsonToken.VALUE_STRING) {
@@ -157,7 +157,7 @@ interface ValueReader {
             boolean isTime = TemporalAccessor.class.isAssignableFrom(plain)
                     && text.chars().anyMatch(Character::isDigit);
             return value.orElseThrow(() -> new BadValueException(
-                    field, text, isTime ? how.problem(plain, type, text) : "it is no " + type.title()));
+                    field, text, isTime ? how.problem(plain, type, text) : "it is not a valid " + type.title()));
         }
 
         /** Strings may have dates and numbers as people write them. */
@@ -179,10 +179,9 @@ interface ValueReader {
                 throw new BadValueException(
                         field,
                         "null",
-                        "there is none, and it must be a " + type.title()
+                        "it is missing, but must be a " + type.title()
                                 + "; " + RecordColumns.boxedTypeAdvice(plain)
-                                + "; where the field has another name, say it with @ColumnName(\"…\") at the"
-                                + " component");
+                                + "; if the field has another name, specify it with @ColumnName(\"…\") on the component");
             }
             return null;
         }
@@ -197,7 +196,7 @@ interface ValueReader {
                 return null;
             }
             if (token != JsonToken.START_ARRAY) {
-                throw new BadValueException(field, AnyValue.shown(json, token), "it is no list");
+                throw new BadValueException(field, AnyValue.shown(json, token), "it is not a list");
             }
             List<@Nullable Object> list = new ArrayList<>();
             for (JsonToken next = json.nextToken(); next != JsonToken.END_ARRAY; next = json.nextToken()) {
@@ -220,7 +219,7 @@ interface ValueReader {
                 return null;
             }
             if (token != JsonToken.START_OBJECT) {
-                throw new BadValueException(field, AnyValue.shown(json, token), "it is no object");
+                throw new BadValueException(field, AnyValue.shown(json, token), "it is not an object");
             }
             Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {

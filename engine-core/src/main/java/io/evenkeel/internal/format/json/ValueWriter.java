@@ -57,7 +57,7 @@ final class ValueWriter {
             kept.keySet().removeAll(leftOut);
             write(kept, json);
         } else {
-            throw refused(row, "is neither a record nor a map, which rows with columns in paths must be");
+            throw refused(row, "is neither a record nor a map, which partitioned output requires");
         }
     }
 
@@ -112,7 +112,7 @@ final class ValueWriter {
             }
             json.writeEndArray();
         } else {
-            throw refused(value, "is nothing that JSON can hold");
+            throw refused(value, "cannot be represented in JSON");
         }
     }
 
@@ -136,7 +136,7 @@ final class ValueWriter {
         } else if (type instanceof ValueType.Scalar) {
             json.writeString(number.toString());
         } else {
-            throw refused(number, "is no number of JSON");
+            throw refused(number, "is not a valid JSON number");
         }
     }
 

@@ -62,7 +62,7 @@ final class CharsetDetector {
     static Found find(byte[] head) {
         for (Mark mark : MARKS) {
             if (mark.begins(head)) {
-                return new Found(mark.charsetName(), mark.length(), "by its byte order mark");
+                return new Found(mark.charsetName(), mark.length(), "from its byte order mark");
             }
         }
         boolean hasZeros = false;
@@ -76,14 +76,14 @@ final class CharsetDetector {
                 int signs = signs(head, Charset.forName(name));
                 if (signs > most) {
                     most = signs;
-                    best = new Found(name, 0, "by its zero bytes");
+                    best = new Found(name, 0, "from its zero bytes");
                 }
             }
             if (best != null) {
                 return best;
             }
         }
-        return new Found(StandardCharsets.UTF_8.name(), 0, "as nothing says otherwise");
+        return new Found(StandardCharsets.UTF_8.name(), 0, "by default");
     }
 
     /** Whether there are bytes beyond ASCII, and most of them are no UTF-8. */

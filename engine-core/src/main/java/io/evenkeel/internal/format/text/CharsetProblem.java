@@ -36,21 +36,21 @@ public final class CharsetProblem {
      */
     public static EngineException of(
             String file, String place, TextDialect dialect, boolean isSaid, byte[] bytes, int from, int to, int wrong) {
-        String replace = TextSettings.MALFORMED.key() + "=replace reads on with \uFFFD in place of such bytes";
+        String replace = TextSettings.MALFORMED.key() + "=replace substitutes \uFFFD for such bytes";
         String problem;
         if (isOfOtherCharset(dialect, isSaid, bytes, from, to)) {
             int first = Math.max(from, wrong - SHOWN_BEFORE);
             String shown = new String(bytes, first, Math.min(to, wrong + SHOWN_BEHIND) - first, LEGACY);
             boolean isLikely = shown.indexOf('\uFFFD') < 0;
-            problem = " is not UTF-8, and the file does not say what it is. "
-                    + (isLikely ? "In " + LEGACY + " it reads '" + shown.strip() + "'; if that is right, say" : "Say")
+            problem = " is not UTF-8, and the file does not declare its charset. "
+                    + (isLikely ? "In " + LEGACY + " it reads '" + shown.strip() + "'; if that is right, use" : "Say")
                     + " charset(Charset.forName(\"" + (isLikely ? LEGACY : "…")
                     + "\")), or on the command line --charset "
-                    + (isLikely ? LEGACY : "NAME") + "; else name another charset. ";
+                    + (isLikely ? LEGACY : "NAME") + "; otherwise name another charset. ";
         } else {
-            problem = " has bytes that are no " + dialect.charsetName() + ", the first of them "
+            problem = " has bytes that are not valid " + dialect.charsetName() + ", the first of them "
                     + String.format("%02X", bytes[wrong])
-                    + "; mend it, or name the file's charset if it is another one. ";
+                    + "; fix it, or name the file's charset if it is another one. ";
         }
         return new EngineException(ErrorCode.MALFORMED_INPUT, file + ": " + place + problem + replace);
     }

@@ -90,7 +90,7 @@ final class DateText {
                     "it can be " + readings.get(0) + " or " + readings.get(1),
                     hasPoints
                             ? "set dayFirst(true), or a pattern such as dateFormat(\"MM.dd.yyyy\"), or read it as a string"
-                            : "say by dayFirst(true) or dayFirst(false) whether the day stands before the month");
+                            : "specify with dayFirst(true) or dayFirst(false) whether the day comes before the month");
         }
         return withCentury(byYear.isPresent() ? first : year, readings.stream().findFirst());
     }
@@ -111,7 +111,7 @@ final class DateText {
         if (date.isPresent() && year.length() == 2 && year.charAt(0) >= '3' && year.charAt(0) < '7') {
             throw new UnclearValueException(
                     "its year can be 19" + year + " or 20" + year,
-                    "write years with four digits, or read it as a text");
+                    "write years with four digits, or read it as a string");
         }
         return date;
     }

@@ -40,16 +40,16 @@ public record FieldType(String title, boolean primitive, Function<String, Object
     private static FieldType of(ScalarType kind, Class<?> type) {
         return switch (kind) {
             case BOOLEAN -> number("true or false", FieldType::truth);
-            case BYTE -> whole("whole number from -128 to 127", Byte::valueOf, BigDecimal::byteValueExact);
-            case SHORT -> whole("whole number from -32768 to 32767", Short::valueOf, BigDecimal::shortValueExact);
-            case INT -> whole("whole number of 32 bits", Integer::valueOf, BigDecimal::intValueExact);
-            case LONG -> whole("whole number of 64 bits", Long::valueOf, BigDecimal::longValueExact);
+            case BYTE -> whole("integer from -128 to 127", Byte::valueOf, BigDecimal::byteValueExact);
+            case SHORT -> whole("integer from -32768 to 32767", Short::valueOf, BigDecimal::shortValueExact);
+            case INT -> whole("32-bit integer", Integer::valueOf, BigDecimal::intValueExact);
+            case LONG -> whole("64-bit integer", Long::valueOf, BigDecimal::longValueExact);
             case FLOAT -> number("number", text -> Float.valueOf(decimal(text)));
             case DOUBLE -> number("number", text -> Double.valueOf(decimal(text)));
-            case BIG_INTEGER -> whole("whole number", BigInteger::new, FieldType::wholeValue);
+            case BIG_INTEGER -> whole("integer", BigInteger::new, FieldType::wholeValue);
             case BIG_DECIMAL -> number("decimal number", BigDecimal::new);
             case CHARACTER -> new FieldType("single character", false, FieldType::character);
-            case STRING -> new FieldType("text", false, text -> text);
+            case STRING -> new FieldType("string", false, text -> text);
             case ENUM -> enumeration(type);
             case BYTES ->
                 number("byte array in Base64", text -> Base64.getDecoder().decode(text));

@@ -156,7 +156,7 @@ public final class LineWriter implements AutoCloseable {
         return new EngineException(
                 ErrorCode.INVALID_ARGUMENT,
                 "row " + lines + " of the partition has U+" + String.format("%04X", character) + " at character " + at
-                        + ", which " + charset + " has no bytes for; choose another charset, or set "
+                        + ", which " + charset + " cannot encode; choose another charset, or set "
                         + TextSettings.MALFORMED.key() + " to replace");
     }
 

@@ -20,7 +20,7 @@ final class NumberText {
     private static final Pattern INDIAN = Pattern.compile("[1-9]\\d?(?:,\\d{2})+,\\d{3}");
 
     private static final String ADVICE =
-            "say what stands before decimals by decimalMark(',') or ('.'), or on the command line by --decimal";
+            "set the decimal separator with decimalMark(',') or ('.'), or on the command line with --decimal";
 
     private NumberText() {}
 

@@ -71,7 +71,7 @@ public final class Outcomes {
             int inner = of(not.condition(), known);
             return (inner & UNKNOWN) | (inner & TRUE) << 1 | (inner & FALSE) >>> 1;
         }
-        throw new IllegalArgumentException("no condition: " + condition);
+        throw new IllegalArgumentException("not a predicate: " + condition);
     }
 
     private static int ofSides(int sides, int wanted) {

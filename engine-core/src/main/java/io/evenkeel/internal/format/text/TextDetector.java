@@ -93,8 +93,8 @@ public final class TextDetector {
         if (isUnsure && CharsetDetector.isOtherThanUtf8(head)) {
             LoggerFactory.getLogger(TextDetector.class)
                     .warn(
-                            "{} is not UTF-8; bytes that are no text become \uFFFD. Say its charset by charset(…), or on the command"
-                                    + " line --charset, such as windows-1252",
+                            "{} is not UTF-8; invalid bytes become \uFFFD. Set its charset with charset(…),"
+                                    + " or on the command line --charset, such as windows-1252",
                             file.name());
         }
     }
@@ -106,18 +106,18 @@ public final class TextDetector {
         boolean isFound = name.equals(found.charsetName());
         boolean saysNoOrder = name.equals("UTF-16") || name.equals("UTF-32");
         if (isFound || (saysNoOrder && found.charsetName().startsWith(name))) {
-            return new CharsetDetector.Found(found.charsetName(), found.markBytes(), "as said");
+            return new CharsetDetector.Found(found.charsetName(), found.markBytes(), "as configured");
         }
         boolean isSure = found.markBytes() > 0 || !found.charsetName().equals("UTF-8");
         boolean looksLikeUtf8 = !said.equals(StandardCharsets.ISO_8859_1) && CharsetDetector.isUtf8BeyondAscii(head);
         if (isSure || looksLikeUtf8) {
             LoggerFactory.getLogger(TextDetector.class)
                     .warn(
-                            "{} is read as {}, as was said, though it looks like {}",
+                            "{} is read as {} as configured, although it looks like {}",
                             file.name(),
                             name,
                             found.charsetName());
         }
-        return new CharsetDetector.Found(saysNoOrder ? name + "BE" : name, 0, "as said");
+        return new CharsetDetector.Found(saysNoOrder ? name + "BE" : name, 0, "as configured");
     }
 }

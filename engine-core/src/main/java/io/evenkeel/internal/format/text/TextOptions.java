@@ -41,13 +41,14 @@ public record TextOptions(
                 && !TextCharsets.hasAsciiLines(Charset.forName(charsetName))) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "bytes that are no text can't be kept in " + charsetName + "; replace or refuse them");
+                    "invalid bytes can't be kept in " + charsetName + "; replace or refuse them");
         }
         if (minPartitions < 1 || minSplitBytes < 1 || maxSplitBytes < 1 || maxLineBytes < 1) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "partitions and sizes of a text input start at 1: " + minPartitions + " partitions, splits of "
-                            + minSplitBytes + " to " + maxSplitBytes + " bytes, lines of " + maxLineBytes + " bytes");
+                    "partitions and sizes of a text input must be at least 1: " + minPartitions
+                            + " partitions, splits of " + minSplitBytes + " to " + maxSplitBytes + " bytes, lines of "
+                            + maxLineBytes + " bytes");
         }
     }
 

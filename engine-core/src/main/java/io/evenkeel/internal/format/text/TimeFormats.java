@@ -44,7 +44,7 @@ public record TimeFormats(
         if (epochUnit != null && epochUnit.compareTo(ChronoUnit.SECONDS) > 0) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "the epoch unit is SECONDS, MILLIS, MICROS or NANOS, not " + epochUnit.name());
+                    "the epoch unit must be SECONDS, MILLIS, MICROS or NANOS, not " + epochUnit.name());
         }
     }
 

@@ -21,13 +21,13 @@ public final class ValueAdvice {
     public static String of(Class<?> type, String text) {
         String value = text.strip();
         if (NOTHING.contains(value.toLowerCase(Locale.ROOT))) {
-            return "; if it says nothing, say nullWord(\"" + text + "\"), or on the command line --null " + text;
+            return "; if it means null, use nullWord(\"" + text + "\"), or on the command line --null " + text;
         }
         if (ValueSpelling.isNumber(type) && PERCENTAGE.matcher(value).matches()) {
-            return "; a percentage may stand for a hundredth or not, so read it as a text and decide";
+            return "; a percentage may stand for a hundredth or not, so read it as a string and convert it in the program";
         }
         if (ValueSpelling.isNumber(type) && CurrencySign.of(value).isPresent()) {
-            return "; the numbers of a file may have a sign of one currency only, so read it as a text";
+            return "; the numbers of a file may have only one currency symbol, so read it as a string";
         }
         if (TimeFormats.isTimestamp(type) && value.matches("-?\\d{9,19}(?:\\.\\d+)?")) {
             return "; if it counts from 1970, set epochUnit(…)";
@@ -40,8 +40,8 @@ public final class ValueAdvice {
         }
         boolean isDay = type == LocalDate.class || type == LocalDateTime.class;
         return isDay && DAY_NUMBER.matcher(value).matches()
-                ? "; it looks like the number that a spreadsheet has for a day: give the column the format of a date there, and"
-                        + " save the file again"
+                ? "; it looks like a spreadsheet's serial date number: format the column"
+                        + " as a date there, and save the file again"
                 : "";
     }
 }

@@ -92,7 +92,7 @@ public record ValueSpelling(DecimalMark decimalMark, DateOrder order, String cur
         return pattern != null
                 ? "it does not match the pattern " + pattern
                         + (pattern.hasZoneName() ? ", or its zone name is ambiguous and needs timeZone(…)" : "")
-                : "it is no " + known.title() + ValueAdvice.of(type, text);
+                : "it is not a valid " + known.title() + ValueAdvice.of(type, text);
     }
 
     /** Where a whole number is wanted, one that can be read in two ways may be whole in one of them only. */

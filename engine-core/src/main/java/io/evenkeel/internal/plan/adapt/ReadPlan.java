@@ -136,7 +136,7 @@ public record ReadPlan(List<ReadGroup> groups, List<RuleOutcome> outcomes, List<
     private void require(boolean holds, String problem, ReadSite site) {
         if (!holds) {
             throw new IllegalStateException(
-                    "the adaptive rules made a plan that is not legal (" + problem + "): " + this + " for " + site);
+                    "the adaptive rules produced an invalid plan (" + problem + "): " + this + " for " + site);
         }
     }
 }

@@ -32,7 +32,7 @@ public final class ChunkDecoder implements Closeable {
         crc.update(chunk, 0, entry.length());
         if ((int) crc.getValue() != entry.checksum()) {
             throw new CorruptDataException("the chunk at offset " + entry.offset() + " (" + entry.length()
-                    + " bytes) has CRC32C " + Integer.toHexString((int) crc.getValue()) + ", the index says "
+                    + " bytes) has CRC32C " + Integer.toHexString((int) crc.getValue()) + ", the index has "
                     + Integer.toHexString(entry.checksum()));
         }
         boolean isOneRawBlock = entry.length() == ChunkEncoder.HEADER_BYTES + entry.rawLength()
@@ -60,7 +60,7 @@ public final class ChunkDecoder implements Closeable {
             int room = entry.rawLength() - made;
             if (left < 0 || size > left || (raw && size > room)) {
                 throw new CorruptDataException("the chunk at offset " + entry.offset() + " has a block of " + size
-                        + " bytes, where " + left + " are left and " + room + " are wanted");
+                        + " bytes, where " + left + " are left and " + room + " are needed");
             }
             position += ChunkEncoder.HEADER_BYTES;
             if (raw) {
@@ -73,7 +73,7 @@ public final class ChunkDecoder implements Closeable {
         }
         if (made != entry.rawLength()) {
             throw new CorruptDataException("the chunk at offset " + entry.offset() + " holds " + made
-                    + " bytes, the index says " + entry.rawLength());
+                    + " bytes, the index has " + entry.rawLength());
         }
     }
 

@@ -102,7 +102,7 @@ public final class ChunkEncoder implements Closeable {
 
     void begin(FileAppender out, int chunkLayout) {
         if (open || closed) {
-            throw new IllegalStateException(open ? "a chunk is begun already" : "the encoder is closed");
+            throw new IllegalStateException(open ? "a chunk is already started" : "the encoder is closed");
         }
         open = true;
         layout = chunkLayout;

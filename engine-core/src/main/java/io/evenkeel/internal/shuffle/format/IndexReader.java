@@ -90,7 +90,8 @@ public final class IndexReader implements Closeable {
         ShuffleIndex index = ShuffleIndex.read(namesAndTail);
         long expected = index.rowsBytes() + index.directoryBytes() + wanted;
         if (size != expected) {
-            throw new CorruptDataException("it has " + size + " bytes, not the " + expected + " that its tail says");
+            throw new CorruptDataException(
+                    "it has " + size + " bytes, not the " + expected + " that its footer specifies");
         }
         ByteReader last = new ByteReader();
         last.reset(namesAndTail, wanted - Integer.BYTES, Integer.BYTES);
@@ -185,8 +186,8 @@ public final class IndexReader implements Closeable {
         }
         if ((int) crc.getValue() != index.rowsChecksum() || records != index.records() || bytes != index.bytes()) {
             throw new CorruptDataException("the index " + path + " has rows with " + records + " records and " + bytes
-                    + " bytes, its tail says " + index.records() + " and " + index.bytes() + "; checksum "
-                    + ShuffleIndex.hex((int) crc.getValue()) + ", in its tail "
+                    + " bytes, its footer specifies " + index.records() + " and " + index.bytes() + "; checksum "
+                    + ShuffleIndex.hex((int) crc.getValue()) + ", in its footer "
                     + ShuffleIndex.hex(index.rowsChecksum()));
         }
     }
@@ -209,7 +210,7 @@ public final class IndexReader implements Closeable {
     }
 
     private static CorruptDataException corrupt(Path path, RuntimeException e) {
-        return new CorruptDataException("the index " + path + " is damaged: " + e.getMessage(), e);
+        return new CorruptDataException("the index " + path + " is corrupt: " + e.getMessage(), e);
     }
 
     @Override

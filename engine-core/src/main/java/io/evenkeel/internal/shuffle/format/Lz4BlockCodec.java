@@ -25,7 +25,7 @@ final class Lz4BlockCodec implements BlockCodec {
         try {
             return Lz4.decompressor().decompress(source, offset, length, target, targetOffset, room);
         } catch (LZ4Exception e) {
-            throw new CorruptDataException("a damaged LZ4 block of " + length + " bytes", e);
+            throw new CorruptDataException("a corrupt LZ4 block of " + length + " bytes", e);
         }
     }
 

@@ -46,7 +46,7 @@ public final class ShuffleFiles {
             return;
         }
         FileFamily family = new FileFamily(
-                Objects.requireNonNull(index.getParent(), "an index lies in a directory"),
+                Objects.requireNonNull(index.getParent(), "an index must be in a directory"),
                 name.substring(0, name.length() - FAMILY_INDEX.length()));
         for (int reducer = 0; reducer < output.sizes().reducers(); reducer++) {
             if (!output.sizes().isEmpty(reducer)) {

@@ -136,12 +136,13 @@ public record ShuffleIndex(
             throw new CorruptDataException("it does not end like an index");
         }
         if (version != VERSION) {
-            throw new CorruptDataException("it has version " + version + ", known is " + VERSION);
+            throw new CorruptDataException("it has version " + version + " instead of " + VERSION);
         }
         in.reset(tail, offset + 12, Integer.BYTES);
         int namesBytes = in.readInt();
         if (namesBytes < 0 || namesBytes > fileBytes - TAIL_BYTES) {
-            throw new CorruptDataException("it says that its names take " + namesBytes + " of " + fileBytes + " bytes");
+            throw new CorruptDataException(
+                    "it declares that its names take " + namesBytes + " of " + fileBytes + " bytes");
         }
         return namesBytes;
     }
@@ -162,7 +163,7 @@ public record ShuffleIndex(
         try {
             return read(names, tail);
         } catch (MalformedEncodingException | IllegalArgumentException e) {
-            throw new CorruptDataException("its names and tail can't be read", e);
+            throw new CorruptDataException("its names and footer can't be read", e);
         }
     }
 

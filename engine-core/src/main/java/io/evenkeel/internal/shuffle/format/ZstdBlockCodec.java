@@ -40,7 +40,7 @@ final class ZstdBlockCodec implements BlockCodec {
         try {
             return decompressor.decompressByteArray(target, targetOffset, room, source, offset, length);
         } catch (ZstdException e) {
-            throw new CorruptDataException("a damaged Zstandard block of " + length + " bytes", e);
+            throw new CorruptDataException("a corrupt Zstandard block of " + length + " bytes", e);
         }
     }
 

@@ -82,7 +82,7 @@ final class MapOutputChunks implements Closeable {
         IndexRow row = reader.row(reducer);
         if (row.isEmpty()) {
             throw new CorruptDataException(
-                    "the index " + reader.path() + " has nothing for a reducer that gets something by its status");
+                    "the index " + reader.path() + " has no data for a reducer whose map status reports some");
         }
         return row;
     }

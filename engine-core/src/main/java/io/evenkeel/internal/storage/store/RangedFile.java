@@ -27,7 +27,7 @@ public interface RangedFile extends Closeable {
             int read = read(position + filled, target, offset + filled, length - filled);
             if (read < 0) {
                 throw new EOFException(
-                        "the file ends at " + (position + filled) + ", wanted " + length + " bytes from " + position);
+                        "the file ends at " + (position + filled) + ", expected " + length + " bytes from " + position);
             }
             filled += read;
         }

@@ -28,7 +28,7 @@ final class RemoteStores {
                 .orElseThrow(() -> new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
                         path
-                                + ": only files of this machine can be read and written without the module evenkeel-io-hadoop;"
-                                + " add it and what it needs to the class path (docs/stores.md)"));
+                                + ": only local files can be read and written without the module evenkeel-io-hadoop;"
+                                + " add it and its dependencies to the class path (docs/stores.md)"));
     }
 }

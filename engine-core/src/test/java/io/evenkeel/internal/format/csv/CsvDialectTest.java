@@ -120,7 +120,7 @@ class CsvDialectTest {
                 .containsExactly(List.of("pen", "Ulm", "3"));
         assertThat(CsvInput.of(file("Stock\na,b,n\n1,2,3\n").toString(), options())
                         .findings())
-                .contains("without what stands above its header in line 2");
+                .contains("skipping the lines above the header in line 2");
         // Without numbers the second line may be a row like the others, and the first a name.
         assertRefused("Stock\nitem,place,who\npen,Ulm,Ann\n", options(), "line 1 looks like a title", "skipLines(1)");
     }
@@ -128,7 +128,7 @@ class CsvDialectTest {
     @Test
     void namesOfGroupsAreNoHeader() throws Exception {
         String text = ",2025,,2026,\nitem,sold,left,sold to,left over\npen,1,2,3,4\n";
-        assertRefused(text, options(), "line 1 looks like names of groups of columns", "skipLines(1)");
+        assertRefused(text, options(), "line 1 looks like names of column groups, with the column", "skipLines(1)");
         assertThat(read(text, options().withLinesAbove(1))).containsExactly(List.of("pen", "1", "2", "3", "4"));
         assertThat(read(",name,,n\n0,pen,x,3\n1,ink,y,4\n")).hasSize(2);
     }
@@ -228,7 +228,7 @@ class CsvDialectTest {
     @Test
     void quotesBehindBackslashesAreReadAsSaid() throws Exception {
         String text = "id,text,colour\n1,\"5\\\" pipe, \\\\bent\\n\",red\n2,\"a\"\"b\",blue\n";
-        assertRefused(text, options(), "a quote stands behind a backslash", "escape('\\\\')", "--escape '\\'");
+        assertRefused(text, options(), "a quote follows a backslash", "escape('\\\\')", "--escape '\\'");
         assertThat(read(text, options().withEscape('\\')))
                 .containsExactly(List.of("1", "5\" pipe, \\bent\\n", "red"), List.of("2", "a\"b", "blue"));
         assertThat(read("path,n\n\"C:\\\",1\n\"D:\\\",2\n"))
@@ -282,7 +282,7 @@ class CsvDialectTest {
         assertThat(number("n,i", "1.500,7.0")).isEqualTo(new Values(new BigDecimal("1.500"), 7L));
         assertThat(number("n,i", "\"$1,234.5\",-$7")).isEqualTo(new Values(new BigDecimal("1234.5"), -7L));
         assertThat(number("n;i", "1.234,50 €;€ 7")).isEqualTo(new Values(new BigDecimal("1234.50"), 7L));
-        assertThatThrownBy(() -> number("n,i", "$5,€7")).hasMessageContaining("one currency only");
+        assertThatThrownBy(() -> number("n,i", "$5,€7")).hasMessageContaining("one currency symbol");
         assertThatThrownBy(() -> number("n,i", "12.5%,7")).hasMessageContaining("a percentage");
         assertThat(number("n;i", "2.293E+03;2,293E+03")).isEqualTo(new Values(new BigDecimal("2293"), 2293L));
         // What an empty text is to a number, an empty field is, too.
@@ -361,8 +361,8 @@ class CsvDialectTest {
         assertThatThrownBy(() -> times("31.12.45;;;;"))
                 .hasMessageContainingAll("its year can be 1945 or 2045", "four digits");
         assertThat(times("31.12.85;;;;").day()).isEqualTo(LocalDate.of(1985, 12, 31));
-        assertThatThrownBy(() -> times("31.02.2026;;;;")).hasMessageContaining("it is no date");
-        assertThatThrownBy(() -> times("46387;;;;")).hasMessageContaining("number that a spreadsheet has for a day");
+        assertThatThrownBy(() -> times("31.02.2026;;;;")).hasMessageContaining("it is not a valid date");
+        assertThatThrownBy(() -> times("46387;;;;")).hasMessageContaining("a spreadsheet's serial date number: format");
     }
 
     @Test
@@ -372,7 +372,7 @@ class CsvDialectTest {
         assertThat(CsvRows.read(directory, options()))
                 .containsExactly(Arrays.asList("1", "10", null), List.of("3", "30", "CHF"));
         assertThatThrownBy(() -> CsvRows.read(directory, options().withSameColumns(true)))
-                .hasMessageContainingAll("2.csv has other columns than", "currency");
+                .hasMessageContainingAll("2.csv has different columns from", "currency");
         Files.writeString(directory.resolve("3.csv"), "4,40,EUR\n");
         assertThatThrownBy(() -> CsvRows.read(directory, options()))
                 .hasMessageContainingAll("3.csv", "withoutHeader()");

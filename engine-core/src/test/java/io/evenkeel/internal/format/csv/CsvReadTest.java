@@ -169,7 +169,7 @@ class CsvReadTest {
                 "line 4",
                 "column 'age'",
                 "'4x'",
-                "whole number of 32 bits");
+                "32-bit integer");
     }
 
     @Test
@@ -181,7 +181,7 @@ class CsvReadTest {
                     () -> read(file("name,age\nAda," + wrong + "\n"), Person.class),
                     ErrorCode.MALFORMED_INPUT,
                     "'" + wrong + "'",
-                    "whole number of 32 bits");
+                    "32-bit integer");
         }
     }
 
@@ -193,14 +193,16 @@ class CsvReadTest {
         assertFails(
                 () -> read(file("name,age\nBo\n"), Person.class),
                 ErrorCode.MALFORMED_INPUT,
-                "1 field and not 2",
+                "1 field instead of 2",
                 "line 2");
         assertFails(
-                () -> read(file("name,age\nBo,1,2\n"), Person.class), ErrorCode.MALFORMED_INPUT, "3 fields and not 2");
+                () -> read(file("name,age\nBo,1,2\n"), Person.class),
+                ErrorCode.MALFORMED_INPUT,
+                "3 fields instead of 2");
         assertFails(
                 () -> read(file("name,age\n\"Bo\"x,1\n"), Person.class),
                 ErrorCode.MALFORMED_INPUT,
-                "text stands behind a closing quote");
+                "text follows a closing quote");
         assertFails(
                 () -> read(file("name,age\nBo,1\n\"never closed,1\n"), Person.class),
                 ErrorCode.MALFORMED_INPUT,
@@ -226,7 +228,7 @@ class CsvReadTest {
                 () -> CsvRows.read(file, CsvRows.options()),
                 ErrorCode.MALFORMED_INPUT,
                 "line 3",
-                "it has 1 field and not 3",
+                "it has 1 field instead of 3",
                 "fillShortRows()");
         assertThat(CsvRows.read(file, CsvRows.options().withShortRows(true)))
                 .containsExactly(List.of("1", "2", "3"), Arrays.asList("4", null, null), Arrays.asList("5", "6", null));
@@ -234,7 +236,7 @@ class CsvReadTest {
         assertFails(
                 () -> CsvRows.read(longer, CsvRows.options().withShortRows(true)),
                 ErrorCode.MALFORMED_INPUT,
-                "it has 3 fields and not 2");
+                "it has 3 fields instead of 2");
     }
 
     @Test
@@ -242,7 +244,7 @@ class CsvReadTest {
         Path file = file("name,age\nAnna,30\nBert\n\nCarl,40,7\nDora,50\n");
         List<Object> names = new ArrayList<>();
         assertThatThrownBy(() -> readNames(file, false, names))
-                .hasMessageContainingAll("line 3", "it has 1 field and not 2", "--bad-rows skip");
+                .hasMessageContainingAll("line 3", "it has 1 field instead of 2", "--bad-rows skip");
         names.clear();
         readNames(file, true, names);
         assertThat(names).containsExactly("Anna", "Dora");
@@ -264,7 +266,7 @@ class CsvReadTest {
         assertThat(read(file, Person.class, new BadRows.Collect(bad), new RecordedTask(0, 0)))
                 .hasSize(1);
         assertThat(bad.value())
-                .containsExactly(new BadRow(file.toString(), "line 3", "age", "x", "it is no whole number of 32 bits"));
+                .containsExactly(new BadRow(file.toString(), "line 3", "age", "x", "it is not a valid 32-bit integer"));
     }
 
     @Test
@@ -272,7 +274,7 @@ class CsvReadTest {
         assertFails(
                 () -> read(file("name\nBo\n"), Person.class), ErrorCode.INVALID_ARGUMENT, "no column 'age'", "name");
         assertFails(() -> read(file("\"name\n"), Person.class), ErrorCode.MALFORMED_INPUT, "a quote is not closed");
-        assertFails(() -> read(file("x\n"), Object.class), ErrorCode.INVALID_ARGUMENT, "no record class");
+        assertFails(() -> read(file("x\n"), Object.class), ErrorCode.INVALID_ARGUMENT, "not a record class");
         assertFails(() -> read(file("x\n"), Holder.class), ErrorCode.INVALID_ARGUMENT, "component 'held'", "Object");
     }
 
@@ -395,7 +397,7 @@ class CsvReadTest {
             Path file = Files.write(directory.resolve("people.csv.gz"), damaged);
             assertThatThrownBy(() -> CsvRows.read(file, CsvRows.options()))
                     .isInstanceOf(EngineException.class)
-                    .hasMessageContaining("people.csv.gz is not a whole gzip file");
+                    .hasMessageContaining("people.csv.gz is not a complete gzip file");
         }
     }
 }

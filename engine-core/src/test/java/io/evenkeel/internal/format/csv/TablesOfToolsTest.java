@@ -58,7 +58,7 @@ class TablesOfToolsTest {
     @Test
     void tablesForPeopleSayHowTheyAreRead() throws Exception {
         String text = "+----+------+\n| id | name |\n+----+------+\n|  1 | pen  |\n|  2 | ink  |\n+----+------+\n";
-        assertRefused(text, "line 1 is drawn above a table", "skipLines(1)");
+        assertRefused(text, "line 1 is the border of a formatted table", "skipLines(1)");
         CsvOptions below = CsvRows.options().withLinesAbove(1);
         assertThatThrownBy(() -> read(text, below))
                 .hasMessageContainingAll("a remark below the table", "--skip-last 1");
@@ -71,7 +71,7 @@ class TablesOfToolsTest {
     @Test
     void aHeaderWithinIsNoRow() throws Exception {
         String text = "id,name\n1,pen\nid,name\n2,ink\n";
-        assertRefused(text, "line 3", "it repeats the names of the columns");
+        assertRefused(text, "line 3", "it repeats the column names, as in concatenated");
         Path file = Files.writeString(directory.resolve("a.csv"), text);
         assertThat(CsvRows.readAll(file, CsvRows.options(), 64))
                 .hasSize(3)
@@ -120,8 +120,8 @@ class TablesOfToolsTest {
 
     @Test
     void textsThatAreNoTablesAreToldByName() {
-        assertRefused("<!DOCTYPE html>\n<html><body>Please sign in</body></html>\n", "a page of HTML");
-        assertRefused("\n<TABLE border=1><tr><td>id</td></tr>\n</TABLE>\n", "a page of HTML");
+        assertRefused("<!DOCTYPE html>\n<html><body>Please sign in</body></html>\n", "an HTML page, not a");
+        assertRefused("\n<TABLE border=1><tr><td>id</td></tr>\n</TABLE>\n", "an HTML page, not a");
         assertRefused("<?xml version=\"1.0\"?>\n<rows/>\n", "XML");
         assertRefused("{\"id\":1,\"name\":\"pen\"}\n{\"id\":2,\"name\":\"ink\"}\n", "JSON", "session.json(");
         assertRefused("[\n  {\"id\": 1}\n]\n", "JSON");

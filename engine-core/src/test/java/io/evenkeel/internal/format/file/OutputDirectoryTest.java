@@ -200,7 +200,7 @@ class OutputDirectoryTest {
         assertThatThrownBy(() -> OutputDirectory.prepare(output().toString(), true, List.of()))
                 .isInstanceOfSatisfying(
                         EngineException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.OUTPUT_NOT_WRITABLE))
-                .hasMessageContaining("another job writes to");
+                .hasMessageContaining("another job is writing to");
         assertThat(InputListing.list(output() + "/part-*")).hasSize(2);
         first.commit(writeNew(first), 3);
         assertThat(files()).isEqualTo(NEW);

@@ -253,12 +253,12 @@ class JsonLinesTest {
                         new Numbers(Long.MAX_VALUE, (short) 0, 0.0, BigInteger.ONE, BigDecimal.ONE));
         for (String wrong :
                 List.of("1.5", "1e-1", "1e400", "9223372036854775808.0", "1e999999999", "\"1.5\"", "\"\"")) {
-            assertBad("{\"id\":" + wrong + "}", Numbers.class, "'id'", "whole number of 64 bits");
+            assertBad("{\"id\":" + wrong + "}", Numbers.class, "'id'", "64-bit integer");
         }
-        assertBad("{\"small\":32768.0}", Numbers.class, "'small'", "whole number from -32768");
-        assertBad("{\"large\":1.5}", Numbers.class, "'large'", "whole number");
-        assertBad("{\"large\":1e999999999}", Numbers.class, "'large'", "whole number");
-        assertBad("{\"number\":nan}", Numbers.class, "it is no JSON");
+        assertBad("{\"small\":32768.0}", Numbers.class, "'small'", "integer from -32768");
+        assertBad("{\"large\":1.5}", Numbers.class, "'large'", "integer");
+        assertBad("{\"large\":1e999999999}", Numbers.class, "'large'", "integer");
+        assertBad("{\"number\":nan}", Numbers.class, "it is not valid JSON");
     }
 
     record Moment(Instant at, @Nullable LocalDate day) {}
@@ -274,16 +274,16 @@ class JsonLinesTest {
 
     @Test
     void badLinesAreToldWithFilePlaceFieldAndValue() {
-        assertBad("{\"x\":1}\n{\"x\":1.5}\n", Point.class, "byte 8", "'x'", "'1.5'", "whole number");
-        assertBad("{\"y\":1}", Point.class, "'x'", "there is none");
-        assertBad("{\"x\":null}", Point.class, "'x'", "there is none");
+        assertBad("{\"x\":1}\n{\"x\":1.5}\n", Point.class, "byte 8", "'x'", "'1.5'", "integer");
+        assertBad("{\"y\":1}", Point.class, "'x'", "it is missing, but");
+        assertBad("{\"x\":null}", Point.class, "'x'", "it is missing, but");
         assertBad("{\"x\":{}}", Point.class, "'x'", "{…");
-        assertBad("[1]", Point.class, "the line is no object");
-        assertBad("{\"x\":1} 2", Point.class, "something stands behind");
-        assertBad("{\"x\":1", Point.class, "it is no JSON");
-        assertBad("{\"x\":01}", Point.class, "it is no JSON");
+        assertBad("[1]", Point.class, "the line is not an object");
+        assertBad("{\"x\":1} 2", Point.class, "unexpected data after");
+        assertBad("{\"x\":1", Point.class, "it is not valid JSON");
+        assertBad("{\"x\":01}", Point.class, "it is not valid JSON");
         assertBad("{\"id\":1,\"good\":true,\"points\":[{\"x\":1},{\"x\":\"q\"}]}", Thing.class, "'points[1].x'", "'q'");
-        assertBad("{\"id\":1,\"good\":true,\"name\":3}", Thing.class, "'name'", "'3'", "no text");
+        assertBad("{\"id\":1,\"good\":true,\"name\":3}", Thing.class, "'name'", "'3'", "not a valid string");
         assertBad("{\"id\":1,\"good\":true,\"kind\":\"MEDIUM\"}", Thing.class, "'kind'", "constant of Kind");
         assertBad("{\"id\":1,\"good\":true,\"counts\":{\"a\":[]}}", Thing.class, "'counts.a'");
     }
@@ -461,8 +461,8 @@ class JsonLinesTest {
 
     @Test
     void aDocumentThatIsCutHasABadRow() {
-        assertBad("[{\"x\":1,\"y\":2},\n{\"x\":3,", Point.class, "it is no JSON");
-        assertBad("[{\"x\":1,\"y\":2},\nnull]", Point.class, "the line is no object");
+        assertBad("[{\"x\":1,\"y\":2},\n{\"x\":3,", Point.class, "it is not valid JSON");
+        assertBad("[{\"x\":1,\"y\":2},\nnull]", Point.class, "the line is not an object");
     }
 
     private static Map<String, Object> map(Random random, int depth) {

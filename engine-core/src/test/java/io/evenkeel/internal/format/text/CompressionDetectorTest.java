@@ -186,7 +186,8 @@ class CompressionDetectorTest {
             }
         }
         assertRefused("locked.zip", encrypted, ErrorCode.INPUT_UNREADABLE, "secret.csv", "encrypted", "password");
-        assertRefused("cut.zip", Arrays.copyOf(zip, zip.length - 9), ErrorCode.MALFORMED_INPUT, "not a whole zip file");
+        assertRefused(
+                "cut.zip", Arrays.copyOf(zip, zip.length - 9), ErrorCode.MALFORMED_INPUT, "not a complete zip file");
         assertRefused("none.zip", zip(Map.of("_x", TEXT)), ErrorCode.INPUT_NOT_FOUND, "no files");
         Map<String, byte[]> workbook = Map.of("[Content_Types].xml", TEXT, "xl/workbook.xml", TEXT);
         assertRefused("sales.xlsx", zip(workbook), ErrorCode.INPUT_UNREADABLE, "Excel workbook", "CSV");
@@ -212,7 +213,8 @@ class CompressionDetectorTest {
     @Test
     void otherFormatsAreRefusedWhereverTheyStand() throws Exception {
         byte[] parquet = "PAR1\0\0\0\0PAR1".getBytes(StandardCharsets.ISO_8859_1);
-        assertRefused("a.gz", packed(parquet, "a.gz"), ErrorCode.INPUT_UNREADABLE, "a Parquet file", "unpack it first");
+        assertRefused(
+                "a.gz", packed(parquet, "a.gz"), ErrorCode.INPUT_UNREADABLE, "a Parquet file", "decompress it first");
         Path file = Files.write(directory.resolve("a.txt"), parquet);
         assertThatThrownBy(() -> TextLines.read(file, TextLines.options().withCharset(Charset.forName("windows-1252"))))
                 .hasMessageContaining("a Parquet file");

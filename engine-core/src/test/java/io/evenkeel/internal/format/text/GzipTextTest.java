@@ -125,6 +125,6 @@ class GzipTextTest {
     @Test
     void bytesBehindTheEndAreAnError() throws IOException {
         assertBroken(file(gzip("a\n"), new byte[] {'x'}), "not a gzip member");
-        assertBroken(file(gzip("a\n"), new byte[] {0, 0, 'x'}), "no gzip member");
+        assertBroken(file(gzip("a\n"), new byte[] {0, 0, 'x'}), "not a gzip member");
     }
 }

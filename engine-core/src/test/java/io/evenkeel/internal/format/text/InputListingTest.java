@@ -95,7 +95,7 @@ class InputListingTest {
         assertThat(read(directory.resolve("x/with space.txt").toUri().toString()))
                 .containsExactly("x/with space.txt");
         assertThat(read("file://" + directory + "/x/?.txt")).containsExactly("x/a.txt", "x/b.txt");
-        assertFails("hdfs://host/data", ErrorCode.INVALID_ARGUMENT, "hdfs://host/data", "files of this machine");
+        assertFails("hdfs://host/data", ErrorCode.INVALID_ARGUMENT, "hdfs://host/data", "only local files");
     }
 
     @Test
@@ -131,7 +131,7 @@ class InputListingTest {
         assertFails(directory + "/x,,", ErrorCode.INVALID_ARGUMENT, "empty path");
         assertFails(directory + "/{x", ErrorCode.INVALID_ARGUMENT, "'{' without '}'");
         assertFails(directory + "/[x", ErrorCode.INVALID_ARGUMENT, "[x");
-        assertFails("nul\0", ErrorCode.INVALID_ARGUMENT, "is no path");
+        assertFails("nul\0", ErrorCode.INVALID_ARGUMENT, "is not a valid path");
     }
 
     @Test
@@ -145,7 +145,7 @@ class InputListingTest {
                 directory.toString(),
                 ErrorCode.INPUT_UNREADABLE,
                 directory + "/x",
-                "only those are searched whose names are columns");
+                "only partition directories are searched");
     }
 
     @Test
@@ -226,7 +226,7 @@ class InputListingTest {
         TextFileSource source = TextFileSource.of(file.toString(), TextLines.options());
         Files.delete(file);
         assertThatThrownBy(() -> TextLines.read(source, new RecordedTask(0, 0)))
-                .hasMessageContaining("no longer there");
+                .hasMessageContaining("no longer exists");
     }
 
     @Test
@@ -242,7 +242,7 @@ class InputListingTest {
                     }
                 })
                 .isInstanceOf(EngineException.class)
-                .hasMessageContaining("went from 11000 to 11 bytes");
+                .hasMessageContaining("changed from 11000 to 11 bytes");
     }
 
     @Test

@@ -85,7 +85,11 @@ class MalformedTextTest {
     void brokenUtf8IsToldFromAnotherCharset() throws Exception {
         byte[] text = "ab\néè\n".getBytes(StandardCharsets.UTF_8);
         text[6] = 'x';
-        assertRefused(file(text), TextLines.options(), "line 2 has bytes that are no UTF-8", "evenkeel.text.malformed");
+        assertRefused(
+                file(text),
+                TextLines.options(),
+                "line 2 has bytes that are not valid UTF-8",
+                "evenkeel.text.malformed");
     }
 
     @Test
@@ -168,7 +172,7 @@ class MalformedTextTest {
                 .containsExactly("€\uFFFD");
         assertThat(TextLines.read(file, windows.withMalformed(Malformed.KEEP))).containsExactly("€\uDC81");
         assertThatThrownBy(() -> TextLines.read(file, windows.withMalformed(Malformed.REFUSE)))
-                .hasMessageContaining("no windows-1252, the first of them 81");
+                .hasMessageContaining("not valid windows-1252, the first of them 81");
     }
 
     @Test
@@ -180,7 +184,10 @@ class MalformedTextTest {
         Path file = file(new byte[] {(byte) 0xFF, (byte) 0xFE, 'a', 0, 0, (byte) 0xD8, '\n', 0});
         assertThat(TextLines.read(file, TextLines.options().withMalformed(Malformed.REPLACE)))
                 .containsExactly("a\uFFFD");
-        assertRefused(file, TextLines.options().withMalformed(Malformed.KEEP), "line 1 has bytes that are no UTF-16LE");
+        assertRefused(
+                file,
+                TextLines.options().withMalformed(Malformed.KEEP),
+                "line 1 has bytes that are not valid UTF-16LE");
     }
 
     @Test

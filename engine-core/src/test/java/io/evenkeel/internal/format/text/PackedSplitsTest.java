@@ -281,7 +281,7 @@ class PackedSplitsTest {
         FilePiece file = listed(Files.write(directory.resolve("a.zst"), packed));
         assertThatThrownBy(() -> lines(file.part(10, file.size())))
                 .isInstanceOf(EngineException.class)
-                .hasMessageContaining("a.zst is not a whole zstd file")
-                .hasMessageContaining("from byte 10 of the packed file on");
+                .hasMessageContaining("a.zst is not a complete zstd file")
+                .hasMessageContaining("from byte 10 of the compressed file");
     }
 }

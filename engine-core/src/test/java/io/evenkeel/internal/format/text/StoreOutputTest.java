@@ -83,7 +83,8 @@ class StoreOutputTest {
         write(false, "a");
         var inputs = TextFileSource.of(OUTPUT, TextLines.options()).files();
         for (String output : List.of(OUTPUT, "memory://bucket/some")) {
-            assertThatThrownBy(() -> JobOutput.prepare(output, true, inputs)).hasMessageContaining("holds the input");
+            assertThatThrownBy(() -> JobOutput.prepare(output, true, inputs))
+                    .hasMessageContaining("contains the input");
         }
         JobOutput.prepare("memory://bucket/so", true, inputs).abort(new IllegalStateException());
         assertThat(read()).containsExactly("a");

@@ -320,7 +320,7 @@ class TextOutputTest {
             assertFails(
                     () -> OutputDirectory.prepare(output().toString(), true, List.of(read)),
                     ErrorCode.INVALID_ARGUMENT,
-                    "holds the input " + read);
+                    "contains the input " + read);
         }
         for (String place : List.of("/", "", ".", System.getProperty("user.home"))) {
             assertFails(() -> OutputDirectory.prepare(place, true, List.of()), ErrorCode.INVALID_ARGUMENT);

@@ -196,7 +196,8 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
         Received received = new Received(message, head.readerIndex(), kind == ASKED, number);
         Inbox inbox = environment.inbox(endpoint);
         if (inbox == null || !inbox.put(received)) {
-            received.fail(new EngineException(ErrorCode.EXECUTOR_LOST, "there is no " + endpoint + " here any more"));
+            received.fail(
+                    new EngineException(ErrorCode.EXECUTOR_LOST, "the endpoint " + endpoint + " no longer exists"));
         } else if (inbox.isFull()) {
             channel.config().setAutoRead(false);
             inbox.whenThereIsRoom(() -> channel.config().setAutoRead(true));
@@ -245,7 +246,7 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
                 Object body = environment.bytes().read(message, offset);
                 if (body == null || !environment.protocol().allows(body.getClass(), peer)) {
                     String what = body == null ? "nothing" : body.getClass().getSimpleName();
-                    throw new IOException(peer + " may not say " + what);
+                    throw new IOException(peer + " may not send " + what);
                 }
                 endpoint.receive(body, peer, this);
             } catch (Throwable e) { // an Error too: somebody waits for the answer

@@ -22,7 +22,7 @@ public interface Endpoint {
 
     /** A message that nobody waits for could not be dealt with. */
     default void onError(Throwable problem) {
-        LoggerFactory.getLogger(Endpoint.class).warn("a message could not be dealt with", problem);
+        LoggerFactory.getLogger(Endpoint.class).warn("a message could not be handled", problem);
     }
 
     /** A process has connected and proved who it is. */

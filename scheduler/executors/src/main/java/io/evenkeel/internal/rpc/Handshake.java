@@ -108,7 +108,7 @@ final class Handshake extends ByteToMessageDecoder {
         int known = Math.min(MAGIC.length, in.readableBytes());
         for (int i = 0; i < known; i++) {
             if (in.getByte(in.readerIndex() + i) != MAGIC[i]) {
-                throw new IOException("it speaks another protocol");
+                throw new IOException("it uses another protocol");
             }
         }
         int fixed = MAGIC.length + Integer.BYTES + Secret.BYTES;
@@ -118,7 +118,7 @@ final class Handshake extends ByteToMessageDecoder {
         in.skipBytes(MAGIC.length);
         int otherVersion = in.readInt();
         if (otherVersion != version) {
-            throw new IOException("it speaks version " + otherVersion + " of the protocol, and not " + version);
+            throw new IOException("it uses protocol version " + otherVersion + " instead of " + version);
         }
         otherNonce = bytes(in, Secret.BYTES);
         other = readName(in);
@@ -139,7 +139,7 @@ final class Handshake extends ByteToMessageDecoder {
             throw new IOException("it does not know the application's secret");
         }
         if (!server.equals(expected)) {
-            throw new IOException("it is " + server + ", and not " + expected);
+            throw new IOException("it is " + server + " instead of " + expected);
         }
         context.writeAndFlush(Unpooled.wrappedBuffer(secret.proof(CLIENT, nonce, ownNonce, name(self), name(server))));
         success.accept(context, server);
@@ -192,7 +192,7 @@ final class Handshake extends ByteToMessageDecoder {
         }
         isRefused = true;
         LoggerFactory.getLogger(Handshake.class)
-                .warn("refused a connection from {}: {}", context.channel().remoteAddress(), reason);
+                .warn("rejected a connection from {}: {}", context.channel().remoteAddress(), reason);
         context.close();
     }
 }

@@ -135,7 +135,7 @@ final class Inbox implements Runnable {
         try {
             endpoint.onError(problem);
         } catch (RuntimeException e) {
-            LoggerFactory.getLogger(Inbox.class).warn("an endpoint failed at a failure", e);
+            LoggerFactory.getLogger(Inbox.class).warn("an endpoint failed while it handled a failure", e);
         }
     }
 }

@@ -70,7 +70,7 @@ final class MessageBytes {
             return object(bytes, offset + 1);
         }
         if (form < 0 || form > forms.size()) {
-            throw new IOException("not a message: it has the form " + form);
+            throw new IOException("not a message: it has the format " + form);
         }
         try {
             return forms.get(form - 1).read(new MessageInput(bytes, offset + 1));

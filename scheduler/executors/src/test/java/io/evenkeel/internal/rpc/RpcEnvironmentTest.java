@@ -199,11 +199,11 @@ class RpcEnvironmentTest {
     void nobodyMaySayWhatIsAnothersToSay() throws Exception {
         try (RpcEnvironment client = client(secret)) {
             EndpointRef ear = client.connect(SERVER, port, "ear");
-            assertThatThrownBy(() -> ear.ask(new Order()).get()).hasMessageContaining("client/1 may not say Order");
-            assertThatThrownBy(() -> ear.ask("text").get()).hasMessageContaining("may not say String");
+            assertThatThrownBy(() -> ear.ask(new Order()).get()).hasMessageContaining("client/1 may not send Order");
+            assertThatThrownBy(() -> ear.ask("text").get()).hasMessageContaining("may not send String");
             assertThatThrownBy(() ->
                             client.connect(SERVER, port, "nose").ask(say(1)).get())
-                    .hasMessageContaining("there is no nose here");
+                    .hasMessageContaining("the endpoint nose no longer exists");
         }
     }
 

@@ -84,7 +84,7 @@ public final class MavenPackages implements PackageFinder {
         // Spark takes a slash behind the group, too.
         if (!coordinates.matches("[^:/\\s]+[:/][^:\\s]+:[^:\\s]+")) {
             throw new IllegalArgumentException(
-                    "a package is written group:artifact:version, not '" + coordinates + "'");
+                    "a package must have the form group:artifact:version, not '" + coordinates + "'");
         }
         return new DefaultArtifact(coordinates.replace('/', ':'));
     }
@@ -92,7 +92,7 @@ public final class MavenPackages implements PackageFinder {
     private static Exclusion exclusion(String name) {
         String[] parts = name.split(":", -1);
         if (parts.length != 2 || parts[0].isBlank() || parts[1].isBlank()) {
-            throw new IllegalArgumentException("what is left out is written group:artifact, not '" + name + "'");
+            throw new IllegalArgumentException("an exclusion must have the form group:artifact, not '" + name + "'");
         }
         return new Exclusion(parts[0], parts[1], ANY, ANY);
     }
@@ -103,7 +103,7 @@ public final class MavenPackages implements PackageFinder {
         for (String address : addresses) {
             if (!address.matches("(?i)(https?|file):.+")) {
                 throw new IllegalArgumentException(
-                        "a repository is an address that begins with https:, http: or file:, not '" + address + "'");
+                        "a repository must be a URL that begins with https:, http: or file:, not '" + address + "'");
             }
             repositories.add(
                     new RemoteRepository.Builder("repository-" + repositories.size(), "default", address).build());

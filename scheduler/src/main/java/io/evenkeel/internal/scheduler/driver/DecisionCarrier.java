@@ -286,7 +286,7 @@ final class DecisionCarrier {
             message.insert(name.length(), " (" + job.description() + ")");
         }
         if (cause != null && cause.recordAtHand() != null) {
-            message.append("; record at hand: ").append(cause.recordAtHand());
+            message.append("; current record: ").append(cause.recordAtHand());
         }
         return new EngineException(failed.code(), message.toString(), cause == null ? null : cause.cause());
     }
@@ -295,7 +295,7 @@ final class DecisionCarrier {
         if (decision instanceof Decision.ExecutorExcluded excluded) {
             LoggerFactory.getLogger(DecisionCarrier.class)
                     .warn(
-                            "{} gets no tasks for a time ({}): {} have failed there",
+                            "{} is temporarily excluded from scheduling ({}): {} have failed there",
                             excluded.executor(),
                             ExclusionSettings.TIMEOUT.key(),
                             excluded.failures());

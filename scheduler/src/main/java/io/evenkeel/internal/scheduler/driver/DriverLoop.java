@@ -130,7 +130,7 @@ final class DriverLoop implements AutoCloseable {
                 }
                 carrier.tellProgress();
             } catch (InterruptedException e) {
-                log().debug("The driver's loop does not end by interrupts", e);
+                log().debug("The driver's event loop does not stop on interrupts", e);
             } catch (RuntimeException | Error e) {
                 failure = e;
             }
@@ -154,8 +154,8 @@ final class DriverLoop implements AutoCloseable {
         boolean isShort = cause instanceof OutOfMemoryError;
         ErrorCode code = isShort ? ErrorCode.OUT_OF_MEMORY : ErrorCode.INTERNAL;
         String reason = isShort
-                ? "the heap ran out while the driver needed some. Give the process more (--driver-memory), or run"
-                        + " fewer tasks at a time (local[N])"
+                ? "the driver ran out of heap. Give the process more memory"
+                        + " (--driver-memory), or run fewer tasks at a time (local[N])"
                 : "the driver failed, please report this: " + cause;
         carrier.failAll(code, reason);
         if (atHand != null) {
@@ -164,11 +164,11 @@ final class DriverLoop implements AutoCloseable {
         failures++;
         scheduler = new SchedulerCore(settings, rules, carrier::holders, failures * ATTEMPTS_OF_ONE);
         for (ExecutorHandle executor : carrier.executors()) {
-            executor.cancelAll("the driver has begun again");
+            executor.cancelAll("the driver has restarted");
             handle(new SchedulerEvent.ExecutorAdded(executor.id(), executor.slots()));
         }
         failure = null;
-        log().error("The driver's loop failed; all jobs ended, and it has begun again", cause);
+        log().error("The driver's loop failed; all jobs ended, and it has restarted", cause);
     }
 
     private void take(DriverMessage message) {

@@ -221,9 +221,9 @@ public abstract class DriverRunner implements PlanRunner {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
                     callSite
-                            + " is called by a function in a task, whose slot it might wait for. Call it before, and"
-                            + " let the function use what it gave (for large values by broadcast), or join the"
-                            + " datasets.");
+                            + " is called by a function in a task, whose slot it might wait for. Call"
+                            + " it before, and let the function use its result (for large values by"
+                            + " broadcast), or join the datasets.");
         }
         events.refuseListeners(callSite.toString());
     }

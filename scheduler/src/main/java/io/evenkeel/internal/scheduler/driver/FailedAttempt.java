@@ -39,9 +39,10 @@ public record FailedAttempt(
 
     /** An attempt that was told to end and does not. */
     public static FailedAttempt givenUp(TaskAttemptId attempt, String function, Duration patience) {
-        String message = attempt + " was told to end and still ran " + patience.toMillis() / 1000.0
-                + " s later, in " + function + ". It was left alone, and what it does from now on does not count."
-                + " A function that may take long should end when its thread is interrupted ("
+        String message = attempt + " was cancelled and still ran " + patience.toMillis() / 1000.0
+                + " s later, in " + function
+                + ". It was abandoned, and its further output is discarded. A function that may"
+                + " take long should end when its thread is interrupted ("
                 + SchedulingSettings.CANCEL_TIMEOUT.key() + ")";
         EngineException cause = new EngineException(ErrorCode.TASK_CANCELLED, message);
         return new FailedAttempt(

@@ -91,10 +91,10 @@ public final class JobWait<R> {
         if (handlerFailure == null) {
             handlerFailure = new EngineException(
                     ErrorCode.RESULT_TOO_LARGE,
-                    job.description() + " brings " + tooLarge.bytes()
-                            + " bytes of rows to the driver or more, but at most "
+                    job.description() + " returns at least " + tooLarge.bytes()
+                            + " bytes of rows to the driver, but at most "
                             + SchedulingSettings.MAX_RESULT_SIZE.key() + " = " + job.maxResultBytes()
-                            + " are allowed. Write the rows to files, read them one partition after the other"
+                            + " are allowed. Write the rows to files, read them one partition at a time"
                             + " (toLocalIterator), or raise the setting, and with it --driver-memory.");
             cancel.accept("its result is too large");
         }
@@ -114,7 +114,7 @@ public final class JobWait<R> {
             results.accept(answer.partition(), (R) result);
         } catch (Throwable e) { // an Error too: the job must have ended when the caller hears of it
             handlerFailure = e;
-            cancel.accept("its result could not be taken: " + Thrown.textOf(e));
+            cancel.accept("its result could not be processed: " + Thrown.textOf(e));
         }
     }
 

@@ -175,7 +175,8 @@ public final class InProcessExecutor implements ExecutorHandle {
             forget(description.attempt());
             refuse(
                     description.attempt(),
-                    new EngineException(ErrorCode.OUT_OF_MEMORY, id() + " can't have a thread for the task: " + e, e));
+                    new EngineException(
+                            ErrorCode.OUT_OF_MEMORY, id() + " cannot start a thread for the task: " + e, e));
         }
     }
 
@@ -288,7 +289,7 @@ public final class InProcessExecutor implements ExecutorHandle {
             givenUp.add(attempt);
             resize();
         }
-        log().warn("{} was told to end and still runs; it is left alone. It is in {}", attempt, function);
+        log().warn("{} was cancelled and still runs; it is abandoned. It is in {}", attempt, function);
         FailedAttempt failure = FailedAttempt.givenUp(attempt, function, cancelTimeout);
         TaskOutcome outcome = new TaskOutcome.Failed(failure.cause(), null, TaskMetrics.none());
         if (alive) {

@@ -122,7 +122,7 @@ final class DagScheduler {
         for (ShuffleMapStage producer : graph.producers().values()) {
             Optional<ShuffleMapStage> known = tracker.find(producer.output()).map(ShuffleOutputs::producer);
             if (known.isPresent() && !known.get().equals(producer)) {
-                return Optional.of(graph.job() + " takes " + producer.output() + " to be written by "
+                return Optional.of(graph.job() + " expects " + producer.output() + " to be written by "
                         + producer.id() + " " + producer + ", but it is written by "
                         + known.get().id() + " "
                         + known.get());
@@ -265,7 +265,7 @@ final class DagScheduler {
             failCut((ResultStageState) stage);
             return;
         }
-        String reason = "parts of rows that " + stage + " has read were made anew, and may lie in another order";
+        String reason = "part of the input of " + stage + " was recomputed, and its row order may have changed";
         close(stage, StageOutcome.ROLLED_BACK, reason);
         tasks.cancel(
                 stage.running().stream()
@@ -294,10 +294,10 @@ final class DagScheduler {
     private void failCut(ResultStageState stage) {
         Job job = jobs.get(stage.job());
         if (job != null) {
-            String message =
-                    job.id() + " cannot go on: " + stage + " reads a large partition in parts, and one part was"
-                            + " published before a map output that all parts were cut from was lost; the map's rows come in"
-                            + " another order now. Run the job again.";
+            String message = job.id() + " cannot continue: " + stage
+                    + " reads a large partition in parts, and one part was committed before a"
+                    + " map output that all parts were split from was lost; the map's rows come"
+                    + " in another order now. Run the job again.";
             fail(job, ErrorCode.SHUFFLE_OUTPUT_LOST, message, Optional.empty());
         }
     }
@@ -307,7 +307,7 @@ final class DagScheduler {
         invalidate(stage.outputs(), stage);
         ShuffleId shuffle = stage.spec().output();
         Rollback rollback = Rollback.of(shuffle, tracker, stages.values());
-        String reason = "the rows of " + stage + " are made anew, and differ from those read before";
+        String reason = "the rows of " + stage + " were recomputed, and differ from those read before";
         for (ShuffleOutputs outputs : rollback.shuffles()) {
             StageState reader = producerOf(outputs.producer().output());
             if (reader != null) {
@@ -330,17 +330,18 @@ final class DagScheduler {
         decisions.drop(outputs.clear());
         outputs.beginGeneration();
         if (producer != null) {
-            tasks.cancel(producer.running(), producer + " begins again");
+            tasks.cancel(producer.running(), producer + " is restarted");
         }
     }
 
     private void failPublished(ResultStageState result, MapStageState remade) {
         Job job = jobs.get(result.job());
         if (job != null) {
-            String message = job.id() + " cannot go on: part of " + result + " was published from rows of " + remade
-                    + ", whose output was lost since, and a rerun of " + remade + " gives other rows ("
-                    + remade.spec().determinism() + "). Run the job again, or make the rows repeatable: sort them by a"
-                    + " total order, or write and read them back before this point.";
+            String message = job.id() + " cannot continue: part of " + result + " was committed from rows of " + remade
+                    + ", whose output was lost since, and a rerun of " + remade + " returns different rows ("
+                    + remade.spec().determinism()
+                    + "). Run the job again, or make the rows deterministic: sort them by a total"
+                    + " order, or write and read them back before this point.";
             fail(job, ErrorCode.SHUFFLE_OUTPUT_LOST, message, Optional.empty());
         }
     }

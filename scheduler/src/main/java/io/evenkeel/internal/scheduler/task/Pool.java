@@ -14,7 +14,7 @@ record Pool(int weight, int minShare) {
     /** Refuses a weight that gives nothing. */
     Pool {
         if (weight < 1 || minShare < 0) {
-            throw new IllegalArgumentException("a pool has a weight from 1 on, and a minimum share from 0 on");
+            throw new IllegalArgumentException("a pool needs a weight of at least 1 and a minimum share of at least 0");
         }
     }
 

@@ -98,7 +98,7 @@ public record PoolSettings(boolean isFair, Map<String, Pool> pools) {
         } catch (IllegalArgumentException e) {
             throw invalid(
                     "pool " + name + ": weight " + weight + " and minimum share " + minShare
-                            + " must be whole numbers, from 1 and from 0 on",
+                            + " must be integers of at least 1 and 0",
                     e);
         }
     }

@@ -88,7 +88,7 @@ final class TaskOutcomes {
 
     private static Optional<String> defect(RunningAttempt run, MapStageState stage, Optional<MapStatus> output) {
         if (output.isEmpty()) {
-            return Optional.of(run.id() + " succeeded without saying what it wrote");
+            return Optional.of(run.id() + " succeeded without reporting what it wrote");
         }
         MapStatus status = output.get();
         boolean fits = status.shuffle().equals(stage.spec().output())
@@ -191,7 +191,7 @@ final class TaskOutcomes {
         }
         dag.close(stage, StageOutcome.FETCH_FAILED, failure.message());
         if (stage instanceof MapStageState map && !map.isRepeatable()) {
-            tasks.cancel(stage.running(), stage + " begins again: " + failure.message());
+            tasks.cancel(stage.running(), stage + " is restarted: " + failure.message());
         }
         if (executors.isGone(failure.mapExecutor()) && run.reads(failure)) {
             return;

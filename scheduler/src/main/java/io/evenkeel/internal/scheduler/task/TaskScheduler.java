@@ -316,15 +316,15 @@ final class TaskScheduler {
                 .filter(attempt::equals)
                 .isPresent();
         if (!run.set().isActive() && !holds) {
-            return run.stage() + " runs in a later attempt, or no more";
+            return run.stage() + " runs in a later attempt, or has ended";
         }
         if (run.task().isDone()) {
-            return "another attempt has published " + attempt.partition();
+            return "another attempt has committed " + attempt.partition();
         }
         if (!run.set().isOfCurrentGeneration() || !run.isOfCurrentCut()) {
             return "the rows that " + attempt + " has read are no longer valid";
         }
-        return coordinator.grant(attempt) ? "" : "another attempt is publishing " + attempt.partition();
+        return coordinator.grant(attempt) ? "" : "another attempt is committing " + attempt.partition();
     }
 
     long nowMillis() {

@@ -21,7 +21,7 @@ final class Tally {
             add("second copy lost");
         } else if (decision instanceof Decision.StageEnded ended) {
             add("StageEnded " + ended.outcome());
-            if (ended.reason().contains("another order")) {
+            if (ended.reason().contains("row order may have changed")) {
                 add("siblings cut again");
             }
         } else if (decision instanceof Decision.AnswerCommit answer) {

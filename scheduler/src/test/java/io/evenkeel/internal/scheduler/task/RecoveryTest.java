@@ -219,7 +219,7 @@ final class RecoveryTest {
         script.succeed("s101.0-p0.0").cannotRead("s101.0-p1.0", "s1.0-p1.0");
         assertThat(script.failedJobs()).singleElement().satisfies(failed -> {
             assertThat(failed.code()).isEqualTo(ErrorCode.SHUFFLE_OUTPUT_LOST);
-            assertThat(failed.message()).contains("published", "stage 1 (map)", "INDETERMINATE");
+            assertThat(failed.message()).contains("was committed", "stage 1 (map)", "INDETERMINATE");
         });
         assertThat(script.launches()).isEmpty();
         assertThat(script.core().isIdle()).isTrue();

@@ -22,7 +22,7 @@ final class OwnDataFiles implements DataFiles {
     static OwnDataFiles of(ShuffleSpec spec, MapIndex map, ShuffleWriteContext context) throws IOException {
         String stem = ShuffleCommit.fileName(spec, map, context);
         Path directory =
-                Objects.requireNonNull(context.directories().fileFor(stem).getParent(), "files lie in one");
+                Objects.requireNonNull(context.directories().fileFor(stem).getParent(), "files must be in a directory");
         return new OwnDataFiles(new FileFamily(directory, stem));
     }
 

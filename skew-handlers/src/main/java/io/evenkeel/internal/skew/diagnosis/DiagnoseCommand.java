@@ -86,7 +86,7 @@ public final class DiagnoseCommand implements Command {
 
     @Override
     public String summary() {
-        return "find skew in event logs, and what to write instead";
+        return "find skew in event logs, and how to fix it";
     }
 
     @Override

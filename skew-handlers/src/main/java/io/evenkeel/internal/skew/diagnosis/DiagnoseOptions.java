@@ -187,9 +187,9 @@ record DiagnoseOptions(
                     return count;
                 }
             } catch (NumberFormatException e) {
-                throw new IllegalArgumentException(name + " is a number from 1 on, not '" + value + "'", e);
+                throw new IllegalArgumentException(name + " must be a positive integer, not '" + value + "'", e);
             }
-            throw new IllegalArgumentException(name + " is a number from 1 on, not '" + value + "'");
+            throw new IllegalArgumentException(name + " must be a positive integer, not '" + value + "'");
         }
     }
 }

@@ -52,7 +52,7 @@ public final class Strategies implements SkewStrategies {
     /** Refuses what would give other rows, before anything runs. */
     private static void checkJoin(CallSite site, JoinType type, SkewStep step) {
         if (step instanceof SkewStep.TwoStage) {
-            throw misplaced(site, "an aggregation in two stages is not for joins; use Skew.splitKeys()");
+            throw misplaced(site, "two-stage aggregation does not apply to joins; use Skew.splitKeys()");
         } else if (step instanceof SkewStep.BroadcastSide broadcast) {
             broadcast
                     .side()
@@ -87,8 +87,8 @@ public final class Strategies implements SkewStrategies {
         if (step instanceof SkewStep.TwoStage || step instanceof SkewStep.Auto) {
             throw misplaced(
                     site,
-                    "all values of a key are given at once, which no two stages can do; use aggregateByKey or"
-                            + " reduceByKey if the values can be combined");
+                    "all values of a key are needed at once, so two-stage aggregation does not apply; use"
+                            + " aggregateByKey or reduceByKey if the values can be combined");
         }
     }
 
@@ -96,7 +96,7 @@ public final class Strategies implements SkewStrategies {
         if (step instanceof SkewStep.BroadcastSide
                 || step instanceof SkewStep.SplitKeys
                 || step instanceof SkewStep.SaltAll) {
-            throw misplaced(site, "copying one side is for joins; use Skew.twoStage()");
+            throw misplaced(site, "replicating one side applies only to joins; use Skew.twoStage()");
         }
     }
 

@@ -197,7 +197,7 @@ class DataFilesTest {
         assertThat(missing.err()).contains("no column 'nope'", "its columns are id, the key, value");
         Path json = Files.writeString(directory.resolve("a.json"), "{\"x\":1,\"y\":{}}\n");
         assertThat(Run.of("--data", "--key", "z", json.toString()).err()).contains("its columns are x, y");
-        assertThat(Run.of("--data", "--key", "y", json.toString()).err()).contains("which is no key");
+        assertThat(Run.of("--data", "--key", "y", json.toString()).err()).contains("so it cannot be a key");
         Path parquet = Files.writeString(directory.resolve("a.parquet"), "PAR1\0\0\0\0PAR1");
         assertThat(Run.of("--data", "--key", "z", parquet.toString()).err()).contains("evenkeel-io-parquet");
         Path damaged = Files.writeString(directory.resolve("b.json"), "{\"x\":1}\n{\"x\":");

@@ -81,7 +81,7 @@ class LogPlacesTest {
 
         assertThat(run.out())
                 .contains("\"succeeded\":12", "the log was compacted")
-                .doesNotContain("damaged", "missing");
+                .doesNotContain("damaged", "corrupt", "missing");
     }
 
     @Test

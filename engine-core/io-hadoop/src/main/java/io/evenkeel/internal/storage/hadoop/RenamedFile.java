@@ -98,7 +98,7 @@ final class RenamedFile extends NewFile {
         Path to = FileSystems.path(system, file.place());
         Matcher staged = STAGED.matcher(from.toUri().getPath());
         if (!staged.matches() || !to.toUri().getPath().startsWith(staged.group(1))) {
-            throw new IOException(from + " is no file that waits to become " + to);
+            throw new IOException(from + " is not a pending file for " + to);
         }
         for (boolean isRetry = false; ; isRetry = true) {
             IOException failure = new IOException(from + " cannot be renamed to " + to);

@@ -145,7 +145,7 @@ class HdfsStoreTest extends StoreContract {
                                 .writeText("hdfs://" + server + named.getPath())
                                 .overwrite(true)
                                 .save())
-                        .hasMessageContaining("holds the input");
+                        .hasMessageContaining("contains the input");
             }
             assertThat(session.textFile(data + "/in").count()).isEqualTo(3);
         } finally {

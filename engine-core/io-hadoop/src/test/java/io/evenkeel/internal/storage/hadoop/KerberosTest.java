@@ -103,6 +103,6 @@ class KerberosTest {
     @Test
     void withoutCredentialsTheMessageSaysHowToLogIn() throws Exception {
         assertThat(run(Map.of(), cluster.address() + "/none"))
-                .contains("/none can't be made: Kerberos authentication failed", "run kinit");
+                .contains("/none can't be created: Kerberos authentication failed", "run kinit");
     }
 }

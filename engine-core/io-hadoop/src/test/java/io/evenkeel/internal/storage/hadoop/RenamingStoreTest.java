@@ -66,7 +66,7 @@ class RenamingStoreTest extends StoreContract {
         PendingFile wrong = new PendingFile(
                 directory().resolve("part-0").uri(), 4, other.uri().toString());
         assertThatThrownBy(() -> ((RemoteStore) other.store()).publish(List.of(wrong)))
-                .hasMessageContaining("no file that waits");
+                .hasMessageContaining("not a pending file for ");
         assertThat(directory.resolve("other")).hasContent("kept");
     }
 

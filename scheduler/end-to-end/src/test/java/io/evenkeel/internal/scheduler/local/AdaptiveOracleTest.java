@@ -237,7 +237,7 @@ final class AdaptiveOracleTest {
         } catch (CompletionException e) {
             if (e.getCause() instanceof EngineException failed
                     && failed.code() == ErrorCode.SHUFFLE_OUTPUT_LOST
-                    && String.valueOf(failed.getMessage()).contains("one part was published")) {
+                    && String.valueOf(failed.getMessage()).contains("one part was committed")) {
                 refused++;
                 return rows.collect();
             }

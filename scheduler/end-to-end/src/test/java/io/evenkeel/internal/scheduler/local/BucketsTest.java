@@ -103,14 +103,14 @@ class BucketsTest {
             Files.move(directory.resolve("pairs/_kept"), second);
             assertThatThrownBy(() -> session.readBucketed(path("pairs")).count())
                     .isInstanceOf(EngineException.class)
-                    .hasMessageContaining("belongs into bucket");
+                    .hasMessageContaining("belongs in bucket");
             Files.delete(directory.resolve("pairs/part-00002"));
             assertThatThrownBy(() -> session.readBucketed(path("pairs")).count())
                     .isInstanceOf(EngineException.class)
-                    .hasMessageContaining("belongs into bucket");
+                    .hasMessageContaining("belongs in bucket");
             assertThatThrownBy(() -> session.readBucketed(path("numbers")).count())
                     .isInstanceOf(EngineException.class)
-                    .hasMessageContaining("no pair");
+                    .hasMessageContaining("not a pair");
         }
     }
 }

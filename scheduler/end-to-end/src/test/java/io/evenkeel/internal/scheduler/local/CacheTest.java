@@ -472,7 +472,7 @@ class CacheTest {
             assertThat(kept.cache().explain()).isEqualTo(kept.explain());
             assertThatThrownBy(() -> kept.persist(StorageLevel.DISK_ONLY))
                     .isInstanceOf(EngineException.class)
-                    .hasMessageContaining("persisted at MEMORY_ONLY already, by cache at CacheTest.java");
+                    .hasMessageContaining("persisted at MEMORY_ONLY, by cache at CacheTest.java");
             kept.unpersist();
             assertThat(kept.persist(StorageLevel.DISK_ONLY).explain())
                     .contains("persist DISK_ONLY")

@@ -155,7 +155,7 @@ class CheckpointTest {
             assertThatThrownBy(() -> kept.count())
                     .isInstanceOf(EngineException.class)
                     .hasMessageContaining("of the local checkpoint of localCheckpoint at CheckpointTest.java")
-                    .hasMessageContaining("is gone");
+                    .hasMessageContaining("was lost with its executor");
             assertThat(computed.count()).isEqualTo(1000);
         }
     }
@@ -168,7 +168,7 @@ class CheckpointTest {
             assertThat(kept.collect()).isEqualTo(expected(1000));
             assertThatThrownBy(() -> kept.localCheckpoint(StorageLevel.MEMORY_ONLY))
                     .isInstanceOf(EngineException.class)
-                    .hasMessageContaining("need a level with a disk");
+                    .hasMessageContaining("need a storage level that uses disk");
         }
     }
 

@@ -169,7 +169,7 @@ class CsvJobsTest {
                     .allSatisfy(shop -> assertThat(shop.value()).isEqualTo(500));
             assertThatThrownBy(() -> read.writeCsv(written).overwrite(true).saveRecords(Sale.class))
                     .isInstanceOf(EngineException.class)
-                    .hasMessageContaining("holds the input");
+                    .hasMessageContaining("contains the input");
             assertThat(read.count()).isEqualTo(2000);
         }
     }

@@ -154,9 +154,9 @@ class ExplainTest {
                         .explain())
                 .contains("reads shop, day\n", "reads day, cents\n");
         assertThat(shown(sales.map(sale -> sale.toString())))
-                .contains("reads all columns, since map at L may look at any\n");
+                .contains("reads all columns, since map at L may read any\n");
         assertThat(shown(sales.keyBy(Sale::shop).groupByKey()))
-                .contains("reads all columns, since groupByKey at L may look at any\n");
+                .contains("reads all columns, since groupByKey at L may read any\n");
     }
 
     @Test

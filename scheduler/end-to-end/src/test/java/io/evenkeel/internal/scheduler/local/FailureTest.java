@@ -69,7 +69,7 @@ class FailureTest {
                     .hasMessageContaining("stage")
                     .hasMessageContaining("partition 2")
                     .hasMessageContaining("attempt 3")
-                    .hasMessageContaining("record at hand: 5")
+                    .hasMessageContaining("current record: 5")
                     .hasMessageContaining("collect at FailureTest.java")
                     .hasRootCauseMessage("five is not for me");
             assertThat(failure.code()).isEqualTo(ErrorCode.JOB_FAILED);

@@ -121,7 +121,7 @@ class FileFormatsTest {
                         + header;
                 Files.writeString(directory.resolve("joined.csv"), text);
                 CsvReader reader = cluster.session().csv(path("joined.csv"));
-                assertThatThrownBy(() -> reader.rows().collect()).hasMessageContaining("repeats the names");
+                assertThatThrownBy(() -> reader.rows().collect()).hasMessageContaining("repeats the column names");
                 assertThat(reader.skipBadRows().rows("code").collect()).isEqualTo(Collections.nCopies(3, List.of("c")));
                 assertThat(reader.skipBadRows()
                                 .records(Label.class)
@@ -185,7 +185,7 @@ class FileFormatsTest {
             Files.delete(part);
             assertThatThrownBy(() -> session.objectFile(path("objects")))
                     .isInstanceOf(EngineException.class)
-                    .hasMessageContaining("part-00004 stands where part-00003");
+                    .hasMessageContaining("part-00004 was found where part-00003");
             Files.delete(directory.resolve("objects/_SUCCESS"));
             assertThatThrownBy(() -> session.objectFile(path("objects/part-0000[0-2]")))
                     .isInstanceOf(EngineException.class)
@@ -199,19 +199,20 @@ class FileFormatsTest {
         try (TestCluster cluster = cluster()) {
             EngineSession session = cluster.session();
             session.of(items(50)).saveAsObjectFile(path("objects"));
-            assertThat(session.objectFile(path("objects")).explain()).contains("object files by their mark, 50 rows");
+            assertThat(session.objectFile(path("objects")).explain())
+                    .contains("object files (detected from magic bytes), 50 rows");
             assertThatThrownBy(() -> session.textFile(path("objects"))).hasMessageContaining("session.objectFile(…)");
             byte[] whole = Files.readAllBytes(part);
             for (int length = 0; length < whole.length; length++) {
                 Files.write(part, Arrays.copyOf(whole, length));
-                assertObjectsRefused(session, length == 0 ? "is empty" : "has lost its end");
+                assertObjectsRefused(session, length == 0 ? "is empty" : "is truncated or has a corrupt footer");
             }
             ByteArrayOutputStream packed = new ByteArrayOutputStream();
             try (OutputStream out = new GZIPOutputStream(packed)) {
                 out.write(whole);
             }
             Files.write(part, packed.toByteArray());
-            assertObjectsRefused(session, "is packed by gzip; it holds an object file");
+            assertObjectsRefused(session, "is compressed with gzip; it contains an object file");
             Files.writeString(part, "id,name\n1,a\n");
             assertObjectsRefused(session, "is text, and not an object file; read it with session.csv");
         }
@@ -243,9 +244,9 @@ class FileFormatsTest {
                             .collect())
                     .contains(0, 3800)
                     .hasSize(20);
-            assertThat(session.binary(path("files")).texts().explain()).contains("(not packed)");
+            assertThat(session.binary(path("files")).texts().explain()).contains("(uncompressed)");
             Dataset<byte[]> records = session.binary(path("files")).records(200);
-            assertThat(records.explain()).contains("(not packed)");
+            assertThat(records.explain()).contains("(uncompressed)");
             assertThat(records.numPartitions()).isGreaterThan(10);
             assertThat(records.count()).isEqualTo(190);
         }

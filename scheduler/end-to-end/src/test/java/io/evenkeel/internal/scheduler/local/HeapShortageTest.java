@@ -25,7 +25,7 @@ class HeapShortageTest {
             assertThat(failure.code()).isEqualTo(ErrorCode.OUT_OF_MEMORY);
             assertThat(failure)
                     .hasMessageContaining("--driver-memory")
-                    .hasMessageContaining("record at hand: 0")
+                    .hasMessageContaining("current record: 0")
                     .hasRootCauseInstanceOf(OutOfMemoryError.class);
             assertThat(cluster.session().range(0, 5).count()).isEqualTo(5);
         }

@@ -175,7 +175,7 @@ class HostileFunctionsTest {
             });
             assertThatThrownBy(broken::count)
                     .isInstanceOf(EngineException.class)
-                    .hasMessageContaining("record at hand: 7");
+                    .hasMessageContaining("current record: 7");
             requireUsable(cluster.session());
         }
     }

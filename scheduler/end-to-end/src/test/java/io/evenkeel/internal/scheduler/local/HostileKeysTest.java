@@ -243,7 +243,7 @@ class HostileKeysTest {
                 try {
                     assertThat(sorted.collect().stream().sorted().toList()).isEqualTo(numbers);
                 } catch (EngineException e) {
-                    assertThat(e).hasMessageContaining("compareTo of the keys' class must give a total order");
+                    assertThat(e).hasMessageContaining("compareTo of the keys' class must define a total order");
                 }
             }
         });

@@ -209,7 +209,7 @@ class JdbcRunTest {
             Dataset<Long> same = numbers(session).map(n -> n).mapPartitionsWithIndex((partition, rows) -> rows);
             assertThatThrownBy(() -> write(same.coalesce(3), database, "half").insert("numbers", Row.class))
                     .isInstanceOf(EngineException.class)
-                    .hasMessageContaining("the run 'half' was cut off with 3 of 4 partitions written")
+                    .hasMessageContaining("the run 'half' was interrupted with 3 of 4 partitions written")
                     .hasMessageContaining("there are 3 now");
             assertThatThrownBy(
                             () -> write(same.indeterminate(), database, "half").insert("numbers", Row.class))
@@ -286,7 +286,7 @@ class JdbcRunTest {
             assertEachOnce(database);
             assertThatThrownBy(() ->
                             writer.execute("INSERT INTO others VALUES (?)", (n, statement) -> statement.setLong(1, n)))
-                    .hasMessageContaining("the run 's' wrote by another statement");
+                    .hasMessageContaining("the run 's' was written with another statement");
             assertThatThrownBy(() -> writer.withoutLedger().insert("numbers", Long.class))
                     .hasMessageContaining("needs a ledger");
             assertThatThrownBy(() -> writer.runId(" ")).isInstanceOf(EngineException.class);

@@ -310,7 +310,7 @@ class JdbcTypesTest {
                                 .zone(berlin)
                                 .insert("events", Event.class))
                         .hasMessageContaining("component 'since' has the value '2026-10-25T01:30:00Z'")
-                        .hasMessageContaining("comes twice");
+                        .hasMessageContaining("occurs twice");
             }
         }
     }
@@ -337,7 +337,7 @@ class JdbcTypesTest {
             assertThatThrownBy(() -> session.of(leftOut)
                             .writeJdbc(database.connections())
                             .insert("events", Local.class))
-                    .hasMessageContaining("daylight saving leaves 2026-03-29T02:30 out in Europe/Berlin");
+                    .hasMessageContaining("daylight saving time skips 2026-03-29T02:30 in Europe/Berlin");
         }
     }
 

@@ -298,12 +298,12 @@ class KeyedOperationsTest {
                         .partitionBy(new Wrong(2))
                         .count())
                 .isInstanceOf(EngineException.class)
-                .hasMessageContaining("the partitioner Wrong[partitions=2] gave partition");
+                .hasMessageContaining("the partitioner Wrong[partitions=2] returned partition");
         assertThatThrownBy(() -> session.range(0, 3)
                         .keyBy(n -> n)
                         .partitionBy(new ByRemainder(3))
                         .withPartitions(5))
-                .hasMessageContaining("make one that says 5");
+                .hasMessageContaining("create one that has 5");
     }
 
     /** Gives the key itself. */

@@ -90,7 +90,7 @@ class OptimizerRulesTest {
     private static List<String> jobs(TestCluster cluster) {
         return cluster.events(EngineEvent.JobStarted.class)
                 .map(EngineEvent.JobStarted::description)
-                .filter(description -> !description.startsWith("look for cuts"))
+                .filter(description -> !description.startsWith("find splits inside"))
                 .toList();
     }
 

@@ -204,6 +204,6 @@ class PostgresTest {
         assertThatThrownBy(() -> query("select interval '1 month' v")
                         .records(Length.class)
                         .collect())
-                .hasMessageContaining("which is no java.time.Duration");
+                .hasMessageContaining("which is not a valid java.time.Duration");
     }
 }

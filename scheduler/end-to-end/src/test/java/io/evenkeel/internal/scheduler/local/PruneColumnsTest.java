@@ -120,7 +120,7 @@ class PruneColumnsTest {
             Dataset<Row> sorted = file(cluster.session()).sortBy(Row::id);
             assertThatThrownBy(() -> sorted.map(row -> 10 / (row.number() - 7)).reduce(Long::sum))
                     .hasMessageContaining("number=7")
-                    .hasMessageContaining("columns that nobody reads are empty here");
+                    .hasMessageContaining("pruned columns are empty here");
         }
     }
 }

@@ -187,7 +187,7 @@ class SinceLastRunTest {
         Dataset<Long> again = session.read(orders.start(0, End.WELL)).union(session.read(returns.start(5, End.WELL)));
         assertThatThrownBy(() ->
                         again.map(Row::new).writeJdbc(database.connections()).insert("numbers", Row.class))
-                .hasMessageContaining("written in part by an earlier start")
+                .hasMessageContaining("written in part by an earlier attempt")
                 .hasMessageContaining("start the program again");
         Dataset<Long> third = session.read(orders.start(0, End.WELL)).union(session.read(returns.start(0, End.WELL)));
         assertThat(third.map(Row::new).writeJdbc(database.connections()).insert("numbers", Row.class))

@@ -98,7 +98,7 @@ final class SkewedPlansTest {
         } catch (CompletionException e) {
             if (e.getCause() instanceof EngineException failed
                     && failed.code() == ErrorCode.SHUFFLE_OUTPUT_LOST
-                    && String.valueOf(failed.getMessage()).contains("one part was published")) {
+                    && String.valueOf(failed.getMessage()).contains("one part was committed")) {
                 return rows.collect();
             }
             throw e;

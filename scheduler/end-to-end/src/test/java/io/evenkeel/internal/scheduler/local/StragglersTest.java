@@ -229,7 +229,7 @@ class StragglersTest {
             });
             assertThatThrownBy(rows::count)
                     .hasRootCauseInstanceOf(ArithmeticException.class)
-                    .hasMessageContaining("record at hand: 700")
+                    .hasMessageContaining("current record: 700")
                     .rootCause()
                     .satisfies(cause -> assertThat(cause.getStackTrace())
                             .anyMatch(frame -> frame.getClassName().endsWith("SubtaskRun")));

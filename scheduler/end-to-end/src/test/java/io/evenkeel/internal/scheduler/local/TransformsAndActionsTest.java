@@ -344,7 +344,7 @@ class TransformsAndActionsTest {
                 .isInstanceOf(EngineException.class)
                 .hasMessageContaining("aggregate at TransformsAndActionsTest.java");
         assertThatThrownBy(() -> session.range(0, 3).zip(session.range(0, 3).repartition(2)))
-                .hasMessageContaining("must be as many");
+                .hasMessageContaining("the numbers must be equal");
         assertThat(session.range(0, 4).countByValue()).isEqualTo(Map.of(0L, 1L, 1L, 1L, 2L, 1L, 3L, 1L));
     }
 }

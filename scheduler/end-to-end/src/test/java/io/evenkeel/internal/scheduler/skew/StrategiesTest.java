@@ -210,7 +210,7 @@ final class StrategiesTest {
         for (Skew skew : List.of(Skew.twoStage(), Skew.auto())) {
             assertThat(catchThrowableOfType(
                             EngineException.class, () -> rows.withSkew(skew).groupByKey()))
-                    .hasMessageContainingAll("groupByKey", "all values of a key are given at once", "aggregateByKey");
+                    .hasMessageContainingAll("groupByKey", "all values of a key are needed at once", "aggregateByKey");
         }
         assertThat(rows.withSkew(Skew.partitions(3).then(Skew.dropKeys(List.of(7L))))
                         .groupByKey()

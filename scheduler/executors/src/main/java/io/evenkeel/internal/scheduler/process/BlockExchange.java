@@ -105,7 +105,7 @@ final class BlockExchange implements BlockTransfer, Endpoint {
     private EndpointRef other(ExecutorId executor) throws IOException {
         BetweenExecutors.Place place = places.get(executor);
         if (place == null) {
-            throw new IOException("nobody has said where " + executor + " is");
+            throw new IOException("the address of " + executor + " is unknown");
         }
         return environment.connect(
                 new Peer(ExecutorProtocol.EXECUTOR, executor.value()), place.port(), ExecutorProtocol.BLOCKS);

@@ -107,7 +107,7 @@ final class ExecutorCommand {
                     loader instanceof ApplicationClassLoader program ? program.places() : null));
             out.flush();
         } catch (IOException e) {
-            LoggerFactory.getLogger(ExecutorCommand.class).debug("{} ended before it was greeted", id, e);
+            LoggerFactory.getLogger(ExecutorCommand.class).debug("{} ended before the handshake", id, e);
         }
     }
 }

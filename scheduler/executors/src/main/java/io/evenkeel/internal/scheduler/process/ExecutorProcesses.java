@@ -33,8 +33,8 @@ record ExecutorProcesses(int executors, int slots, ByteSize heap) {
         if (isCounted && !started.equals(asked)) {
             LoggerFactory.getLogger(ExecutorProcesses.class)
                     .warn(
-                            "asked for {}, but this machine has {} cores and {}: there are {}. More machines are the"
-                                    + " business of a cluster of Spark, see --master",
+                            "requested {}, but this machine has {} cores and {}: using {}. For more"
+                                    + " machines, use a Spark cluster: see --master",
                             asked,
                             processors,
                             memory,

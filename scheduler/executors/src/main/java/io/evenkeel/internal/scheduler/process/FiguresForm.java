@@ -35,7 +35,7 @@ final class FiguresForm {
         try {
             return type.cast(shape.constructor().invokeWithArguments(figures));
         } catch (Throwable e) {
-            throw new IOException("figures that " + type.getSimpleName() + " refuses", e);
+            throw new IOException("metrics that " + type.getSimpleName() + " rejects", e);
         }
     }
 }

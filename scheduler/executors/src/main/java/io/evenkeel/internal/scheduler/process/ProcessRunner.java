@@ -173,7 +173,7 @@ public final class ProcessRunner extends DriverRunner {
             if (executor.ready().isDone() && executor.silence().compareTo(patience) > 0) {
                 ended(
                         executor,
-                        "it has said nothing for " + patience.toSeconds() + " s ("
+                        "it has sent no heartbeat for " + patience.toSeconds() + " s ("
                                 + ProcessSettings.HEARTBEAT_TIMEOUT.key() + ")");
             }
         }
@@ -185,7 +185,7 @@ public final class ProcessRunner extends DriverRunner {
         }
         // Its end tells more; a process that lives without its connection is of no use.
         var unused = watch.schedule(
-                () -> ended(executor, "its connection to the driver is gone"), LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                () -> ended(executor, "its connection to the driver was closed"), LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** An executor is of no use any more; another takes its place. */
@@ -199,7 +199,7 @@ public final class ProcessRunner extends DriverRunner {
         environment.unregister("executor-" + executor.id().value());
         String function = executor.ender();
         String reason = executor.id() + " is lost: " + how
-                + (function == null ? "" : ", as a function of the program has asked for: " + function);
+                + (function == null ? "" : ", as requested by a function of the program: " + function);
         boolean wasReady = executor.ready().isDone();
         executor.died(reason);
         lost(executor.id(), reason);
@@ -298,7 +298,7 @@ public final class ProcessRunner extends DriverRunner {
             try {
                 return (Throwable) JavaBytes.read(failed.thrown(), loader);
             } catch (RuntimeException | LinkageError e) {
-                log().debug("what a task threw can't be read", e);
+                log().debug("the exception of a task can't be read", e);
             }
         }
         RuntimeException words = new RuntimeException(failed.text());

@@ -344,7 +344,7 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
             Duration patience = runner.patience(inHurry);
             process.onExit().get(patience.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            LoggerFactory.getLogger(RemoteExecutor.class).warn("{} did not end when it was told to, and is killed", id);
+            LoggerFactory.getLogger(RemoteExecutor.class).warn("{} did not stop on request, and is killed", id);
             process.destroyForcibly();
         } catch (ExecutionException e) {
             process.destroyForcibly();

@@ -178,7 +178,7 @@ final class TaskEndpoint implements Endpoint {
         try {
             thrown = JavaBytes.write(failure.cause());
         } catch (RuntimeException e) {
-            LoggerFactory.getLogger(TaskEndpoint.class).debug("the driver gets the failure in words", e);
+            LoggerFactory.getLogger(TaskEndpoint.class).debug("the driver gets the failure as a string", e);
         }
         return new ToDriver.Failed(
                 failure.failure(),

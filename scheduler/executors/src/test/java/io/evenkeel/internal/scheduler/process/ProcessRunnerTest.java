@@ -173,7 +173,7 @@ class ProcessRunnerTest {
                 .isInstanceOfSatisfying(
                         EngineException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.OUT_OF_MEMORY))
                 .hasMessageContaining("in " + ProcessRunnerTest.class.getName() + ".lambda$aTask")
-                .hasMessageContaining("record at hand: 7");
+                .hasMessageContaining("current record: 7");
         assertThat(session.range(0, 10).count()).isEqualTo(10);
     }
 
@@ -196,7 +196,7 @@ class ProcessRunnerTest {
         Dataset<Long> failing = session.range(0, 10).map(row -> 10 / (row - 7));
         assertThatThrownBy(failing::collect)
                 .isInstanceOf(EngineException.class)
-                .hasMessageContaining("record at hand: 7")
+                .hasMessageContaining("current record: 7")
                 .hasRootCauseInstanceOf(ArithmeticException.class);
     }
 

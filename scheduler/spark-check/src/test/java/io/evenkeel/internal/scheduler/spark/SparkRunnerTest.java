@@ -189,7 +189,7 @@ class SparkRunnerTest {
                 .isInstanceOfSatisfying(
                         EngineException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.JOB_FAILED))
                 .hasMessageContaining("/ by zero")
-                .hasMessageContaining("record at hand: 7");
+                .hasMessageContaining("current record: 7");
     }
 
     @Test

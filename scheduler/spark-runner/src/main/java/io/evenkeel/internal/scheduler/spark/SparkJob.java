@@ -301,7 +301,7 @@ final class SparkJob implements Runnable {
         }
         for (Throwable cause : Thrown.causes(thrown)) {
             if (cause instanceof TaskFailedException task) {
-                String row = task.recordAtHand() == null ? "" : "; record at hand: " + task.recordAtHand();
+                String row = task.recordAtHand() == null ? "" : "; current record: " + task.recordAtHand();
                 return new EngineException(task.code(), name + " failed: " + task.getMessage() + row, task);
             } else if (cause instanceof EngineException known) {
                 return known;

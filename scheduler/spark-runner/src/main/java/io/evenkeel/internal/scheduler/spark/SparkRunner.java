@@ -294,8 +294,8 @@ public final class SparkRunner implements PlanRunner {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
                     callSite
-                            + " is called by a function in a task. Call it before, and let the function use what it"
-                            + " gave (for large values by broadcast), or join the datasets.");
+                            + " is called by a function in a task. Call it before, and let the function use its"
+                            + " result (for large values by broadcast), or join the datasets.");
         }
         events.refuseListeners(callSite.toString());
         hadoop.refresh(); // an action prepares its output directory before it runs

@@ -145,7 +145,7 @@ final class ApplicationWatch {
             }
             report();
         } catch (Throwable e) {
-            logger().warn("Evenkeel stops looking for hot keys; the job goes on without it: {}", Surprise.of(e));
+            logger().warn("Evenkeel stops detecting hot keys; the job continues without it: {}", Surprise.of(e));
         } finally {
             done.countDown();
             events.clear();

@@ -67,9 +67,7 @@ public final class DriverSide implements DriverPlugin {
 
     private static void isOff(Throwable reason) {
         LoggerFactory.getLogger(DriverSide.class)
-                .warn(
-                        "Evenkeel looks for no hot keys, and the job runs as if it were not there: {}",
-                        Surprise.of(reason));
+                .warn("Evenkeel hot key detection is disabled, and the job runs unchanged: {}", Surprise.of(reason));
     }
 
     /** Notes a shuffle before its first task runs. */
@@ -82,7 +80,7 @@ public final class DriverSide implements DriverPlugin {
             }
         } catch (Throwable e) {
             LoggerFactory.getLogger(DriverSide.class)
-                    .info("The keys of shuffle {} are not looked at: {}", shuffleId, Surprise.of(e));
+                    .info("The keys of shuffle {} are not sampled: {}", shuffleId, Surprise.of(e));
         }
     }
 

@@ -58,7 +58,7 @@ public final class ExecutorSide implements ExecutorPlugin {
             WatchingShuffleManager.install(SparkEnv.get()).show(this);
         } catch (Throwable e) {
             LoggerFactory.getLogger(ExecutorSide.class)
-                    .warn("Evenkeel looks for no hot keys in this executor: {}", Surprise.of(e));
+                    .warn("Evenkeel hot key detection is disabled in this executor: {}", Surprise.of(e));
         }
         isToInstall.set(false);
     }
@@ -82,7 +82,7 @@ public final class ExecutorSide implements ExecutorPlugin {
             return writer;
         } catch (Throwable e) {
             LoggerFactory.getLogger(ExecutorSide.class)
-                    .info("The keys of shuffle {} are not looked at: {}", shuffleId, Surprise.of(e));
+                    .info("The keys of shuffle {} are not sampled: {}", shuffleId, Surprise.of(e));
             shuffles.put(shuffleId, CompletableFuture.completedFuture(UNKNOWN));
             return writer;
         }
@@ -141,7 +141,7 @@ public final class ExecutorSide implements ExecutorPlugin {
             }
         } catch (Throwable e) {
             LoggerFactory.getLogger(ExecutorSide.class)
-                    .info("What was counted of shuffle {} did not reach the driver: {}", shuffleId, Surprise.of(e));
+                    .info("The key counts of shuffle {} did not reach the driver: {}", shuffleId, Surprise.of(e));
         }
     }
 }

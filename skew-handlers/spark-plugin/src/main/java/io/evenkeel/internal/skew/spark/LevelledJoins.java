@@ -54,7 +54,7 @@ final class LevelledJoins extends Rule<SparkPlan> {
         } catch (Throwable e) {
             isOff = true;
             LoggerFactory.getLogger(LevelledJoins.class)
-                    .warn("Evenkeel levels no joins, and queries run as if it were not there: {}", Surprise.of(e));
+                    .warn("Evenkeel skew join splitting is disabled, and queries run unchanged: {}", Surprise.of(e));
             return plan;
         }
     }
@@ -70,7 +70,9 @@ final class LevelledJoins extends Rule<SparkPlan> {
         SparkPlan changed = SQLConf.withExistingConf(conf, work);
         if (changed != plan && !changed.equals(plan)) {
             LoggerFactory.getLogger(LevelledJoins.class)
-                    .info("Evenkeel levels a join: partitions over {} are read by several tasks", Words.bytes(limit));
+                    .info(
+                            "Evenkeel splits a skewed join: partitions over {} are read by several tasks",
+                            Words.bytes(limit));
         }
         return changed;
     }

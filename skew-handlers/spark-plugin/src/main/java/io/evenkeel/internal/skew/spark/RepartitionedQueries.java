@@ -21,7 +21,7 @@ final class RepartitionedQueries extends Rule<LogicalPlan> {
             found = endsWithRepartition(query);
         } catch (Throwable e) {
             LoggerFactory.getLogger(RepartitionedQueries.class)
-                    .info("The joins of a query are not levelled: {}", Surprise.of(e));
+                    .info("The joins of a query are not split: {}", Surprise.of(e));
         }
         isRepartitioned.set(found);
         return query;

@@ -46,7 +46,7 @@ final class WatchedRecords<K, V> extends AbstractIterator<Product2<K, V>> {
             isOff = true;
             left = NEVER;
             LoggerFactory.getLogger(WatchedRecords.class)
-                    .info("The keys of this task are not looked at: {}", Surprise.of(e));
+                    .info("The keys of this task are not sampled: {}", Surprise.of(e));
         }
     }
 

@@ -48,7 +48,7 @@ class SparkVersionsTest {
         assertThat(run.log().lines().filter(line -> line.contains("Evenkeel")))
                 .singleElement()
                 .asString()
-                .contains("looks for no hot keys, and the job runs as if it were not there", "OtherShuffleManager");
+                .contains("hot key detection is disabled, and the job runs unchanged", "OtherShuffleManager");
     }
 
     private static String results(InstalledSpark spark, List<String> more, boolean withPlugin, Path directory)
@@ -63,7 +63,7 @@ class SparkVersionsTest {
         InstalledSpark.Run run = spark.submit(ManyShapes.class, flags, List.of(results.toString()), directory);
         assertThat(run.exitCode()).as(run.log()).isZero();
         assertThat(run.log().contains("Evenkeel's skew report")).as(run.log()).isEqualTo(withPlugin);
-        assertThat(run.log()).doesNotContain("looks for no hot keys").doesNotContain("are not looked at");
+        assertThat(run.log()).doesNotContain("hot key detection is disabled").doesNotContain("are not sampled");
         assertThat(run.log()).doesNotContainPattern("HotKeys: Stage .*withThreadLocalCaptured");
         return Files.readString(results);
     }

@@ -71,7 +71,7 @@ public record DataInput(CsvOptions csv, boolean skipsBadRows) {
 
     private static Charset charset(String name) {
         if (!Charset.isSupported(name)) {
-            throw new IllegalArgumentException("it is no charset that is known, such as windows-1252");
+            throw new IllegalArgumentException("it must be a known charset, such as windows-1252");
         }
         return Charset.forName(name);
     }
@@ -81,14 +81,14 @@ public record DataInput(CsvOptions csv, boolean skipsBadRows) {
             return '\t';
         }
         if (text.length() != 1) {
-            throw new IllegalArgumentException("it is one character, or tab");
+            throw new IllegalArgumentException("it must be one character, or tab");
         }
         return text.charAt(0);
     }
 
     private static boolean choice(String value, String yes, String no) {
         if (!value.equals(yes) && !value.equals(no)) {
-            throw new IllegalArgumentException("it is " + yes + " or " + no);
+            throw new IllegalArgumentException("it must be " + yes + " or " + no);
         }
         return value.equals(yes);
     }

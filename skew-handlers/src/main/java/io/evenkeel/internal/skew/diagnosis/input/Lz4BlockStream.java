@@ -104,7 +104,7 @@ final class Lz4BlockStream extends InputStream {
                 && packedBytes <= most
                 && (method == COMPRESSED || (method == STORED && packedBytes == plainBytes));
         if (!sane) {
-            throw new IOException("damaged lz4 block header");
+            throw new IOException("corrupt lz4 block header");
         }
         position = 0;
         limit = 0;
@@ -141,7 +141,7 @@ final class Lz4BlockStream extends InputStream {
                 throw new IOException("lz4 block holds " + written + " bytes instead of " + plainBytes);
             }
         } catch (LZ4Exception e) {
-            throw new IOException("damaged lz4 block", e);
+            throw new IOException("corrupt lz4 block", e);
         }
     }
 

@@ -39,7 +39,7 @@ public final class GrowingLog {
      */
     public synchronized <T> T look(long now, Function<ApplicationLog, T> view) {
         if (isLooking) {
-            throw new IllegalStateException("somebody looks at the application already, further up in this call");
+            throw new IllegalStateException("the application is already being read, further up in this call");
         }
         ApplicationLog application = reader.latest();
         isLooking = true;

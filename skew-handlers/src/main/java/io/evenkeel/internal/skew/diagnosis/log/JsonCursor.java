@@ -203,7 +203,7 @@ final class JsonCursor {
         }
         while (place < end) {
             if (buffer[place++] > ' ') {
-                throw new DamagedJson("more behind the value");
+                throw new DamagedJson("data after the value");
             }
         }
     }
@@ -320,13 +320,13 @@ final class JsonCursor {
             case '"', '\\', '/' -> text.append((char) buffer[at]);
             case 'u' -> {
                 if (at + 4 >= to + 1) {
-                    throw new DamagedJson("a cut escape");
+                    throw new DamagedJson("a truncated escape");
                 }
                 int code = 0;
                 for (int i = 1; i <= 4; i++) {
                     int digit = Character.digit(buffer[at + i], 16);
                     if (digit < 0) {
-                        throw new DamagedJson("a damaged escape");
+                        throw new DamagedJson("a corrupt escape");
                     }
                     code = code << 4 | digit;
                 }

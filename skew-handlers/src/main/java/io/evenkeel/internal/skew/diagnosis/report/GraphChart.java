@@ -173,7 +173,7 @@ final class GraphChart {
     private String inWords() {
         List<String> words = new ArrayList<>();
         for (PlanGraph.Edge edge : graph.edges()) {
-            words.add("stage " + graph.boxes().get(edge.from()).stage().label() + " gives "
+            words.add("stage " + graph.boxes().get(edge.from()).stage().label() + " sends "
                     + (edge.rows() < 0 ? "rows" : Words.count(edge.rows()) + " rows") + " to stage "
                     + graph.boxes().get(edge.to()).stage().label());
         }

@@ -25,7 +25,7 @@ final class RepartitionMarks extends Rule<LogicalPlan> {
         try {
             mark(query, false);
         } catch (Throwable e) {
-            RewriteLog.logger().warn("Evenkeel cannot tell whether a query repartitions: {}", Surprise.of(e));
+            RewriteLog.logger().warn("Evenkeel cannot determine whether a query repartitions: {}", Surprise.of(e));
         }
         return query;
     }
