@@ -12,10 +12,21 @@ import net.jpountz.lz4.LZ4SafeDecompressor;
  */
 public final class Lz4 {
 
-    private static final LZ4Factory LIBRARY =
-            NativeCode.isWelcome() ? LZ4Factory.fastestInstance() : LZ4Factory.safeInstance();
+    private static final LZ4Factory LIBRARY = load();
 
     private Lz4() {}
+
+    /** {@code fastestInstance()} would skip the native code outside the system class loader, as on Spark's executors. */
+    private static LZ4Factory load() {
+        if (!NativeCode.isWelcome()) {
+            return LZ4Factory.safeInstance();
+        }
+        try {
+            return LZ4Factory.nativeInstance();
+        } catch (LinkageError | AssertionError | RuntimeException unavailable) {
+            return LZ4Factory.safeInstance();
+        }
+    }
 
     public static LZ4Compressor compressor() {
         return LIBRARY.fastCompressor();
