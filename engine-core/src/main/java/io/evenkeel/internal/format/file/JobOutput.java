@@ -8,12 +8,16 @@ import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.format.compression.StoredFile;
 import io.evenkeel.internal.storage.store.FilePath;
 import io.evenkeel.internal.storage.store.LocalPath;
+import io.evenkeel.internal.storage.store.ParallelCalls;
 import io.evenkeel.internal.storage.store.StorePath;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The output of a job, a directory, from before the job to its end. Each partition is a file {@code part-NNNNN}, with an ending
@@ -33,13 +37,29 @@ public sealed interface JobOutput permits OutputDirectory, StoreOutput {
      *     reads what it would replace
      */
     static JobOutput prepare(String path, boolean overwrite, Collection<StoredFile> inputs) {
+        List<FilePath> read = overwrite ? resolveMounts(inputs) : List.of();
         if (!FilePath.isOfAnotherStore(path)) {
-            List<Path> local = inputs.stream()
-                    .flatMap(input -> input.path() instanceof LocalPath file ? List.of(file.path()).stream() : null)
+            List<Path> local = read.stream()
+                    .flatMap(input -> input instanceof LocalPath file ? List.of(file.path()).stream() : null)
                     .toList();
             return OutputDirectory.prepare(path, overwrite, local);
         }
-        return StoreOutput.prepare(storePath(path), overwrite, inputs);
+        return StoreOutput.prepare(storePath(path), overwrite, read);
+    }
+
+    private static List<FilePath> resolveMounts(Collection<StoredFile> inputs) {
+        Map<Boolean, List<FilePath>> byIsLocal =
+                inputs.stream().map(StoredFile::path).collect(Collectors.partitioningBy(LocalPath.class::isInstance));
+        List<FilePath> resolved = new ArrayList<>(byIsLocal.getOrDefault(true, List.of()));
+        try {
+            resolved.addAll(ParallelCalls.map(
+                    byIsLocal.getOrDefault(false, List.of()),
+                    input -> ((StorePath) input).store().resolveMount(input)));
+        } catch (IOException e) {
+            throw new EngineException(
+                    ErrorCode.INPUT_UNREADABLE, "an input cannot be resolved: " + FileFailures.reason(e), e);
+        }
+        return resolved;
     }
 
     /**

@@ -10,7 +10,18 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.LoggerFactory;
 
 /** Where an output may go. */
 final class OutputPlace {
@@ -49,14 +60,6 @@ final class OutputPlace {
 
     /** Refuses to replace what the job reads, and directories in which somebody lives. */
     static void requireReplaceable(Path output, Collection<Path> inputs) {
-        for (Path input : inputs) {
-            if (real(input).startsWith(output)) {
-                throw new EngineException(
-                        ErrorCode.INVALID_ARGUMENT,
-                        "the output directory " + output + " contains the input " + input
-                                + ", so it can't be overwritten; choose another");
-            }
-        }
         if (real(Path.of("")).startsWith(output)
                 || real(Path.of(System.getProperty("user.home"))).startsWith(output)) {
             throw new EngineException(
@@ -65,6 +68,59 @@ final class OutputPlace {
                             + " contains the working or home directory, so it is not overwritten; choose another");
         }
         requireNoMountBelow(output);
+        requireNoInput(output, inputs);
+    }
+
+    static EngineException containsInput(Object output, Object input) {
+        return new EngineException(
+                ErrorCode.INVALID_ARGUMENT,
+                "the output directory " + output + " contains the input " + input
+                        + ", so it can't be overwritten; choose another");
+    }
+
+    /** Compares directories by identity, because bind mounts and the volumes of a container give them several real paths. */
+    private static void requireNoInput(Path output, Collection<Path> inputs) {
+        Set<Path> seen = new HashSet<>();
+        Map<Object, Path> inputsByDirectory = new HashMap<>();
+        for (Path input : inputs) {
+            for (Path above = real(input); above != null && seen.add(above); above = above.getParent()) {
+                directoryKey(above).ifPresent(key -> inputsByDirectory.putIfAbsent(key, input));
+            }
+        }
+        Deque<Path> open = new ArrayDeque<>(inputs.isEmpty() ? List.of() : List.of(output));
+        while (!open.isEmpty()) {
+            Path entry = open.pop();
+            Optional<Object> key = directoryKey(entry);
+            if (key.isPresent()) {
+                Path input = inputsByDirectory.get(key.get());
+                if (input != null) {
+                    throw containsInput(output, input);
+                }
+                addEntries(entry, open);
+            }
+        }
+    }
+
+    /** Returns nothing for files, links and paths that are gone. */
+    private static Optional<Object> directoryKey(Path path) {
+        try {
+            BasicFileAttributes attributes =
+                    Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            return attributes.isDirectory()
+                    ? Optional.of(Objects.requireNonNullElse(attributes.fileKey(), path))
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static void addEntries(Path directory, Deque<Path> open) {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
+            entries.forEach(open::push);
+        } catch (IOException | DirectoryIteratorException e) {
+            // The job cannot delete what it cannot list.
+            LoggerFactory.getLogger(OutputPlace.class).debug("Cannot list {}", directory, e);
+        }
     }
 
     /** Refuses a directory with another file system in it, which can't be moved. */

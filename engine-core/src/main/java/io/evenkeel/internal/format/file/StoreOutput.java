@@ -2,7 +2,6 @@ package io.evenkeel.internal.format.file;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
-import io.evenkeel.internal.format.compression.StoredFile;
 import io.evenkeel.internal.storage.store.FilePath;
 import io.evenkeel.internal.storage.store.FileStatus;
 import io.evenkeel.internal.storage.store.NewFile;
@@ -50,7 +49,7 @@ final class StoreOutput implements JobOutput {
         this.update = update;
     }
 
-    static StoreOutput prepare(StorePath output, boolean overwrite, Collection<StoredFile> inputs) {
+    static StoreOutput prepare(StorePath output, boolean overwrite, Collection<FilePath> inputs) {
         CommitProtocol protocol = new CommitProtocol(output);
         try {
             EnclosingTables.rejectOutput(output);
@@ -60,17 +59,22 @@ final class StoreOutput implements JobOutput {
             } else if (exists) {
                 protocol.recover();
             }
-            boolean replaces = exists && !entries(output).isEmpty();
-            if (replaces && !overwrite) {
+            if (exists && !overwrite && !entries(output).isEmpty()) {
                 throw alreadyExists(output);
             }
-            if (replaces) {
-                requireNoInput(output, inputs);
-            }
             String job = protocol.register();
-            // Another job may have committed just before the registration.
-            replaces = replaces || (overwrite && !entries(output).isEmpty());
-            return new StoreOutput(output, job, exists, replaces ? job.substring(0, SHORT_MARK) : "", null);
+            try {
+                // Listed after the registration, because another job may have committed just before it.
+                List<FileStatus> entries = overwrite ? entries(output) : List.of();
+                if (!entries.isEmpty()) {
+                    StoreOverwrite.requireReplaceable(output, entries, job, inputs);
+                }
+                return new StoreOutput(
+                        output, job, exists, entries.isEmpty() ? "" : job.substring(0, SHORT_MARK), null);
+            } catch (IOException | RuntimeException e) {
+                new StoreOutput(output, job, exists, "", null).abort(e);
+                throw e;
+            }
         } catch (IOException e) {
             throw notWritable(output, e);
         }
@@ -116,18 +120,6 @@ final class StoreOutput implements JobOutput {
         return new EngineException(
                 ErrorCode.OUTPUT_EXISTS,
                 "the output directory " + output + " exists; remove it, choose another, or ask to overwrite it");
-    }
-
-    private static void requireNoInput(StorePath output, Collection<StoredFile> inputs) throws IOException {
-        for (StoredFile input : inputs) { // which may be the directory itself
-            if (input.path() instanceof StorePath file
-                    && file.resolve(OutputDirectory.SUCCESS).resolvesBelow(output)) {
-                throw new EngineException(
-                        ErrorCode.INVALID_ARGUMENT,
-                        "the output directory " + output + " contains the input " + file
-                                + ", so it can't be overwritten; choose another");
-            }
-        }
     }
 
     /** The entries of the directory, except {@code _temporary}. */

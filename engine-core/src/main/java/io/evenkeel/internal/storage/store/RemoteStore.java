@@ -32,9 +32,9 @@ public interface RemoteStore extends FileStore {
      */
     void publish(Collection<PendingFile> files) throws IOException;
 
-    /** Returns the same string for all authorities that lead to one server, such as an alias or the default. */
-    default String canonicalAuthority(FilePath path) throws IOException {
-        return String.valueOf(path.uri().getAuthority());
+    /** Returns the target of a path in a mount table, such as {@code viewfs://}, and any other path unchanged. */
+    default FilePath resolveMount(FilePath path) throws IOException {
+        return path;
     }
 
     /** Creates or replaces a file that may be visible before it is closed, for a table whose log lists its files. */

@@ -2,7 +2,6 @@ package io.evenkeel.internal.storage.store;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
-import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Objects;
@@ -68,20 +67,9 @@ public record StorePath(URI uri) implements FilePath {
 
     /** Whether it lies in a directory; schemes that lead to the same store in two ways don't count. */
     public boolean isBelow(StorePath directory) {
-        return Objects.equals(uri.getAuthority(), directory.uri.getAuthority()) && hasPathBelow(directory);
-    }
-
-    /** The same if the two may name their server differently, as {@code hdfs:///} and {@code hdfs://node:8020/} do. */
-    public boolean resolvesBelow(StorePath directory) throws IOException {
-        return isBelow(directory)
-                || (hasPathBelow(directory)
-                        && store().canonicalAuthority(this)
-                                .equals(directory.store().canonicalAuthority(directory)));
-    }
-
-    private boolean hasPathBelow(StorePath directory) {
         String above = directory.uri.getPath();
-        return uri.getPath().startsWith(above.endsWith("/") ? above : above + "/");
+        return Objects.equals(uri.getAuthority(), directory.uri.getAuthority())
+                && uri.getPath().startsWith(above.endsWith("/") ? above : above + "/");
     }
 
     @Override

@@ -130,11 +130,18 @@ public final class HadoopStore implements RemoteStore {
     }
 
     @Override
-    public String canonicalAuthority(FilePath path) throws IOException {
+    public FilePath resolveMount(FilePath path) throws IOException {
         FileSystem system = systems.of(path);
-        URI uri = system.getUri();
-        // The service names of object stores do not tell buckets apart.
-        return String.valueOf("hdfs".equals(uri.getScheme()) ? system.getCanonicalServiceName() : uri.getAuthority());
+        if (system.getChildFileSystems() == null) {
+            return path;
+        }
+        try {
+            URI target = Failures.translated(path, () -> system.resolvePath(FileSystems.path(system, path.uri())))
+                    .toUri();
+            return "file".equals(target.getScheme()) || supports(target.getScheme()) ? FilePath.of(target) : path;
+        } catch (NoSuchFileException e) {
+            return path;
+        }
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.evenkeel.internal.storage.store.StoreContract;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.hadoop.fs.FSDataOutputStream;
@@ -138,11 +139,19 @@ class HdfsStoreTest extends StoreContract {
         URI named = URI.create(data);
         String otherHost = named.getHost().equals("localhost") ? "127.0.0.1" : "localhost";
         System.setProperty("spark.hadoop.fs.defaultFS", "hdfs://" + named.getAuthority());
+        String link = "spark.hadoop.fs.viewfs.mounttable.all.link." + named.getPath();
+        System.setProperty(link, data);
         try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
             session.range(0, 3).saveAsTextFile(data + "/in");
-            for (String server : new String[] {"", otherHost + ":" + named.getPort()}) {
+            for (String server : List.of(
+                    "hdfs://", "hdfs://" + otherHost + ":" + named.getPort(), cluster.webAddress(), "viewfs://all")) {
                 assertThatThrownBy(() -> session.textFile(data + "/in")
-                                .writeText("hdfs://" + server + named.getPath())
+                                .writeText(server + named.getPath())
+                                .overwrite(true)
+                                .save())
+                        .hasMessageContaining("contains the input");
+                assertThatThrownBy(() -> session.textFile(server + named.getPath() + "/in")
+                                .writeText(data)
                                 .overwrite(true)
                                 .save())
                         .hasMessageContaining("contains the input");
@@ -150,6 +159,7 @@ class HdfsStoreTest extends StoreContract {
             assertThat(session.textFile(data + "/in").count()).isEqualTo(3);
         } finally {
             System.clearProperty("spark.hadoop.fs.defaultFS");
+            System.clearProperty(link);
         }
     }
 }

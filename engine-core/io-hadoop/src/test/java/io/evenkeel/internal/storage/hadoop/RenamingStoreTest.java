@@ -3,6 +3,7 @@ package io.evenkeel.internal.storage.hadoop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.internal.storage.store.FilePath;
 import io.evenkeel.internal.storage.store.PendingFile;
 import io.evenkeel.internal.storage.store.RemoteStore;
@@ -85,6 +86,45 @@ class RenamingStoreTest extends StoreContract {
                 .asString(StandardCharsets.UTF_8)
                 .contains("has 100 rows");
         assertThat(directory.resolve("out/_SUCCESS")).exists();
+    }
+
+    @Test
+    void anInputIsNotOverwrittenThroughAMountTable() throws Exception {
+        Path input = Files.createDirectories(directory.resolve("data/in")).resolve("rows.txt");
+        Files.writeString(input, "a\n");
+        String data = "disk://" + directory + "/data";
+        String link = "spark.hadoop.fs.viewfs.mounttable.test.link./";
+        Map<String, String> links =
+                Map.of(link + "all", data, link + "inner", data + "/in", link + "local", "file://" + input.getParent());
+        links.forEach(System::setProperty);
+        try (EngineSession session = S3Server.session(Files.createDirectory(directory.resolve("scratch")), Map.of())) {
+            for (List<String> inputAndOutput : List.of(
+                    List.of(data + "/in", "viewfs://test/all"),
+                    List.of("viewfs://test/inner", data),
+                    List.of("viewfs://test/inner", "viewfs://test/all"),
+                    List.of(input.toString(), "viewfs://test/all/in"),
+                    List.of("viewfs://test/local", directory + "/data"))) {
+                assertThatThrownBy(
+                                () -> session.textFile(inputAndOutput.get(0))
+                                        .writeText(inputAndOutput.get(1))
+                                        .overwrite(true)
+                                        .save(),
+                                "%s",
+                                inputAndOutput)
+                        .hasMessageContaining("contains the input");
+            }
+            assertThat(input).hasContent("a");
+            assertThat(directory.resolve("data")).isDirectoryNotContaining("glob:**/_temporary");
+            for (int run = 0; run < 2; run++) {
+                session.textFile("viewfs://test/inner")
+                        .writeText(data + "/out")
+                        .overwrite(true)
+                        .save();
+            }
+            assertThat(session.textFile("viewfs://test/all/out").collect()).containsExactly("a");
+        } finally {
+            links.keySet().forEach(System::clearProperty);
+        }
     }
 
     @BeforeEach

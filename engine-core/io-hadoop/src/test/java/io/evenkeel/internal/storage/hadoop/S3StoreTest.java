@@ -1,11 +1,15 @@
 package io.evenkeel.internal.storage.hadoop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.SaveMode;
 import io.evenkeel.internal.storage.store.FilePath;
 import io.evenkeel.internal.storage.store.RemoteStore;
 import io.evenkeel.internal.storage.store.StoreContract;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -13,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** S3, by uploads that are completed. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -40,6 +45,40 @@ class S3StoreTest extends StoreContract {
     protected FilePath directory() {
         server.files().clearContainer("contract"); // S3Proxy walks the whole bucket to list uploads
         return FilePath.of("s3a://contract/" + UUID.randomUUID());
+    }
+
+    @Test
+    void theRootOfABucketIsReplacedOnlyIfItIsAnOutput(@TempDir Path scratch) {
+        server.files().createContainerInLocation(null, "shared");
+        server.files().createContainerInLocation(null, "output");
+        // S3Proxy stores the parts of uploads as objects in the root.
+        String multipart = "spark.hadoop.fs.s3a.multipart.uploads.enabled";
+        System.setProperty(multipart, "false");
+        try (EngineSession session = server.session(scratch)) {
+            session.range(0, 5).saveAsTextFile("s3a://shared/table");
+            for (String root : List.of("s3a://shared", "s3a://shared/", "s3://shared/table/..")) {
+                assertThatThrownBy(() -> session.range(0, 1)
+                                .writeText(root)
+                                .overwrite(true)
+                                .save())
+                        .hasMessageContaining("is the root of its store");
+            }
+            for (int rows = 4; rows > 2; rows--) {
+                session.range(0, rows)
+                        .writeText("s3a://output/")
+                        .overwrite(true)
+                        .save();
+                assertThat(session.textFile("s3a://output").count()).isEqualTo(rows);
+            }
+            assertThatThrownBy(() -> session.textFile("s3://output")
+                            .writeText("s3a://output")
+                            .overwrite(true)
+                            .save())
+                    .hasMessageContaining("contains the input");
+            assertThat(session.textFile("s3a://shared/table").count()).isEqualTo(5);
+        } finally {
+            System.clearProperty(multipart);
+        }
     }
 
     @Test
