@@ -44,8 +44,8 @@ final class ShuffleTask {
     /** The committed output, and its most frequent keys. */
     record Written(MapOutput output, KeySketch keys, Map<Long, String> names) {
 
-        MapStatistics statistics() {
-            return new MapStatistics(output.reducerBytes(), output.reducerRecords(), keys, names);
+        MapStatistics statistics(long routingChecksum) {
+            return new MapStatistics(output.reducerBytes(), output.reducerRecords(), keys, names, routingChecksum);
         }
     }
 
@@ -200,7 +200,7 @@ final class ShuffleTask {
             long combineBytes) {
         Combiner<Object, Object> combiner = output.combiner();
         if (output.rule() instanceof PartitionRule.ByOrdinal ordinal && ordinal.sorted()) {
-            return new SortedRoundRobinOutput(output.value(), exchange, context.codecs(), spills);
+            return new SortedRoundRobinOutput(output.value(), exchange, context, spills);
         }
         if (combiner != null) {
             AggregationContext aggregation = AggregationContext.of(context, spills);

@@ -15,6 +15,7 @@ import io.evenkeel.internal.plan.MergeOperator;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.adapt.TaskReadSpec;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.internal.shuffle.sketch.RoutingChecksum;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.task.Step.Place;
 import io.evenkeel.operator.TaskContext;
@@ -247,7 +248,13 @@ final class StepOpener implements Closeable {
         return partition == task.partition().value() ? task : new Renumbered(task, new PartitionIndex(partition));
     }
 
-    private record Renumbered(TaskRun task, PartitionIndex partition) implements TaskContext, ScanMemory {
+    private record Renumbered(TaskRun task, PartitionIndex partition)
+            implements TaskContext, ScanMemory, RoutingChecksum {
+
+        @Override
+        public void addRouted(long keyHash, long valueHash) {
+            task.addRouted(keyHash, valueHash);
+        }
 
         @Override
         public TaskAttemptId attempt() {

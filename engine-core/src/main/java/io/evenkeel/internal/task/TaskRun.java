@@ -12,6 +12,7 @@ import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.EncodedRows;
+import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.error.Interrupts;
 import io.evenkeel.internal.exec.broadcast.TaskBroadcasts;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
@@ -24,6 +25,7 @@ import io.evenkeel.internal.shuffle.MapOutput;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.ReducerSizes;
 import io.evenkeel.internal.shuffle.ShuffleSpec;
+import io.evenkeel.internal.shuffle.sketch.RoutingChecksum;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.storage.DiskFailedException;
 import io.evenkeel.internal.storage.LocalDirectories;
@@ -54,7 +56,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Runs on one thread; {@link #cancel} and {@link #interruptIfRunning} may be called from any.
  */
-public final class TaskRun implements TaskContext, ScanMemory {
+public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum {
 
     /**
      * Output sizes from here on are kept exactly; below, unless they stand out, as an average. Large enough that the
@@ -65,6 +67,7 @@ public final class TaskRun implements TaskContext, ScanMemory {
     private final TaskDescription description;
     private final ExecutorServices services;
     private final TaskCounters counters = new TaskCounters();
+    private long routingChecksum;
     private @Nullable ScanAccounts scans;
     private final LastRow lastRow;
     private final AtomicInteger nextFile = new AtomicInteger();
@@ -192,7 +195,7 @@ public final class TaskRun implements TaskContext, ScanMemory {
         counters.notePeakExecutionBytes(memory.peakBytes());
         return new TaskOutcome.Mapped(
                 status(shuffle, written.output()),
-                written.statistics(),
+                written.statistics(shuffle.reducers() > 1 ? routingChecksum : 0),
                 added(opened.accumulators()),
                 metrics(meter),
                 lastRow.counts(),
@@ -406,6 +409,11 @@ public final class TaskRun implements TaskContext, ScanMemory {
     public Path newFile() throws IOException {
         return Files.createFile(
                 services.directories().fileFor("task-" + attempt().fileToken() + "-" + nextFile.getAndIncrement()));
+    }
+
+    @Override
+    public void addRouted(long keyHash, long valueHash) {
+        routingChecksum += StructuralHash.finish(31 * keyHash + valueHash);
     }
 
     @Override

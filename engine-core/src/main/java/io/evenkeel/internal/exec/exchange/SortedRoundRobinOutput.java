@@ -1,15 +1,19 @@
 package io.evenkeel.internal.exec.exchange;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.record.DetachedRows;
+import io.evenkeel.internal.shuffle.sketch.RoutingChecksum;
 import io.evenkeel.internal.sort.SortOrder;
 import io.evenkeel.internal.sort.Sorter;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.BatchSource;
+import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Pair;
 import java.io.IOException;
 
@@ -23,13 +27,17 @@ public final class SortedRoundRobinOutput implements RowOutput {
     private final ExchangeWriter writer;
     private final BatchBuilder pairs;
     private final Sorter sorter;
+    private final RoutingChecksum checksum;
+    private final ByteWriter encoded = new ByteWriter(0);
 
     /** Takes over the writer. */
     public SortedRoundRobinOutput(
             SerializableFunction<Object, Object> value,
             ExchangeWriter writer,
-            CodecRegistry codecs,
+            TaskContext context,
             SpillContext spills) {
+        CodecRegistry codecs = context.codecs();
+        this.checksum = RoutingChecksum.of(context);
         this.value = value;
         this.writer = writer;
         RowType pairType = RowType.pair(RowType.of(codecs.none()), RowType.of(codecs.tagged()));
@@ -53,7 +61,13 @@ public final class SortedRoundRobinOutput implements RowOutput {
         sorter.add(pairs.build());
         BatchSource sorted = sorter.sorted();
         for (Batch batch = sorted.next(); batch != null; batch = sorted.next()) {
-            writer.write(batch.keys());
+            Batch rows = batch.keys();
+            for (int row = 0; row < rows.size(); row++) {
+                encoded.reset();
+                rows.write(row, encoded);
+                checksum.addRouted(0, StructuralHash.hashBytes(encoded.array(), 0, encoded.position()));
+            }
+            writer.write(rows);
         }
         writer.flush();
     }

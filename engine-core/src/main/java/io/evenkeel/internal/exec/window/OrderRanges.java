@@ -6,6 +6,7 @@ import io.evenkeel.internal.exec.exchange.LaneWriter;
 import io.evenkeel.internal.exec.exchange.Redistribution;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.project.RowDecoder;
+import io.evenkeel.internal.shuffle.sketch.RoutingChecksum;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchHasher;
 import io.evenkeel.internal.vector.BatchSource;
@@ -72,6 +73,7 @@ record OrderRanges(RowOrder order, Peers peers) implements Serializable {
         private final RowDecoder decoder;
         private final BatchHasher hasher = new BatchHasher();
         private final ContentOrder content = new ContentOrder();
+        private final RoutingChecksum checksum;
         private Batch pairs;
         private Batch values;
         private long[] hashes = {};
@@ -79,6 +81,7 @@ record OrderRanges(RowOrder order, Peers peers) implements Serializable {
         private long firstPosition;
 
         Scan(ReduceInputs inputs, HotPart part) {
+            this.checksum = RoutingChecksum.of(inputs.context());
             this.pairs = new Batch(inputs.pairType(0));
             this.values = pairs.values();
             this.decoder = new RowDecoder(values.rowType());
@@ -105,8 +108,14 @@ record OrderRanges(RowOrder order, Peers peers) implements Serializable {
             return order.keyOf(rows.apply(row));
         }
 
+        /** Returns the place of a row among its peers. Called once for each row. */
         long peer(int row) {
-            return peers == Peers.BY_ARRIVAL ? firstPosition + row : content.of(values, row);
+            if (peers == Peers.BY_ARRIVAL) {
+                return firstPosition + row;
+            }
+            long place = content.of(values, row);
+            checksum.addRouted(hashes[row], place);
+            return place;
         }
 
         @Override

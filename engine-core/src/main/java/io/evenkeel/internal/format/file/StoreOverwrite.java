@@ -37,7 +37,8 @@ final class StoreOverwrite {
         if (output.parent().isEmpty() && !names.contains(OutputDirectory.SUCCESS)) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    "the output directory " + output + " is the root of its store and contains files that are not a job's"
+                    "the output directory " + output
+                            + " is the root of its store and contains files that are not a job's"
                             + " output, so it is not overwritten; choose a directory in it");
         }
         Map<FilePath, FilePath> candidates = candidates(inputs, output, names);

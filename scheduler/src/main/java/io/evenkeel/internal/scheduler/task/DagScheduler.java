@@ -305,6 +305,11 @@ final class DagScheduler {
     /** Rows that cannot be repeated are made anew as a whole, and so is everything made from them. */
     private void beginAgain(MapStageState stage) {
         invalidate(stage.outputs(), stage);
+        rollBackReaders(stage);
+    }
+
+    /** Discards everything that was computed from the earlier rows of a stage. */
+    void rollBackReaders(MapStageState stage) {
         ShuffleId shuffle = stage.spec().output();
         Rollback rollback = Rollback.of(shuffle, tracker, stages.values());
         String reason = "the rows of " + stage + " were recomputed, and differ from those read before";

@@ -13,7 +13,9 @@ import io.evenkeel.internal.shuffle.ShuffleStatistics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,7 @@ final class ShuffleOutputs {
     private final ShuffleStatistics statistics;
     private final StageReading reading = new StageReading();
     private @Nullable MapStatus[] byMap;
+    private final Map<MapIndex, Long> routingChecksums = new HashMap<>();
     private int missing;
     private int generation;
     private int nextStageAttempt;
@@ -113,6 +116,12 @@ final class ShuffleOutputs {
         counted.ifPresent(numbers -> statistics.add(status, numbers));
         missing--;
         snapshot = null;
+    }
+
+    /** Records the routing checksum of a map, and returns whether an earlier output of that map had another one. */
+    boolean replaceChecksum(MapIndex map, long checksum) {
+        Long before = checksum == 0 ? routingChecksums.remove(map) : routingChecksums.put(map, checksum);
+        return before != null && before != checksum;
     }
 
     /** Forgets the output of a map if this attempt wrote it; an output of another attempt stays. */

@@ -81,6 +81,14 @@ final class TaskOutcomes {
                 stage.resetFetchFailures();
                 dag.close(stage, StageOutcome.SUCCEEDED, "");
             }
+            // The readers of an auxiliary shuffle are siblings, which are all rerun in any case.
+            if (counted.isPresent()
+                    && !stage.spec().output().isOfParts()
+                    && stage.outputs()
+                            .replaceChecksum(
+                                    output.orElseThrow().map(), counted.get().routingChecksum())) {
+                dag.rollBackReaders(stage);
+            }
         } else {
             output.ifPresent(this::dropUnlessRegistered);
         }

@@ -5,6 +5,7 @@ import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.record.DetachedRows;
+import io.evenkeel.internal.shuffle.sketch.RoutingChecksum;
 import io.evenkeel.operator.TaskContext;
 import org.jspecify.annotations.Nullable;
 
@@ -15,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 abstract class Salts {
 
     /** A salt from 0 to {@code salts - 1} for the next row. */
-    abstract int next(@Nullable Object value, int salts);
+    abstract int next(long keyHash, @Nullable Object value, int salts);
 
     /** @param promise what the rows to be salted promise */
     static Salts of(Determinism promise, TaskContext context) {
         return promise == Determinism.UNORDERED
-                ? new ByContent(context.codecs().tagged())
+                ? new ByContent(context.codecs().tagged(), RoutingChecksum.of(context))
                 : new ByOrdinal(context.partition().value());
     }
 
@@ -34,7 +35,7 @@ abstract class Salts {
         }
 
         @Override
-        int next(@Nullable Object value, int salts) {
+        int next(long keyHash, @Nullable Object value, int salts) {
             int salt = ordinal % salts;
             ordinal = ordinal == Integer.MAX_VALUE ? 0 : ordinal + 1;
             return salt;
@@ -44,18 +45,22 @@ abstract class Salts {
     private static final class ByContent extends Salts {
 
         private final Codec<Object> codec;
+        private final RoutingChecksum checksum;
         private final ByteWriter encoded = new ByteWriter(256);
 
-        ByContent(Codec<Object> codec) {
+        ByContent(Codec<Object> codec, RoutingChecksum checksum) {
+            this.checksum = checksum;
             this.codec = codec;
         }
 
         @Override
         @SuppressWarnings("NullAway") // the codec that takes anything takes null
-        int next(@Nullable Object value, int salts) {
+        int next(long keyHash, @Nullable Object value, int salts) {
             encoded.reset();
             codec.write(DetachedRows.detach(value), encoded);
-            return StructuralHash.reducer(StructuralHash.hashBytes(encoded.array(), 0, encoded.position()), salts);
+            long hash = StructuralHash.hashBytes(encoded.array(), 0, encoded.position());
+            checksum.addRouted(keyHash, hash);
+            return StructuralHash.reducer(hash, salts);
         }
     }
 }

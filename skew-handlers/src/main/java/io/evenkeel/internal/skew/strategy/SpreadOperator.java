@@ -40,7 +40,7 @@ record SpreadOperator<K, V>(
     private List<Pair<SaltedKey, V>> spread(Pair<K, V> row, Salts salts, Places places) {
         @Nullable Object key = row.key();
         if (key == null && spreadsNulls) {
-            int part = places.partOfNulls(salts.next(row.value(), reducers), side);
+            int part = places.partOfNulls(salts.next(0, row.value(), reducers), side);
             return List.of(new Pair<>(new SaltedKey(null, part), row.value()));
         }
         long hash = StructuralHash.hash(key);
@@ -51,7 +51,7 @@ record SpreadOperator<K, V>(
         boolean isLeft = side == Side.LEFT;
         int lines = isLeft ? grid.lines() : grid.columns();
         int copies = isLeft ? grid.columns() : grid.lines();
-        int line = salts.next(row.value(), lines);
+        int line = salts.next(hash, row.value(), lines);
         List<Pair<SaltedKey, V>> rows = new ArrayList<>(copies);
         for (int copy = 0; copy < copies; copy++) {
             int cell = isLeft ? grid.cell(line, copy) : grid.cell(copy, line);

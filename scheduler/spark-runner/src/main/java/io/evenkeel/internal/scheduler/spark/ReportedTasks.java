@@ -164,7 +164,7 @@ final class ReportedTasks implements AutoCloseable {
         MapStatistics statistics = report.statistics();
         WrittenShuffle shuffle = status == null ? null : shuffles.get(status.shuffle());
         if (status != null && statistics != null && shuffle != null) {
-            if (shuffle.writer().determinism() == Determinism.INDETERMINATE) {
+            if (shuffle.replace(status.map(), report.inputVersion(), statistics.routingChecksum())) {
                 versions.changed(status.shuffle());
             }
             shuffle.layouts().addAll(status.layouts());
@@ -251,12 +251,20 @@ final class ReportedTasks implements AutoCloseable {
         });
     }
 
+    /** Returns whether a stage is the last of a running job, and has results from input that has been replaced since. */
+    boolean hasStaleResults(JobId id, StageSpec stage) {
+        return ask(() -> {
+            RunningJob job = jobs.get(id);
+            return job != null && job.resultStage().equals(stage.id()) && versions.isStale(stage.id(), stage.inputs());
+        });
+    }
+
     /** Returns whether the tasks of a stage have read different versions of an indeterminate shuffle. */
     boolean isMixed(StageId stage) {
         return ask(() -> versions.isMixed(stage));
     }
 
-    /** Forgets the stage of a dataset that is no longer cached. If it was mixed, any indeterminate shuffle may have its rows. */
+    /** Forgets the stage of a dataset that is no longer cached. If it was mixed, only determinate shuffles cannot have its rows. */
     void forget(StageId stage, NodeId dataset) {
         post(() -> {
             planner.forget(dataset);
@@ -264,7 +272,7 @@ final class ReportedTasks implements AutoCloseable {
                 shuffles.values().stream()
                         .filter(shuffle -> statistics(shuffle.writer().output()).maps() > 0)
                         .map(WrittenShuffle::writer)
-                        .filter(writer -> writer.determinism() == Determinism.INDETERMINATE)
+                        .filter(writer -> writer.determinism() != Determinism.DETERMINATE)
                         .forEach(writer -> versions.invalidate(writer.id()));
             }
             versions.forget(stage);

@@ -10,14 +10,15 @@ import java.util.Map;
 
 /**
  * Tracks which version of indeterminate shuffles each task has read. A recomputed map may send its rows to other reducers, so
- * tasks that have read different versions lose some rows and duplicate others.
+ * tasks that have read different versions lose some rows and duplicate others. A shuffle that distributes
+ * unordered rows by their values changes only if the routing checksum of a map does, and the shuffles downstream of it change with it.
  *
  * <p>Spark's own rollback misses such cases: 4.2 recomputes only the lost maps if they were lost before its job began, and 3.4
  * accepts tasks of a stage attempt that it has rolled back. Confined to the thread of {@link ReportedTasks}.
  */
 final class ShuffleVersions {
 
-    /** The number of map outputs that each indeterminate shuffle has received, including replaced ones. */
+    /** The number of map outputs that each shuffle has received, including replaced ones; absent if it cannot change. */
     private final Map<ShuffleId, Long> outputs = new HashMap<>();
 
     private final Map<StageId, Map<PartitionIndex, Long>> read = new HashMap<>();
@@ -27,7 +28,7 @@ final class ShuffleVersions {
         return shuffles.stream().mapToLong(id -> outputs.getOrDefault(id, 0L)).sum();
     }
 
-    /** Records a new map output of an indeterminate shuffle. */
+    /** Records a map output that may differ from the one that it replaces. */
     void changed(ShuffleId shuffle) {
         outputs.merge(shuffle, 1L, Long::sum);
     }

@@ -40,6 +40,11 @@ final class SparkJob implements Runnable {
     /** A dataset that Spark is to keep, and what makes its rows. */
     record Kept(CacheNode node, PlannedJob rows) {}
 
+    static final String LOST_INDETERMINATE_ROWS =
+            "shuffle output was lost after some results were complete, and it cannot be"
+                    + " recomputed consistently because its input is indeterminate, as the rows of a query are."
+                    + " Run the job again, or call checkpoint() on that input.";
+
     /** Lets Spark fetch adjacent reducers of a map as one block, as it does for Spark SQL. */
     private static final String BATCH_FETCH = "__fetch_continuous_blocks_in_batch_enabled";
 
@@ -111,6 +116,7 @@ final class SparkJob implements Runnable {
                 keep(dataset);
             }
             write(planned);
+            requireOneVersion(); // a result task may commit to a database or a topic
             answer();
             requireOneVersion();
         } catch (Throwable e) { // an Error too: somebody waits for the end
@@ -281,12 +287,7 @@ final class SparkJob implements Runnable {
     }
 
     private EngineException lostIndeterminateRows(@Nullable Throwable cause) {
-        return new EngineException(
-                ErrorCode.JOB_FAILED,
-                name() + " failed: shuffle output was lost after some results were complete, and it cannot be"
-                        + " recomputed consistently because its input is indeterminate, as the rows of a query are."
-                        + " Run the job again, or call checkpoint() on that input.",
-                cause);
+        return new EngineException(ErrorCode.JOB_FAILED, name() + " failed: " + LOST_INDETERMINATE_ROWS, cause);
     }
 
     private String name() {

@@ -1,5 +1,7 @@
 package io.evenkeel.internal.scheduler.spark;
 
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.JobId;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.PartitionIndex;
@@ -10,6 +12,7 @@ import io.evenkeel.internal.format.file.FilePiece;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.adapt.TaskReadSpec;
 import io.evenkeel.internal.scheduler.dag.PlannedStage;
+import io.evenkeel.internal.scheduler.dag.StageSpec;
 import io.evenkeel.internal.scheduler.job.StageBytes;
 import io.evenkeel.internal.scheduler.task.StageReads;
 import io.evenkeel.internal.task.JavaBytes;
@@ -115,8 +118,12 @@ record StageRdds(
      * Spark recomputes them completely.
      */
     private static LongSupplier inputVersion(
-            ReportedTasks reported, List<ShuffleId> inputs, Map<ShuffleId, ShuffleInput> fetched) {
+            ReportedTasks reported, JobId job, StageSpec stage, Map<ShuffleId, ShuffleInput> fetched) {
         return () -> {
+            if (reported.hasStaleResults(job, stage)) {
+                // The remaining tasks must not commit rows of the new version.
+                throw new EngineException(ErrorCode.JOB_FAILED, job + " failed: " + SparkJob.LOST_INDETERMINATE_ROWS);
+            }
             MapOutputTrackerMaster tracker =
                     (MapOutputTrackerMaster) SparkEnv.get().mapOutputTracker();
             fetched.forEach((shuffle, input) -> {
@@ -124,7 +131,7 @@ record StageRdds(
                     tracker.unregisterAllMapAndMergeOutput(input.handle().shuffleId());
                 }
             });
-            return reported.version(inputs);
+            return reported.version(stage.inputs());
         };
     }
 
@@ -218,7 +225,7 @@ record StageRdds(
                     id,
                     programs.toArray(byte[][]::new),
                     inputs,
-                    new InputVersion(inputVersion(reported, stage.spec().inputs(), inputs)),
+                    new InputVersion(inputVersion(reported, job, stage.spec(), inputs)),
                     stage.program().steps().stream().noneMatch(step -> step instanceof Step.MergeStep),
                     stages.stackBytes(id),
                     reports);

@@ -2,6 +2,8 @@ package io.evenkeel.internal.scheduler.spark;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.id.MapIndex;
+import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.scheduler.dag.ShuffleMapStage;
 import io.evenkeel.internal.shuffle.ReducerSizes;
 import io.evenkeel.internal.shuffle.ShuffleStatistics;
@@ -20,7 +22,12 @@ final class WrittenShuffle {
     /** Never recomputed: the parts of a reducer must fit together even if they run in different jobs. */
     private final Map<ShuffleInput.Split, int[]> boundaries = new HashMap<>();
 
+    /** The latest output of each map whose rows may move when it is recomputed. */
+    private final Map<MapIndex, Origin> origins = new HashMap<>();
+
     private boolean isComplete;
+
+    private record Origin(long inputVersion, long checksum) {}
 
     WrittenShuffle(ShuffleMapStage writer, int maps, KnownLayouts layouts) {
         this.writer = writer;
@@ -34,6 +41,15 @@ final class WrittenShuffle {
 
     KnownLayouts layouts() {
         return layouts;
+    }
+
+    /** Records the output of a map, and returns whether it is a new {@link ShuffleVersions version} of the shuffle. */
+    boolean replace(MapIndex map, long inputVersion, long checksum) {
+        if (writer.determinism() == Determinism.INDETERMINATE) {
+            return true;
+        }
+        Origin origin = new Origin(inputVersion, checksum);
+        return (inputVersion != 0 || checksum != 0) && !origin.equals(origins.put(map, origin));
     }
 
     boolean isComplete() {
