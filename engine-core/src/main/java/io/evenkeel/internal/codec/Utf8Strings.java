@@ -86,45 +86,22 @@ public final class Utf8Strings {
     }
 
     /** Appends the bytes of a string. */
-    @SuppressWarnings("deprecation") // the only way to copy one-byte characters into an array at once
     public static void encode(String value, ByteWriter out) {
-        if (value.length() <= Long.BYTES && encodeAsciiWord(value, out)) {
-            return;
-        }
-        if (!StringCodec.isWide(value)) {
-            int start = out.skip(value.length());
-            value.getBytes(0, value.length(), out.array(), start);
-            if (isAscii(out.array(), start, out.position())) {
-                return;
-            }
+        int start = out.skip(value.length());
+        if (!copyAscii(value, out.array(), start)) {
             out.truncate(start);
+            encodeCodePoints(value, out);
         }
-        encodeCodePoints(value, out);
     }
 
-    /**
-     * Appends a string of at most eight characters if they are all ASCII. It builds the word in a register, because reading bytes
-     * back that were just copied stalls the CPU.
-     */
-    private static boolean encodeAsciiWord(String value, ByteWriter out) {
-        int last = value.length() - 1;
-        if (last < 0) {
-            return true;
-        }
-        long word = 0;
-        int all = 0;
-        for (int i = 0; i < Long.BYTES; i++) {
-            char next = value.charAt(Math.min(i, last));
-            word |= (long) next << (Byte.SIZE * i);
-            all |= next;
-        }
-        if (all >= 0x80) {
+    /** Copies a string into an array with room for one byte per character. Returns false unless it is ASCII. */
+    @SuppressWarnings("deprecation") // the only way to copy one-byte characters into an array at once
+    public static boolean copyAscii(String value, byte[] target, int start) {
+        if (StringCodec.isWide(value)) {
             return false;
         }
-        int start = out.skip(Long.BYTES);
-        WORD.set(out.array(), start, word);
-        out.truncate(start + value.length());
-        return true;
+        value.getBytes(0, value.length(), target, start);
+        return isAscii(target, start, start + value.length());
     }
 
     private static void encodeCodePoints(String value, ByteWriter out) {

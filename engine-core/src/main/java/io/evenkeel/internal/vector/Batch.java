@@ -218,7 +218,7 @@ public final class Batch {
                 word = kind.read(in);
                 missing = leaf.below() > 0 && word == 0 ? leaf.below() : 0;
             }
-            leaf.column().extend(row)[row] = word;
+            leaf.column().setLast(row, word);
         }
     }
 

@@ -62,7 +62,7 @@ public abstract class ColumnWriter {
 
         @Override
         public final void writeWord(long word, int position) {
-            column.open(position + 1)[position] = word;
+            column.setLast(position, word);
         }
 
         @Override

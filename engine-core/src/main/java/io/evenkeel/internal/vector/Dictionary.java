@@ -123,14 +123,19 @@ public final class Dictionary {
 
     /** Encodes a value that the codec accepts, and returns its id. */
     public int add(Object value) {
+        if (isText && value instanceof String text) {
+            int start = reserve(text.length());
+            if (Utf8Strings.copyAscii(text, bytes, start)) {
+                return endEntry(start + text.length());
+            }
+        }
         seekEnd();
         if (isText) {
             Utf8Strings.encode((String) value, out);
         } else {
             Objects.requireNonNull(codec).write(value, out);
         }
-        bytes = out.array();
-        return endEntry(out.position());
+        return endWritten();
     }
 
     /** Adds the bytes of an entry, and returns its id. */
@@ -173,8 +178,7 @@ public final class Dictionary {
         if (isText) {
             seekEnd();
             Utf8Strings.fromRow(in, out);
-            bytes = out.array();
-            return endEntry(out.position());
+            return endWritten();
         }
         int start = in.position();
         Objects.requireNonNull(codec).skip(in);
@@ -283,17 +287,28 @@ public final class Dictionary {
         }
     }
 
+    /** Ends the entry that was written to {@link #out}. */
+    private int endWritten() {
+        if (bytes != out.array()) {
+            bytes = out.array();
+        }
+        return endEntry(out.position());
+    }
+
     private void growOffsets() {
         offsets = Arrays.copyOf(offsets, 2 * offsets.length);
     }
 
     private int endEntry(int end) {
-        if (size + 1 == offsets.length) {
+        int id = size;
+        if (id + 1 == offsets.length) {
             growOffsets();
         }
-        longest = Math.max(longest, end - offsets[size]);
-        offsets[size + 1] = end;
-        return size++;
+        int[] all = offsets;
+        longest = Math.max(longest, end - all[id]);
+        all[id + 1] = end;
+        size = id + 1;
+        return id;
     }
 
     /**

@@ -41,9 +41,6 @@ final class DictionaryIndex {
     /** The first slot of each entry of the current chunk. */
     private int[] homes = {};
 
-    /** The entries of the current chunk that need probing. */
-    private int[] pending = {};
-
     @SuppressWarnings("UnusedVariable") // written so that the JIT keeps the prefetching reads
     private long touched;
 
@@ -70,7 +67,6 @@ final class DictionaryIndex {
         if (homes.length == 0) {
             keys = new long[2 * CHUNK];
             homes = new int[CHUNK];
-            pending = new int[CHUNK];
         }
         for (int first = 0; first < count; first += CHUNK) {
             int size = Math.min(CHUNK, count - first);
@@ -80,7 +76,10 @@ final class DictionaryIndex {
             if (slots.length >= MIN_PREFETCHED_WORDS) {
                 touched = prefetchSlots(size) + (hasLongEntries ? prefetchEntries(size) : 0);
             }
-            probePending(from, ids, first, matchAtHomes(ids, first, size, into), adds, into);
+            for (int start = 0; start < size; start += Long.SIZE) {
+                long pending = matchAtHomes(ids, first, start, Math.min(size, start + Long.SIZE), into);
+                probePending(from, ids, first, start, pending, adds, into);
+            }
         }
     }
 
@@ -161,7 +160,7 @@ final class DictionaryIndex {
     private long prefetchSlots(int size) {
         long all = 0;
         for (int i = 0; i < size; i++) {
-            all += slots[homes[i] + 1];
+            all += slots[homes[i]] + slots[homes[i] + 1]; // a slot can span two cache lines
         }
         return all;
     }
@@ -175,13 +174,13 @@ final class DictionaryIndex {
     }
 
     /**
-     * Translates the short entries that are in their first slot, without a branch. Lists all others in {@link #pending}, in their
-     * order, and returns their number.
+     * Translates the short entries that are in their first slot, without a branch. Returns one bit for each of the
+     * others. A list of them would be slower, because the address of each store would depend on a slot.
      */
-    private int matchAtHomes(long[] ids, int first, int size, long[] into) {
+    private long matchAtHomes(long[] ids, int first, int start, int end, long[] into) {
         long[] table = slots;
-        int count = 0;
-        for (int i = 0; i < size; i++) {
+        long pending = 0;
+        for (int i = start; i < end; i++) {
             long second = keys[2 * i + 1];
             long slot = table[homes[i] + 1];
             long differing = (table[homes[i]] ^ keys[2 * i]) | ((slot & ~ID_MASK) ^ second);
@@ -190,15 +189,14 @@ final class DictionaryIndex {
             // The sign is set for another key, an empty slot, null or a long entry.
             long isPending = differing | -differing | (found - 1) | (ids[first + i] - 1) | isLong;
             into[first + i] = found;
-            pending[count] = i;
-            count += (int) (isPending >>> (Long.SIZE - 1));
+            pending |= isPending >>> (Long.SIZE - 1) << (i - start);
         }
-        return count;
+        return pending;
     }
 
-    private void probePending(Dictionary from, long[] ids, int first, int count, boolean adds, long[] into) {
-        for (int next = 0; next < count; next++) {
-            int i = pending[next];
+    private void probePending(Dictionary from, long[] ids, int first, int start, long pending, boolean adds, long[] into) {
+        for (long rest = pending; rest != 0; rest &= rest - 1) {
+            int i = start + Long.numberOfTrailingZeros(rest);
             into[first + i] = lookUp(2 * i, from, (int) ids[first + i], adds);
         }
     }

@@ -44,9 +44,9 @@ final class LogicalVectors {
      */
     int set(int row, @Nullable Object value) {
         boolean fits = value != null && type.fits(value);
-        first.extend(row)[row] = value != null && fits ? type.first(value) : 0;
+        first.setLast(row, value != null && fits ? type.first(value) : 0);
         if (second != null) {
-            second.extend(row)[row] = value != null && fits ? type.second(value) : 0;
+            second.setLast(row, value != null && fits ? type.second(value) : 0);
         }
         if (overflow == null) {
             return 0;
@@ -54,7 +54,7 @@ final class LogicalVectors {
             overflow.use(null);
         }
         int id = value == null || fits ? 0 : overflow.ownDictionary(codec, row).add(value);
-        overflow.extend(row)[row] = id;
+        overflow.setLast(row, id);
         return overflow.dictionary().length(id);
     }
 

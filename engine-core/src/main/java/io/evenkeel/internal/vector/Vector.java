@@ -100,12 +100,23 @@ public final class Vector {
         words = Arrays.copyOf(words, Math.max(rows, 2 * words.length));
     }
 
-    /** Returns the array with the words of the first rows and room for one more. */
-    long[] extend(int rows) {
-        if (mask == 0) {
-            words(rows);
+    /** Sets the word of the last row. The vector stays constant as long as all rows have the same word. */
+    void setLast(int row, long word) {
+        long[] all = words;
+        if (mask != 0 && row > 0 && row < all.length) {
+            all[row] = word;
+        } else if (mask != 0 || word != all[0] || loader != null) {
+            change(row, word);
         }
-        return open(rows + 1);
+    }
+
+    private void change(int row, long word) {
+        if (row == 0) {
+            fill(word);
+        } else {
+            words(row);
+            open(row + 1)[row] = word;
+        }
     }
 
     /** Returns the words of the first rows, for reading. */

@@ -37,7 +37,7 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
             "-Dio.netty.jfr.enabled=false");
 
     /** What it gives a JVM whose heap is larger than that. */
-    private static final String YOUNG = "-XX:MaxNewSize=128m";
+    private static final List<String> YOUNG = List.of("-XX:MaxNewSize=128m", "-Xmn128m", "-XX:MinSurvivorRatio=8", "-XX:MaxTenuringThreshold=1");
 
     private static final ByteSize LARGE_HEAP = ByteSize.ofMib(384);
 
@@ -58,7 +58,7 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
     static ForkedRun ofEvenkeel(String engine, String heap, List<String> jvmOptions) throws IOException {
         List<String> options = new ArrayList<>(COMPILING);
         if (ByteSize.parse(heap, "b").compareTo(LARGE_HEAP) > 0) {
-            options.add(YOUNG);
+            options.addAll(YOUNG);
         }
         if (Files.isReadable(HUGE_PAGES_MODES)
                 && !Files.readString(HUGE_PAGES_MODES).contains("[never]")) {

@@ -278,6 +278,18 @@ final class StartScriptTest {
     }
 
     @Test
+    void theYoungGenerationIsTunedOnlyIfTheUserDoesNot() throws Exception {
+        String[] tuning = {"-Xmn128m", "-XX:MinSurvivorRatio=8", "-XX:MaxTenuringThreshold=1"};
+        assertThat(script(List.of("submit", "a")).jvmOptions()).contains(tuning);
+        for (String own : List.of("-Xms64m", "-XX:InitialTenuringThreshold=4", "-XX:SurvivorRatio=2")) {
+            assertThat(script(List.of("submit", "--driver-java-options", own, "a"))
+                            .jvmOptions())
+                    .contains(own, "-XX:MaxNewSize=128m")
+                    .doesNotContain(tuning);
+        }
+    }
+
+    @Test
     void theHeapHasHugePagesWhereLinuxGivesThem() throws Exception {
         String huge = "-XX:+UseTransparentHugePages";
         Path modes = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
