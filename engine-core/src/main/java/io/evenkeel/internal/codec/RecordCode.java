@@ -10,8 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.ConstantDynamic;
-import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -27,19 +25,17 @@ public final class RecordCode {
     /** Pairs are in most rows, and need no handles, which are slow until the JVM has compiled them well. */
     private static final String PAIR = Type.getInternalName(Pair.class);
 
-    private static final Handle CLASS_DATA_AT = new Handle(
-            Opcodes.H_INVOKESTATIC,
-            Type.getInternalName(MethodHandles.class),
-            "classDataAt",
-            MethodType.methodType(Object.class, Lookup.class, String.class, Class.class, int.class)
-                    .toMethodDescriptorString(),
-            false);
+    private static final String HANDLES = Type.getInternalName(MethodHandles.class);
+    private static final MethodType LOOKUP = MethodType.methodType(Lookup.class);
+    private static final MethodType CLASS_DATA_AT =
+            MethodType.methodType(Object.class, Lookup.class, String.class, Class.class, int.class);
 
     private static final String NAME = Type.getInternalName(RecordCode.class) + "$Of";
 
     private final Class<?> parent;
     private final ClassWriter written = new ClassWriter(ClassWriter.COMPUTE_MAXS);
     private final List<Object> constants = new ArrayList<>();
+    private final MethodVisitor initializer;
     private int helpers;
 
     /** @param parent a public class whose constructor takes nothing */
@@ -52,6 +48,8 @@ public final class RecordCode {
             code.visitMethodInsn(Opcodes.INVOKESPECIAL, Type.getInternalName(parent), "<init>", "()V", false);
             code.visitInsn(Opcodes.RETURN);
         });
+        initializer = written.visitMethod(Opcodes.ACC_STATIC, "<clinit>", "()V", null, null);
+        initializer.visitCode();
     }
 
     /** Writes a public method; its first argument is variable 1. */
@@ -75,9 +73,23 @@ public final class RecordCode {
         code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, NAME, name, type.toMethodDescriptorString(), false);
     }
 
-    /** Loads a constant. */
+    /**
+     * Loads a constant from a static final field. A dynamic constant would be resolved only when its branch first runs,
+     * and until then JDK 17 refuses to compile the method, for good.
+     */
     public void load(MethodVisitor code, Object constant, Class<?> type) {
-        code.visitLdcInsn(new ConstantDynamic("_", Type.getDescriptor(type), CLASS_DATA_AT, constants.size()));
+        String field = "constant" + constants.size();
+        String descriptor = Type.getDescriptor(type);
+        written.visitField(Opcodes.ACC_STATIC | Opcodes.ACC_FINAL, field, descriptor, null, null);
+        initializer.visitMethodInsn(Opcodes.INVOKESTATIC, HANDLES, "lookup", LOOKUP.toMethodDescriptorString(), false);
+        initializer.visitLdcInsn("_");
+        initializer.visitLdcInsn(Type.getType(Object.class));
+        initializer.visitLdcInsn(constants.size());
+        initializer.visitMethodInsn(
+                Opcodes.INVOKESTATIC, HANDLES, "classDataAt", CLASS_DATA_AT.toMethodDescriptorString(), false);
+        initializer.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(type));
+        initializer.visitFieldInsn(Opcodes.PUTSTATIC, NAME, field, descriptor);
+        code.visitFieldInsn(Opcodes.GETSTATIC, NAME, field, descriptor);
         constants.add(constant);
     }
 
@@ -156,6 +168,9 @@ public final class RecordCode {
 
     /** Defines the class, and makes an object of it. */
     public Object instance() {
+        initializer.visitInsn(Opcodes.RETURN);
+        initializer.visitMaxs(0, 0);
+        initializer.visitEnd();
         written.visitEnd();
         try {
             Lookup defined =

@@ -40,16 +40,22 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
                     .allMatch(type -> type.isPrimitive() || type.isEnum() || ConstantClasses.isValue(type))) {
                 return Optional.empty();
             }
-            Class<?>[] all = Arrays.copyOf(records.form().types(), columns);
-            for (int i = 0; i < columns; i++) {
-                used.set(i, used.get(i) || (all[i] != null && all[i].isPrimitive())); // the function may unbox them
-            }
+            addPrimitives(records.form(), used);
             Loops loops = TemplateClass.instance(
                     MethodHandles.lookup(),
                     Template.class,
                     List.of(records.maker(used), function, RowShredder.of(onlyNew(form, columns))));
             return Optional.of(new ComputedColumns(records.on(form), List.copyOf(types), loops));
         });
+    }
+
+    /** Adds the columns that a function may unbox although it only passes them on. */
+    private static void addPrimitives(RowForm form, BitSet columns) {
+        if (form instanceof Column column && column.type().isPrimitive()) {
+            columns.set(column.number());
+        } else if (!(form instanceof RowForm.Logical)) {
+            form.parts().forEach(part -> addPrimitives(part, columns));
+        }
     }
 
     private static RowForm numbered(RowForm form, int first, List<Class<?>> types) {
