@@ -35,7 +35,11 @@ final class BinaryKeyTable implements KeyTable {
 
     /** @param normalises false to compare floating-point numbers by their bits */
     BinaryKeyTable(RowType type, boolean normalises) {
-        this(type, new PackedKeys(type.columns()));
+        this(type, normalises, new PackedKeys(type.columns()));
+    }
+
+    private BinaryKeyTable(RowType type, boolean normalises, PackedKeys packed) {
+        this(type, packed);
         List<RowType> leaves = new ArrayList<>();
         addLeaves(type, leaves);
         for (int column = 0; column < words.length; column++) {
@@ -64,6 +68,12 @@ final class BinaryKeyTable implements KeyTable {
             leaves.add(type);
         }
         type.parts().forEach(part -> addLeaves(part, leaves));
+    }
+
+    /** Returns an empty table that takes over the arrays of this one. */
+    BinaryKeyTable recycle(boolean normalises) {
+        packed.clear();
+        return new BinaryKeyTable(type, normalises, packed);
     }
 
     @Override

@@ -111,6 +111,16 @@ public final class GroupByHash {
         table.keys(groups, count, into);
     }
 
+    /**
+     * Removes all groups from a table that has no views. It may keep its capacity, so that it need not grow again. Batches that
+     * {@link #keys} has filled stay valid.
+     */
+    public void clear() {
+        table = table instanceof BinaryKeyTable binary
+                ? binary.recycle(!comparesEncodings)
+                : newTable(type, comparesEncodings);
+    }
+
     /** Changes the key type to one whose codec accepts all keys in the table. Group ids stay the same. */
     public void widen(RowType wider) {
         KeyTable widened = newTable(wider, comparesEncodings);

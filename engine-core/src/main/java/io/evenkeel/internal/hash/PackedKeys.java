@@ -58,6 +58,13 @@ final class PackedKeys {
         return view;
     }
 
+    /** Removes all keys, and keeps the packing and the arrays. */
+    void clear() {
+        Arrays.fill(array, 0);
+        Arrays.fill(slots, 0);
+        size = 0;
+    }
+
     int size() {
         return size;
     }
@@ -172,7 +179,9 @@ final class PackedKeys {
         long[][] keysBefore = keys;
         int groups = size;
         packing = wanted;
-        keys = new long[wanted.words()][capacity];
+        if (keys.length != wanted.words() || keys[0].length != capacity) {
+            keys = new long[wanted.words()][capacity]; // otherwise they are repacked in place
+        }
         array = new int[usesArray ? 1 << wanted.bits() : 0];
         slots = new long[usesArray ? 0 : 2 * capacity];
         int[] ids = new int[Math.min(groups, Batch.MAX_ROWS)];

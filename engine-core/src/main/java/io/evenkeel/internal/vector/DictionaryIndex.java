@@ -194,7 +194,8 @@ final class DictionaryIndex {
         return pending;
     }
 
-    private void probePending(Dictionary from, long[] ids, int first, int start, long pending, boolean adds, long[] into) {
+    private void probePending(
+            Dictionary from, long[] ids, int first, int start, long pending, boolean adds, long[] into) {
         for (long rest = pending; rest != 0; rest &= rest - 1) {
             int i = start + Long.numberOfTrailingZeros(rest);
             into[first + i] = lookUp(2 * i, from, (int) ids[first + i], adds);

@@ -10,6 +10,7 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.testing.Seeds;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,41 @@ final class GroupByHashTest {
         all.forEach(key -> rows.add(key, new ByteWriter(0)));
         rows.settle();
         return all;
+    }
+
+    @Test
+    void aClearedTableStartsAgainAndLeavesItsKeysValid() {
+        Seeds.each("GroupByHashTest#clear", 10, seed -> {
+            Random random = new Random(seed);
+            RowType type = RowType.of(codecs.forValue(new Key(0, 0, "", 0)));
+            GroupByHash table = new GroupByHash(type);
+            Batch rows = new Batch(type);
+            int[] groups = new int[Batch.MAX_ROWS];
+            Supplier<Key> keys = keys(random);
+            for (int round = 0; round < 4; round++) {
+                Map<Key, Integer> expected = new HashMap<>();
+                Key first = null;
+                for (int batch = 0; batch < 3; batch++) {
+                    List<Key> added = fill(rows, random, keys);
+                    first = first == null ? added.get(0) : first;
+                    table.add(rows, groups);
+                    int[] ids = added.stream()
+                            .mapToInt(key -> {
+                                Integer known = expected.putIfAbsent(key, expected.size());
+                                return known == null ? ~(expected.size() - 1) : known;
+                            })
+                            .toArray();
+                    assertThat(Arrays.copyOf(groups, ids.length)).isEqualTo(ids);
+                }
+                Batch emitted = new Batch(type);
+                table.keys(new int[] {0}, 1, emitted);
+                int capacity = table.capacity(0);
+                table.clear();
+                assertThat(table.size()).isZero();
+                assertThat(table.capacity(0)).isEqualTo(capacity);
+                assertThat(emitted.value(0)).isEqualTo(first);
+            }
+        });
     }
 
     @Test

@@ -37,7 +37,8 @@ record ForkedRun(List<String> command, List<String> preparation, boolean archive
             "-Dio.netty.jfr.enabled=false");
 
     /** What it gives a JVM whose heap is larger than that. */
-    private static final List<String> YOUNG = List.of("-XX:MaxNewSize=128m", "-Xmn128m", "-XX:MinSurvivorRatio=8", "-XX:MaxTenuringThreshold=1");
+    private static final List<String> YOUNG =
+            List.of("-XX:MaxNewSize=128m", "-Xmn128m", "-XX:MinSurvivorRatio=8", "-XX:MaxTenuringThreshold=1");
 
     private static final ByteSize LARGE_HEAP = ByteSize.ofMib(384);
 

@@ -303,10 +303,18 @@ public final class GroupTable {
         return Arrays.asList(objects);
     }
 
-    /** Removes all groups. The key type stays, and batches that {@link #keys} has returned stay valid. */
-    void clear() {
-        if (keys != null && keys.size() > 0) {
-            keys = new GroupByHash(keys.rowType());
+    /**
+     * Removes all groups. The key type stays, and batches that {@link #keys} has returned stay valid.
+     *
+     * @param keepsCapacity whether the keys may keep their memory for the next groups
+     */
+    void clear(boolean keepsCapacity) {
+        if (keys != null) {
+            if (keepsCapacity) {
+                keys.clear();
+            } else {
+                keys = new GroupByHash(keys.rowType());
+            }
             states = combiner.accumulator();
             sizes = new StateSizes(states, codecs.tagged());
             capacity = 0;

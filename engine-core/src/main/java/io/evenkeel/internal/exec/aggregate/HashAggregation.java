@@ -180,9 +180,9 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     /** Reserves memory for more rows, or else empties the table. A table that is not worth emptying takes them regardless. */
     private void makeRoom(int rows, long growth) throws Exception {
         if (step == Step.PARTIAL) {
-            if (controller.wantsFlush(table.size())
-                    || (!memory.growWithin(roundedUp(table.bytes(rows)), maxBytes) && isWorthEmptying())) {
-                flush();
+            boolean hasMemory = memory.growWithin(roundedUp(table.bytes(rows)), maxBytes);
+            if (controller.wantsFlush(table.size()) || (!hasMemory && isWorthEmptying())) {
+                flush(hasMemory);
             }
             return;
         }
@@ -215,7 +215,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         if (step == Step.PARTIAL) {
             return;
         } else if (nextGroup == table.size()) {
-            clear();
+            clear(false);
         } else if (isWorthEmptying()) {
             spillTable();
         }
@@ -230,17 +230,18 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         while (nextGroup < table.size()) {
             spilled.add(nextPairs());
         }
-        clear();
+        clear(false);
         spilled.flush();
         maxGroups = 0;
     }
 
-    private void flush() throws Exception {
+    /** @param mayRefill whether the table may keep its memory for the next groups */
+    private void flush(boolean mayRefill) throws Exception {
         controller.flushed(table.size());
         while (nextGroup < table.size()) {
             Objects.requireNonNull(output).write(nextPairs());
         }
-        clear();
+        clear(mayRefill && !controller.passesThrough());
     }
 
     private Batch nextPairs() {
@@ -249,17 +250,17 @@ final class HashAggregation implements MemoryConsumer, Closeable {
         return pairs;
     }
 
-    private void clear() {
-        table.clear();
+    private void clear(boolean keepsCapacity) {
+        table.clear(keepsCapacity);
         nextGroup = 0;
-        memory.close();
+        memory.shrinkTo(keepsCapacity ? table.bytes(0) : 0);
     }
 
     /** Ends the input. The partial step writes all that it holds. */
     void finish() throws Exception {
         isColumnar &= table.isColumnar();
         if (step == Step.PARTIAL) {
-            flush();
+            flush(false);
         } else if (!spilled.isWriting()) {
             makeRoom(0, 0);
         } else if (table.size() > 0) {
@@ -276,7 +277,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     @Nullable
     Groups next() throws Exception {
         while (nextGroup == table.size()) {
-            clear();
+            clear(false);
             BatchSource partition = spilled.nextPartition();
             if (partition == null) {
                 return null;
@@ -303,7 +304,7 @@ final class HashAggregation implements MemoryConsumer, Closeable {
     /** Frees the memory and deletes the spill files. Idempotent. */
     @Override
     public void close() throws IOException {
-        clear();
+        clear(false);
         spilled.close();
     }
 }
