@@ -185,8 +185,13 @@ final class DecisionCarrier {
             }
         } else if (decision instanceof Decision.AcceptResult accepted) {
             accept(accepted);
+        } else if (decision instanceof Decision.HoldAttempt held) {
+            hold(held.attempt());
+        } else if (decision instanceof Decision.AcceptUpdates accepted) {
+            settle(accumulations.acceptedHeld(accepted.attempt()), jobs.get(accepted.job()));
         } else if (decision instanceof Decision.AcceptMapOutput accepted) {
-            count(accepted.output().attempt());
+            TaskAttemptId attempt = accepted.output().attempt();
+            settle(accumulations.accepted(attempt), jobs.get(launchedFor.get(attempt)));
             blocks.written(accepted.output().shuffle());
             blocks.accepted(accepted.output().attempt());
             counts.accepted(accepted.output());
@@ -230,21 +235,36 @@ final class DecisionCarrier {
         }
     }
 
-    /** Merges what an accepted attempt added; the thread that waits for its job does what the program's functions have to do. */
-    private void count(TaskAttemptId attempt) {
-        List<Accumulator> unsettled = accumulations.accepted(attempt);
-        RunningJob job = jobs.get(launchedFor.get(attempt));
+    /** Has the thread that waits for a job call the program's functions that merge accumulators. */
+    private static void settle(List<Accumulator> unsettled, @Nullable RunningJob job) {
         if (!unsettled.isEmpty() && job != null) {
             job.tell(new RunningJob.Counted(unsettled));
         }
     }
 
+    private void hold(TaskAttemptId attempt) {
+        accumulations.hold(attempt);
+        RunningJob job = jobs.get(launchedFor.get(attempt));
+        EncodedRows answer = answers.remove(attempt);
+        if (job != null && answer != null) {
+            blocks.accepted(attempt);
+            job.hold(attempt.partition(), answer);
+        }
+    }
+
     private void accept(Decision.AcceptResult accepted) {
-        count(accepted.attempt());
-        blocks.accepted(accepted.attempt());
         RunningJob job = jobs.get(accepted.job());
         EncodedRows answer = answers.get(accepted.attempt());
-        if (job != null && answer != null) {
+        if (answer == null) {
+            settle(accumulations.acceptedHeld(accepted.attempt()), job);
+            if (job != null) {
+                job.answerHeld(accepted.partition());
+            }
+            return;
+        }
+        settle(accumulations.accepted(accepted.attempt()), job);
+        blocks.accepted(accepted.attempt());
+        if (job != null) {
             job.answer(accepted.partition(), answer);
         }
     }

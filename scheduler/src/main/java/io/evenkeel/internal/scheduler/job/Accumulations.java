@@ -1,5 +1,8 @@
 package io.evenkeel.internal.scheduler.job;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.id.AccumulatorId;
@@ -18,6 +21,7 @@ public final class Accumulations {
 
     private final StageBytes stages;
     private final Map<TaskAttemptId, Map<AccumulatorId, Object>> pending = new HashMap<>();
+    private final Map<StageId, Map<PartitionIndex, Map<AccumulatorId, Object>>> held = new HashMap<>();
     private final Map<StageId, RoaringBitmap> counted = new HashMap<>();
 
     public Accumulations(StageBytes stages) {
@@ -35,19 +39,41 @@ public final class Accumulations {
         pending.remove(attempt);
     }
 
+    /** Keeps the updates of an attempt until it is accepted, in place of those of an earlier attempt of its task. */
+    public void hold(TaskAttemptId attempt) {
+        held.computeIfAbsent(attempt.stage(), stage -> new HashMap<>())
+                .put(attempt.partition(), Objects.requireNonNullElse(pending.remove(attempt), Map.of()));
+    }
+
     /**
-     * The attempt is the one that counts, unless an earlier one of its partition did.
+     * Counts the updates of an attempt, unless an earlier attempt of its task has counted.
      *
-     * @return those that the program's own functions merge, which is not for the loop to call
+     * @return the accumulators that the program's own functions merge, which the loop must not call
      */
     public List<Accumulator> accepted(TaskAttemptId attempt) {
-        Map<AccumulatorId, Object> added = pending.get(attempt);
+        return count(attempt, pending.get(attempt));
+    }
+
+    /** Works like {@link #accepted} for an attempt that was {@linkplain #hold held}. */
+    public List<Accumulator> acceptedHeld(TaskAttemptId attempt) {
+        Map<PartitionIndex, Map<AccumulatorId, Object>> ofStage = held.get(attempt.stage());
+        if (ofStage == null) {
+            return List.of();
+        }
+        Map<AccumulatorId, Object> added = ofStage.remove(attempt.partition());
+        if (ofStage.isEmpty()) {
+            held.remove(attempt.stage());
+        }
+        return count(attempt, added);
+    }
+
+    private List<Accumulator> count(TaskAttemptId attempt, @Nullable Map<AccumulatorId, Object> added) {
         if (added == null) {
             return List.of();
         }
         List<Accumulator> unsettled = new ArrayList<>();
         RoaringBitmap partitions = counted.computeIfAbsent(attempt.stage(), stage -> new RoaringBitmap());
-        if (partitions.checkedAdd(attempt.partition().value())) {
+        if (partitions.checkedAdd(attempt.partition().value()) && !added.isEmpty()) {
             for (Accumulator accumulator : stages.accumulators(attempt.stage())) {
                 Object gathered = added.get(accumulator.identity());
                 if (gathered != null && accumulator.take(gathered)) {
@@ -61,5 +87,6 @@ public final class Accumulations {
     /** No attempt of this stage will be accepted any more. */
     public void stageEnded(StageId stage) {
         counted.remove(stage);
+        held.remove(stage);
     }
 }

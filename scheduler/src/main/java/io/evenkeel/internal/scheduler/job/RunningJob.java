@@ -1,5 +1,7 @@
 package io.evenkeel.internal.scheduler.job;
 
+import java.util.HashMap;
+import java.util.Map;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.id.JobId;
@@ -48,6 +50,9 @@ public final class RunningJob {
     /** Bytes of all answers so far. Confined to the loop. */
     private long resultBytes;
 
+    /** Confined to the loop. */
+    private final Map<PartitionIndex, EncodedRows> held = new HashMap<>();
+
     /** @param maxResultBytes how many bytes all answers may have; 0 for no limit */
     private RunningJob(JobId id, StageId resultStage, String description, long startNanos, long maxResultBytes) {
         this.id = id;
@@ -90,9 +95,36 @@ public final class RunningJob {
 
     /** Hands on an accepted answer, unless it is too much. What tasks add to accumulators does not count. */
     public void answer(PartitionIndex partition, EncodedRows rows) {
+        if (fits(rows)) {
+            tell(new Answer(partition, rows));
+        }
+    }
+
+    /** Keeps an answer that may still be rolled back, in place of an earlier one. It counts towards the limit. */
+    public void hold(PartitionIndex partition, EncodedRows rows) {
+        EncodedRows replaced = held.remove(partition);
+        resultBytes -= replaced == null ? 0 : replaced.bytes().length;
+        if (fits(rows)) {
+            held.put(partition, rows);
+        }
+    }
+
+    /** Hands on the answer that is held for a partition. */
+    public void answerHeld(PartitionIndex partition) {
+        EncodedRows rows = held.remove(partition);
+        if (rows != null) {
+            tell(new Answer(partition, rows));
+        }
+        
+    }
+
+    private boolean fits(EncodedRows rows) {
         resultBytes += rows.bytes().length;
         boolean fits = maxResultBytes == 0 || resultBytes <= maxResultBytes;
-        tell(fits ? new Answer(partition, rows) : new TooLarge(resultBytes));
+        if (!fits) {
+            tell(new TooLarge(resultBytes));
+        }
+        return fits;
     }
 
     public void tell(News item) {

@@ -253,19 +253,16 @@ final class DagScheduler {
     }
 
     /**
-     * Siblings read parts of rows that come in another order since a map ran again: parts of before and of now don't make
-     * up the whole. So they all read again, and what they gave is dropped; where a part was published the job fails.
+     * Rolls back the siblings of a stage. Their input was recomputed and has another order now, so earlier and later splits
+     * would not add up to the whole. Results of siblings are held until all have succeeded, so none was accepted yet, or all.
      */
     private void cutAgain(StageState stage) {
         List<PartitionIndex> siblings = stage.reading().reads().siblings();
-        StageId id = stage.spec().id();
-        boolean isPublished = stage instanceof ResultStageState
-                && siblings.stream().anyMatch(task -> !stage.isMissing(task) || coordinator.isHeld(id, task));
-        if (isPublished) {
-            failCut((ResultStageState) stage);
+        if (stage instanceof ResultStageState && siblings.stream().noneMatch(stage::isMissing)) {
+            stage.reading().cutAgain(tracker);
             return;
         }
-        String reason = "part of the input of " + stage + " was recomputed, and its row order may have changed";
+        String reason = "the input of " + stage + " was recomputed, and its splits may have the rows in another order";
         close(stage, StageOutcome.ROLLED_BACK, reason);
         tasks.cancel(
                 stage.running().stream()
@@ -275,7 +272,10 @@ final class DagScheduler {
                 reason);
         stage.reading().cutAgain(tracker);
         if (stage instanceof MapStageState map) {
+            map.reading().dropHeld();
             dropSiblings(map, siblings, reason);
+        } else if (stage instanceof ResultStageState result) {
+            result.rollBackHeld();
         }
     }
 
@@ -288,17 +288,6 @@ final class DagScheduler {
                 close(reader, StageOutcome.ROLLED_BACK, reason);
                 tasks.cancel(reader.running(), reason);
             }
-        }
-    }
-
-    private void failCut(ResultStageState stage) {
-        Job job = jobs.get(stage.job());
-        if (job != null) {
-            String message = job.id() + " cannot continue: " + stage
-                    + " reads a large partition in parts, and one part was committed before a"
-                    + " map output that all parts were split from was lost; the map's rows come"
-                    + " in another order now. Run the job again.";
-            fail(job, ErrorCode.SHUFFLE_OUTPUT_LOST, message, Optional.empty());
         }
     }
 

@@ -50,6 +50,15 @@ public sealed interface Decision {
     /** The result of this attempt is the one that counts: given exactly once per partition of a job that succeeds. */
     record AcceptResult(JobId job, PartitionIndex partition, TaskAttemptId attempt) implements Decision {}
 
+    /**
+     * This attempt has read one split of rows that have no deterministic order. Its result and its accumulator updates are
+     * kept, but count only when all splits have succeeded. A later attempt of the same task replaces them.
+     */
+    record HoldAttempt(TaskAttemptId attempt) implements Decision {}
+
+    /** The accumulator updates of a {@linkplain HoldAttempt held} map attempt count now. */
+    record AcceptUpdates(JobId job, TaskAttemptId attempt) implements Decision {}
+
     /** This output is the one that readers see from now on. */
     record AcceptMapOutput(MapStatus output) implements Decision {}
 

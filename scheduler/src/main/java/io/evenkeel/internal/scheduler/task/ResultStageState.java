@@ -51,7 +51,7 @@ final class ResultStageState extends StageState {
     }
 
     boolean anyAccepted() {
-        return missing.size() < wanted;
+        return missing.size() + reading.heldCount() < wanted;
     }
 
     void accept(PartitionIndex partition) {
@@ -80,6 +80,12 @@ final class ResultStageState extends StageState {
 
     void beginGeneration() {
         generation++;
+        rollBackHeld();
+    }
+
+    /** Makes the tasks missing again whose results are held. */
+    void rollBackHeld() {
+        reading.dropHeld().forEach(attempt -> missing.add(attempt.partition()));
     }
 
     @Override

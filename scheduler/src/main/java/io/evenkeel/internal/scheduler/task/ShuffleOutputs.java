@@ -181,6 +181,7 @@ final class ShuffleOutputs {
 
     void beginGeneration() {
         generation++;
+        reading.dropHeld();
     }
 
     StageAttempt nextStageAttempt() {

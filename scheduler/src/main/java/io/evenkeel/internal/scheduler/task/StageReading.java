@@ -1,5 +1,6 @@
 package io.evenkeel.internal.scheduler.task;
 
+import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.ShuffleId;
 import io.evenkeel.internal.shuffle.MapStatus;
@@ -18,6 +19,12 @@ final class StageReading {
     private @Nullable StageReads reads;
     private final Map<ShuffleId, List<MapStatus>> cutFrom = new LinkedHashMap<>();
     private int cut;
+
+    /** The siblings of the present cut that have succeeded and wait for the others. */
+    private final Map<PartitionIndex, TaskAttemptId> held = new LinkedHashMap<>();
+
+    /** Whether all siblings of one cut have succeeded. */
+    private boolean isSettled;
 
     boolean isDecided() {
         return reads != null;
@@ -77,5 +84,28 @@ final class StageReading {
     /** Whether what a task of that cut has read may stand beside what its siblings read. */
     boolean isValid(PartitionIndex task, int cutOfTask) {
         return cutOfTask == cut || !reads().isSibling(task);
+    }
+
+    /** Returns whether a success of this task may still be rolled back, and so must wait for its siblings. */
+    boolean mustHold(PartitionIndex task) {
+        return !isSettled && reads().isSibling(task) && reads().hasPinnedSiblings();
+    }
+
+    /** Holds a successful attempt. Returns the attempts of all siblings if it was the last one, and otherwise none. */
+    List<TaskAttemptId> hold(TaskAttemptId attempt) {
+        held.put(attempt.partition(), attempt);
+        isSettled = held.size() == reads().siblingCount();
+        return isSettled ? dropHeld() : List.of();
+    }
+
+    /** Forgets the held attempts, and returns them. */
+    List<TaskAttemptId> dropHeld() {
+        List<TaskAttemptId> all = List.copyOf(held.values());
+        held.clear();
+        return all;
+    }
+
+    int heldCount() {
+        return held.size();
     }
 }

@@ -140,6 +140,15 @@ public final class StageReads {
         return siblings.get(task.value());
     }
 
+    /** Returns whether siblings must all run again if one of their inputs is recomputed. */
+    boolean hasPinnedSiblings() {
+        return cutInputs.containsValue(true);
+    }
+
+    int siblingCount() {
+        return siblings.cardinality();
+    }
+
     /** All tasks that have siblings. */
     List<PartitionIndex> siblings() {
         return siblings.stream().mapToObj(PartitionIndex::new).toList();

@@ -75,7 +75,9 @@ final class TaskOutcomes {
             failed(run, new TaskFailure.Failed(ErrorCode.INTERNAL, true, defect.get(), ""));
         } else if (counts(run)) {
             stage.outputs().register(output.orElseThrow(), counted);
+            List<TaskAttemptId> settled = stage.reading().mustHold(run.task().partition()) ? hold(run) : List.of();
             decisions.add(new Decision.AcceptMapOutput(output.orElseThrow()));
+            settled.forEach(attempt -> decisions.add(new Decision.AcceptUpdates(run.job(), attempt)));
             done(run);
             if (stage.isDone()) {
                 stage.resetFetchFailures();
@@ -114,9 +116,17 @@ final class TaskOutcomes {
                 .orElse(true);
         if (published && counts(run)) {
             stage.accept(partition);
-            decisions.add(new Decision.AcceptResult(stage.job(), partition, run.id()));
+            for (TaskAttemptId attempt : stage.reading().mustHold(partition) ? hold(run) : List.of(run.id())) {
+                decisions.add(new Decision.AcceptResult(stage.job(), attempt.partition(), attempt));
+            }
             done(run);
         }
+    }
+
+    /** Returns the attempts that count now: those of all siblings, or none. */
+    private List<TaskAttemptId> hold(RunningAttempt run) {
+        decisions.add(new Decision.HoldAttempt(run.id()));
+        return run.stage().reading().hold(run.id());
     }
 
     private void done(RunningAttempt run) {

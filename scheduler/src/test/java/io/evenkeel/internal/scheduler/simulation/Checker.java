@@ -47,6 +47,8 @@ final class Checker {
     private final Set<StageId> everGranted = new LinkedHashSet<>();
     private final Map<Place, TaskAttemptId> accepted = new LinkedHashMap<>();
     private final Map<Place, TaskAttemptId> published = new LinkedHashMap<>();
+    private final Map<Place, TaskAttemptId> held = new LinkedHashMap<>();
+    private final Map<Place, TaskAttemptId> counted = new LinkedHashMap<>();
     private final Set<JobId> unfinished = new LinkedHashSet<>();
     private @Nullable TaskAttemptId succeededNow;
 
@@ -104,6 +106,11 @@ final class Checker {
         } else if (decision instanceof Decision.DropMapOutput drop) {
             MapStatus status = drop.output();
             registered.remove(new Output(status.shuffle(), status.map().value()), status);
+        } else if (decision instanceof Decision.HoldAttempt hold) {
+            Violation.unless(hold.attempt().equals(succeededNow), "holds what did not just succeed: " + hold);
+            held.put(place(hold.attempt()), hold.attempt());
+        } else if (decision instanceof Decision.AcceptUpdates updates) {
+            acceptUpdates(updates.attempt());
         } else if (decision instanceof Decision.AcceptResult result) {
             acceptResult(result);
         } else if (decision instanceof Decision.StageStarted started) {
@@ -212,8 +219,21 @@ final class Checker {
         Violation.unless(before == null, "two outputs of one map: " + before + ", " + status);
     }
 
+    /** The updates of siblings count once, and add up only if they are of one cut. */
+    private void acceptUpdates(TaskAttemptId attempt) {
+        Violation.unless(held.remove(place(attempt), attempt), "counts what is not held: " + attempt);
+        counted.put(place(attempt), attempt);
+        if (held.keySet().stream().noneMatch(place -> place.stage().equals(attempt.stage()))) {
+            checkSiblings(
+                    spec(attempt.stage()),
+                    task -> Objects.requireNonNull(counted.get(new Place(attempt.stage(), new PartitionIndex(task)))));
+        }
+    }
+
     private void acceptResult(Decision.AcceptResult result) {
-        Violation.unless(result.attempt().equals(succeededNow), "accepts what did not just succeed: " + result);
+        Violation.unless(
+                held.remove(place(result.attempt()), result.attempt()) || result.attempt().equals(succeededNow),
+                "accepts what is not held and did not just succeed: " + result);
         Violation.unless(unfinished.contains(result.job()), "accepts for a job that has ended: " + result);
         StageGraph graph = workload.job(result.job());
         Violation.unless(

@@ -139,10 +139,15 @@ final class MutantTest {
                         "&& run.isOfCurrentCut();",
                         ";"),
                 new Mutant(
-                        "cuts parts anew although one was published",
+                        "accepts the result of a split before its siblings have succeeded",
+                        "StageReading.java",
+                        "return !isSettled && reads().isSibling(task)",
+                        "return isSettled && reads().isSibling(task)"),
+                new Mutant(
+                        "keeps the held results of splits that are rolled back",
                         "DagScheduler.java",
-                        "if (isPublished) {",
-                        "if (isPublished && stage.spec().tasks() < 0) {"),
+                        "result.rollBackHeld();",
+                        ""),
                 new Mutant(
                         "leaves the files of attempts that came too late",
                         "TaskOutcomes.java",

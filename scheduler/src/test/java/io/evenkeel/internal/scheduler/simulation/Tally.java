@@ -13,9 +13,7 @@ final class Tally {
         add(decision.getClass().getSimpleName());
         if (decision instanceof Decision.JobFailed failed) {
             add("JobFailed " + failed.code());
-            if (failed.message().contains("another order")) {
-                add("job failed by a published sibling");
-            }
+            
         } else if (decision instanceof Decision.CancelTask cancel
                 && cancel.reason().contains("faster")) {
             add("second copy lost");

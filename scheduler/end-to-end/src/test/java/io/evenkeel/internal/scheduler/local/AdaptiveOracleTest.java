@@ -43,7 +43,7 @@ final class AdaptiveOracleTest {
 
     private final Map<String, Integer> applied = new TreeMap<>();
     private int deaths;
-    private int refused;
+    
 
     @Test
     void rowsAreThoseOfThePlainPlan() {
@@ -58,8 +58,7 @@ final class AdaptiveOracleTest {
 
     private void run(String name, int seeds) {
         Seeds.each(name, seeds, seed -> runOne(new Random(seed)));
-        System.out.println(name + ": " + applied + ", executors killed in the middle: " + deaths
-                + ", jobs that had published a part: " + refused);
+        System.out.println(name + ": " + applied + ", executors killed in the middle: " + deaths);
         if (Long.getLong("evenkeel.test.seed") == null) {
             assertThat(applied).containsKeys(RULES);
             assertThat(deaths).isPositive();
@@ -232,16 +231,6 @@ final class AdaptiveOracleTest {
         List<ExecutorId> executors = cluster.executors();
         cluster.kill(executors.get(random.nextInt(executors.size())));
         cluster.addExecutor();
-        try {
-            return job.join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof EngineException failed
-                    && failed.code() == ErrorCode.SHUFFLE_OUTPUT_LOST
-                    && String.valueOf(failed.getMessage()).contains("one part was committed")) {
-                refused++;
-                return rows.collect();
-            }
-            throw e;
-        }
+        return job.join();
     }
 }

@@ -1,5 +1,16 @@
 package io.evenkeel.internal.scheduler.local;
 
+import io.evenkeel.stats.LongAccumulator;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.UUID;
+import java.util.Objects;
+import java.util.HashMap;
+import java.util.ArrayList;
+import java.nio.file.Files;
+import java.io.UncheckedIOException;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -34,6 +45,7 @@ final class SkewedPlansTest {
 
     private final Map<String, Integer> applied = new TreeMap<>();
     private int killed;
+    private long rolledBack;
 
     @Test
     void fewPlans() {
@@ -44,11 +56,14 @@ final class SkewedPlansTest {
     @Tag("fuzz")
     void manyPlans() {
         run("SkewedPlansTest#manyPlans", Integer.getInteger("evenkeel.test.sessions", 1_000));
+        assertThat(Seeds.isReplay() || (rolledBack > 0 && applied.containsKey("straggler")))
+                .as("rollbacks and split stragglers")
+                .isTrue();
     }
 
     private void run(String name, int seeds) {
         Seeds.each(name, seeds, seed -> runSession(new Random(seed)));
-        System.out.println(name + ": " + applied + ", executors killed during a job: " + killed);
+        System.out.println(name + ": " + applied + ", executors killed during a job: " + killed + ", stages rolled back: " + rolledBack);
         if (Long.getLong("evenkeel.test.seed") == null) {
             assertThat(applied.keySet()).containsAll(SkewedPlan.RULES);
             assertThat(killed).isPositive();
@@ -64,6 +79,7 @@ final class SkewedPlansTest {
             "evenkeel.adaptive.split.minRecords", Integer.toString(random.nextInt(20)),
             "evenkeel.adaptive.split.maxParts", Integer.toString(2 + random.nextInt(5)),
             "evenkeel.adaptive.twoStage.minShare", "0.1",
+ "evenkeel.stragglers.forcedRows", random.nextBoolean() ? "0" : "50",
             "evenkeel.adaptive.broadcast.enabled", Boolean.toString(random.nextInt(4) == 0)
         };
         try (TestCluster cluster = TestCluster.of(2, 4, directory, settings)) {
@@ -71,37 +87,60 @@ final class SkewedPlansTest {
                 SkewedPlan plan = SkewedPlan.of(cluster.session(), random);
                 Dataset<Pair<Object, Long>> rows = plan.ending(random);
                 if (random.nextBoolean()) {
-                    plan.verify(collectWhileOneDies(cluster, random, rows));
+                    plan.verify(whileOneDies(cluster, random, 35, rows::collect));
                 }
                 plan.verify(random.nextInt(6) == 0 ? rows.take(plan.rows().size() + 1) : rows.collect());
+                if (random.nextBoolean()) { // the shuffles are written, so the loss hits the last stages
+                    LongAccumulator seen = cluster.session().longAccumulator("seen");
+                    Dataset<Pair<Object, Long>> counted = rows.map(row -> {
+                        seen.add(1L);
+                        return row;
+                    });
+                    boolean saves = random.nextBoolean();
+                    plan.verify(whileOneDies(cluster, random, 6, saves ? () -> saved(counted, plan) : counted::collect));
+                    assertThat(seen.value()).as(plan.steps()).isEqualTo(plan.rows().size());
+                }
             }
+            rolledBack += cluster.events(EngineEvent.StageEnded.class)
+                    .filter(ended -> ended.problem().orElse("").contains("another order"))
+                    .count();
             cluster.events(EngineEvent.PlanAdapted.class)
                     .forEach(event -> applied.merge(event.rule(), 1, Integer::sum));
         }
     }
 
-    /** Kills an executor after a random number of tasks, so that the loss can hit any stage. */
-    private <T> List<T> collectWhileOneDies(TestCluster cluster, Random random, Dataset<T> rows) {
-        CountDownLatch tasks = new CountDownLatch(1 + random.nextInt(35));
+    /** Saves the rows as text, and returns those of the plan that the lines stand for. */
+    private List<Pair<Object, Long>> saved(Dataset<Pair<Object, Long>> rows, SkewedPlan plan) {
+        Path output = directory.resolve("output-" + UUID.randomUUID());
+        rows.map(String::valueOf).saveAsTextFile(output.toString());
+        Map<String, Pair<Object, Long>> byText = new HashMap<>();
+        plan.rows().forEach(row -> byText.put(row.toString(), row));
+        List<Pair<Object, Long>> found = new ArrayList<>();
+        try (Stream<Path> files = Files.list(output)) {
+            for (Path file : files.toList()) {
+                Files.readAllLines(file).forEach(line -> found.add(Objects.requireNonNull(byText.get(line), line)));
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return found;
+    }
+
+    /** Runs a job, and kills an executor after a random number of its tasks. */
+    private <T> T whileOneDies(TestCluster cluster, Random random, int maxTasks, Supplier<T> job) {
+        AtomicInteger tasks = new AtomicInteger(1 + random.nextInt(maxTasks));
+        int victim = random.nextInt(2);
         cluster.session().addListener(event -> {
-            if (event instanceof EngineEvent.TaskEnded) {
-                tasks.countDown();
+            if (event instanceof EngineEvent.TaskEnded ended
+                    && !ended.task().attempt().isSubtask()
+                    && tasks.decrementAndGet() == 0) {
+                cluster.kill(cluster.executors().get(victim));
+                cluster.addExecutor();
             }
         });
-        CompletableFuture<List<T>> job = CompletableFuture.supplyAsync(rows::collect);
-        await().pollInterval(Duration.ofMillis(1)).forever().until(() -> tasks.getCount() == 0 || job.isDone());
-        killed += job.isDone() ? 0 : 1;
-        cluster.kill(cluster.executors().get(random.nextInt(2)));
-        cluster.addExecutor();
-        try {
-            return job.join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof EngineException failed
-                    && failed.code() == ErrorCode.SHUFFLE_OUTPUT_LOST
-                    && String.valueOf(failed.getMessage()).contains("one part was committed")) {
-                return rows.collect();
-            }
-            throw e;
-        }
+        T result = job.get();
+        killed += tasks.getAndSet(0) <= 0 ? 1 : 0;
+        return result;
     }
 }
