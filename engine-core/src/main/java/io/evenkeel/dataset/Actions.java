@@ -15,6 +15,7 @@ import io.evenkeel.internal.exec.aggregate.MergeableAction;
 import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.exec.operator.BuiltInAction;
 import io.evenkeel.internal.exec.operator.PartitionAction;
+import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.exec.operator.RowCount;
 import io.evenkeel.internal.exec.result.DriverHeap;
 import io.evenkeel.internal.exec.result.ResultBudget;
@@ -24,6 +25,8 @@ import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.internal.record.PulledRows;
+import io.evenkeel.internal.record.Records;
+import io.evenkeel.operator.TaskContext;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -140,18 +143,21 @@ final class Actions {
         return all;
     }
 
-    /** Aggregates a partition to a list of exactly one value. */
-    @SuppressWarnings("unchecked") // rows are combined to what the functions give
-    static <T, A> PartitionAction<T, List<A>> aggregate(
-            SerializableSupplier<A> zero, SerializableBiFunction<A, ? super T, A> add) {
-        return PartitionAction.ofAnyPartitions((rows, context) -> {
+    /** Aggregates the rows of a task to a list of exactly one value. Immutable. */
+    record Aggregate<T, A>(
+            SerializableSupplier<A> zero, SerializableBiFunction<A, ? super T, A> add, PartitionVisibility sight)
+            implements PartitionAction<T, List<A>> {
+
+        @Override
+        @SuppressWarnings("unchecked") // rows are combined to what the functions give
+        public List<A> run(Records<T> rows, TaskContext context) throws Exception {
             SerializableBiFunction<A, A, A> neverMerged = (first, second) -> first;
             GlobalAggregation group = new GlobalAggregation(
                     SameValue.function(), Combiners.untyped(ObjectCombiner.from(zero, add, neverMerged)));
             rows.forEachRemaining(group);
             return new ArrayList<>(
                     group.combined().isEmpty() ? Collections.singletonList(zero.get()) : (List<A>) group.combined());
-        });
+        }
     }
 
     static <T> PartitionAction<T, Boolean> forEach(SerializableConsumer<? super T> function) {

@@ -676,7 +676,10 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
     public Optional<T> treeReduce(SerializableBiFunction<T, T, T> function) {
         CallSite site = checked("treeReduce", function);
         return TreeReduce.merged(
-                this, site, new TreeReduce.PerTask<T, T>("reduce", rows -> Rows.reduced(rows, function)), function);
+                this,
+                site,
+                new TreeReduce.PerTask<T, T>("reduce", rows -> Rows.reduced(rows, function), false),
+                function);
     }
 
     @Override
@@ -688,7 +691,10 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
         return TreeReduce.merged(
                         this,
                         site,
-                        new TreeReduce.PerTask<T, A>("aggregate", rows -> Rows.aggregated(rows, zero, add)),
+                        new TreeReduce.PerTask<T, A>(
+                                "aggregate",
+                                rows -> Rows.aggregated(rows, zero, add),
+                                !ZeroValues.allowSplits(session, node, zero, merge)),
                         merge)
                 .orElseThrow();
     }

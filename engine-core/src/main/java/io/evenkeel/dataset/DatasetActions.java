@@ -15,6 +15,7 @@ import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.PartitionAction;
+import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.exec.operator.RowOffsets;
 import io.evenkeel.internal.optimizer.SamplePlacement;
 import io.evenkeel.internal.plan.CallSite;
@@ -363,7 +364,8 @@ public abstract sealed class DatasetActions<T> permits DatasetOutputs {
     /**
      * Aggregates the rows into a value that may have another type.
      *
-     * @param zero supplies the initial value; called once for each task, so the value must be neutral
+     * @param zero supplies the initial value; it counts once for each partition. A hot partition is split only if merging
+     *     two initial values returns the same value again.
      * @param add adds one row; may modify and return its first argument
      * @param merge merges the results of two partitions; must be associative
      */
@@ -372,7 +374,10 @@ public abstract sealed class DatasetActions<T> permits DatasetOutputs {
             SerializableBiFunction<A, ? super T, A> add,
             SerializableBiFunction<A, A, A> merge) {
         CallSite site = checked("aggregate", (Serializable) List.of(zero, add, merge));
-        return DriverFunctions.reduce(site, answersOf(site, Actions.aggregate(zero, add)), merge)
+        PartitionVisibility sight = ZeroValues.allowSplits(session, node, zero, merge)
+                ? PartitionVisibility.BOUNDARIES
+                : PartitionVisibility.NUMBERS;
+        return DriverFunctions.reduce(site, answersOf(site, new Actions.Aggregate<T, A>(zero, add, sight)), merge)
                 .orElseThrow();
     }
 

@@ -24,14 +24,13 @@ final class TreeReduce {
 
     private TreeReduce() {}
 
-    /** Applies a function to the rows of each task, however many tasks there are, and pairs its results with the task's number. */
-    record PerTask<T, A>(String name, SerializableFunction<Iterator<T>, Iterator<A>> function)
+    /**
+     * Applies a function to the rows of each task, and pairs its results with the task's number.
+     *
+     * @param seesPartitions whether there must be one task for each partition
+     */
+    record PerTask<T, A>(String name, SerializableFunction<Iterator<T>, Iterator<A>> function, boolean seesPartitions)
             implements Operator<T, Pair<Integer, A>> {
-
-        @Override
-        public boolean seesPartitions() {
-            return false;
-        }
 
         @Override
         public Records<Pair<Integer, A>> open(Records<T> input, TaskContext context) throws Exception {

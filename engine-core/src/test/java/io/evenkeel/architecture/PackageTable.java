@@ -142,7 +142,7 @@ final class PackageTable {
         "scheduler.driver: scheduler.job scheduler.task scheduler.dag broadcast exec.broadcast task exec.result plan.adapt plan operator exec.operator shuffle.sketch"
                 + " shuffle cache storage memory codec config event stats "
                 + BASE,
-        "scheduler.local: scheduler.driver scheduler.job scheduler.task scheduler.dag broadcast exec.broadcast task exec.result plan.adapt plan"
+        "scheduler.local: straggler scheduler.driver scheduler.job scheduler.task scheduler.dag broadcast exec.broadcast task exec.result plan.adapt plan"
                 + " operator exec.operator shuffle.sketch shuffle.read shuffle.format shuffle sort cache storage memory codec config"
                 + " event stats "
                 + BASE,
@@ -151,7 +151,7 @@ final class PackageTable {
                 + BASE,
         "launcher: command event.log event config " + BASE,
         "rpc: " + BASE,
-        "scheduler.process: rpc launcher scheduler.driver scheduler.local scheduler.job scheduler.task scheduler.dag"
+        "scheduler.process: straggler rpc launcher scheduler.driver scheduler.local scheduler.job scheduler.task scheduler.dag"
                 + " broadcast exec.broadcast task exec.result plan.adapt plan operator exec.operator shuffle.read shuffle cache storage memory codec config"
                 + " event stats "
                 + BASE,

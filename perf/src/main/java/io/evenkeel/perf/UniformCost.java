@@ -1,27 +1,33 @@
 package io.evenkeel.perf;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.event.EngineEvent;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
 
 /**
- * What it costs on even data that the engine looks for skew by itself: the medians of the time of jobs with adaptive rules
- * and sketches, and without, from runs that alternate, so that a noisy machine is noisy for both. Exits with 1 if one costs
- * more than the bar.
+ * Measures the overhead of skew mitigation on uniform data: the median CPU time of jobs with adaptive rules, key sketches and
+ * straggler detection, and without, from alternating runs. Exits with 1 if a job costs over 2 % more, or starts further jobs or
+ * stages.
  *
  * <p>Arguments: how many rows (2,000,000) and how many runs of each (9, after one that is not counted).
  */
 public final class UniformCost {
 
-    private static final double MOST = 1.05;
+    private static final double MOST = 1.02;
     private static final Median MEDIAN = new Median();
 
     private UniformCost() {}
 
     /** A job on even data. */
     private record Job(String name, Action action) {}
+
+    private record Cost(long cpuNanos, int jobsAndStages) {}
 
     private interface Action {
         long run(EngineSession session, long rows);
@@ -52,41 +58,51 @@ public final class UniformCost {
         for (Job job : JOBS) {
             double[] without = new double[runs];
             double[] with = new double[runs];
+            int extra = 0;
             for (int run = -1; run < runs; run++) {
-                long first = nanos(job, rows, run % 2 != 0);
-                long second = nanos(job, rows, run % 2 == 0);
+                Cost first = cost(job, rows, run % 2 != 0);
+                Cost second = cost(job, rows, run % 2 == 0);
+                Cost on = run % 2 == 0 ? second : first;
+                Cost off = run % 2 == 0 ? first : second;
+                extra = Math.max(extra, on.jobsAndStages() - off.jobsAndStages());
                 if (run >= 0) {
-                    with[run] = run % 2 == 0 ? second : first;
-                    without[run] = run % 2 == 0 ? first : second;
+                    with[run] = (double) on.cpuNanos();
+                    without[run] = (double) off.cpuNanos();
                 }
             }
             double ratio = MEDIAN.evaluate(with) / MEDIAN.evaluate(without);
-            holds &= ratio <= MOST;
+            holds &= ratio <= MOST && extra == 0;
             System.out.printf(
                     Locale.ROOT,
-                    "%-6s %,d rows, medians of %d runs: %.3f s without, %.3f s with, ratio %.3f%n",
+                    "%-6s %,d rows, medians of %d runs: %.3f CPU s without, %.3f with, ratio %.3f, %d extra jobs or stages%n",
                     job.name(),
                     rows,
                     runs,
                     MEDIAN.evaluate(without) / 1e9,
                     MEDIAN.evaluate(with) / 1e9,
-                    ratio);
+                    ratio,
+                    extra);
         }
         if (!holds) {
             System.exit(1);
         }
     }
 
-    private static long nanos(Job job, long rows, boolean looks) {
+    private static Cost cost(Job job, long rows, boolean looks) {
+        AtomicInteger started = new AtomicInteger();
+        OperatingSystemMXBean process = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         try (EngineSession session = EngineSession.builder()
                 .master("local[2]")
                 .config("evenkeel.default.parallelism", "64")
                 .config("evenkeel.adaptive.enabled", Boolean.toString(looks))
                 .config("evenkeel.skew.sketch.keys", looks ? "256" : "0")
+                .config("evenkeel.stragglers.enabled", Boolean.toString(looks))
+                .listener(event -> started.addAndGet(
+                        event instanceof EngineEvent.JobStarted || event instanceof EngineEvent.StageStarted ? 1 : 0))
                 .build()) {
-            long start = System.nanoTime();
+            long start = process.getProcessCpuTime();
             job.action().run(session, rows);
-            return System.nanoTime() - start;
+            return new Cost(process.getProcessCpuTime() - start, started.get());
         }
     }
 }

@@ -10,6 +10,7 @@ import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.vector.Batch;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.Serializable;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,7 +65,7 @@ final class GroupColumns implements Closeable {
     private @Nullable RowRange range;
 
     /** Consecutive rows of a row group. */
-    record RowRange(RowGroups group, long from, long to) {}
+    record RowRange(RowGroups group, long from, long to) implements Serializable {}
 
     /** The ranges of the current row group by their first row, and whether they may pass the filter; null if not known yet. */
     private @Nullable NavigableMap<Long, Boolean> admitted;

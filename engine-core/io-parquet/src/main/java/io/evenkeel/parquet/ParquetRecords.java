@@ -108,6 +108,11 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
 
     /** Detaches a range of a row group, whose reader skips the pages before it. */
     @Override
+    public boolean isPortable() {
+        return true;
+    }
+
+    @Override
     public @Nullable InputSlice detach(long count, long maxBytes) throws Exception {
         List<Object> read = Objects.requireNonNull(batches).takeUndelivered();
         if (!read.isEmpty()) {
@@ -117,9 +122,10 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
         if (next == null) {
             return null;
         }
-        return other -> {
+        RowShape<R> ofSlice = shape;
+        return (InputSlice.Portable) other -> {
             ParquetRecords<R> slice =
-                    new ParquetRecords<>(shape, List.of(next.group()).iterator(), true, false, other);
+                    new ParquetRecords<>(ofSlice, List.of(next.group()).iterator(), true, false, other);
             slice.range = next;
             return slice;
         };

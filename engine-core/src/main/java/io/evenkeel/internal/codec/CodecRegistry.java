@@ -386,7 +386,7 @@ public final class CodecRegistry {
         return Modifier.isFinal(type.getModifiers());
     }
 
-    ClassLoader loader() {
+    public ClassLoader loader() {
         return loader;
     }
 

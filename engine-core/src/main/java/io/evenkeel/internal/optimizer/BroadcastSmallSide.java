@@ -56,7 +56,9 @@ final class BroadcastSmallSide extends OptionalRule {
         if (nodes.stream().noneMatch(JoinDecisions::isShuffleJoin)) {
             return plan;
         }
-        Set<PlanNode> observed = withObservedPartitions(nodes, request.sight() == PartitionVisibility.NUMBERS);
+        Set<PlanNode> observed = withObservedPartitions(
+                nodes,
+                request.sight() == PartitionVisibility.NUMBERS || request.sight() == PartitionVisibility.BOUNDARIES);
         Set<PlanNode> counted = withObservedPartitions(nodes, request.sight() != PartitionVisibility.NONE);
         return NodeCopies.rewriteUp(nodes, (node, inputs) -> {
             boolean isCandidate = JoinDecisions.shuffleJoinType(node)

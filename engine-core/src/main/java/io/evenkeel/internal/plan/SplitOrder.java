@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds operators whose result depends on how a hot partition of a grouping or a window was split. Splitting changes the
- * order of the keys. Retried tasks reproduce that order, but a restarted program may split differently. Stateless.
+ * Finds operators whose result depends on how a hot partition of a grouping or a window without a shuffle of its own was split.
+ * The order of its keys follows their type, which is that of the partition if it stays whole, and that of all hot partitions
+ * otherwise. Retried tasks reproduce that order, but a restarted program may split differently. Stateless.
  */
 public final class SplitOrder {
 
@@ -53,13 +54,11 @@ public final class SplitOrder {
     }
 
     private static boolean splitsOutput(PlanNode node) {
-        if (node instanceof MergeNode merge && merge.operator() instanceof MergeOperator.ReduceInPlace inPlace) {
-            return splitsOutput(inPlace.operator());
-        }
-        return node instanceof ReduceNode reduce && splitsOutput(reduce.operator());
-    }
-
-    private static boolean splitsOutput(ReduceOperator operator) {
-        return operator.redistribution().filter(Redistribution::splitsOutput).isPresent();
+        return node instanceof MergeNode merge
+                && merge.operator() instanceof MergeOperator.ReduceInPlace inPlace
+                && inPlace.operator()
+                        .redistribution()
+                        .filter(Redistribution::splitsOutput)
+                        .isPresent();
     }
 }

@@ -18,12 +18,19 @@ public final class ExecutorLoad {
 
     private final StragglerSettings settings;
     private final int slots;
+    private final OtherExecutors others;
     private final AtomicInteger busy = new AtomicInteger();
 
     @GuardedBy("this")
     private final Map<StageId, StageHistory> stages = new LinkedHashMap<>(16, 0.75f, true);
 
+    /** Creates the load of an executor that is alone. */
     public ExecutorLoad(StragglerSettings settings, int slots) {
+        this(settings, slots, RemoteSlots.NONE);
+    }
+
+    public ExecutorLoad(StragglerSettings settings, int slots, RemoteSlots remote) {
+        this.others = new OtherExecutors(remote);
         this.settings = settings;
         this.slots = slots;
     }
@@ -36,9 +43,18 @@ public final class ExecutorLoad {
         return slots;
     }
 
+    public OtherExecutors others() {
+        return others;
+    }
+
+    /** Returns the slots that a straggler could use, including those of other executors. */
+    public int clusterSlots() {
+        return slots + others.slots().count();
+    }
+
     /** Returns whether tasks on this executor are ever split. */
     public boolean splitsTasks() {
-        return settings.isEnabled() && (slots > 1 || settings.forcedRows() > 0);
+        return settings.isEnabled() && (clusterSlots() > 1 || settings.forcedRows() > 0);
     }
 
     /** Occupies a slot for a task until {@link #release}, and returns the history of its stage. */
@@ -56,17 +72,18 @@ public final class ExecutorLoad {
         busy.decrementAndGet();
     }
 
-    boolean hasIdleSlot() {
-        return busy.get() < slots;
+    /** Returns how many slots of this executor are idle. */
+    public int idleSlots() {
+        return Math.max(0, slots - busy.get());
     }
 
     /** Occupies a slot if one is idle. */
-    boolean tryBorrow() {
+    public boolean tryBorrow() {
         return busy.getAndUpdate(now -> now < slots ? now + 1 : now) < slots;
     }
 
     /** Releases a borrowed slot if more slots are occupied than exist. */
-    boolean tryYield() {
+    public boolean tryYield() {
         return busy.getAndUpdate(now -> now > slots ? now - 1 : now) > slots;
     }
 }

@@ -65,6 +65,11 @@ public final class RowSlicer implements SubtaskPool.Input {
         return refused;
     }
 
+    /** Returns whether all rows are immutable, so that a copy cannot be told from its original. */
+    public static boolean areImmutable(List<?> rows) {
+        return rows.stream().allMatch(row -> isImmutable(row, 0));
+    }
+
     private static boolean isImmutable(@Nullable Object value, int depth) {
         if (value == null || ConstantClasses.isValue(value.getClass()) || value instanceof Enum<?>) {
             return true;

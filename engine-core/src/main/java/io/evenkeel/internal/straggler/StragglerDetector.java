@@ -44,6 +44,10 @@ public final class StragglerDetector {
     private RowRate cpu = new RowRate();
 
     private boolean isStarted;
+
+    /** Whether the first rows came without a long remainder. */
+    private boolean hasBegunSmall;
+
     private int interval = 1;
     private long remaining = -1;
     private long checkedNanos;
@@ -82,6 +86,7 @@ public final class StragglerDetector {
         long now = wallClock.getAsLong();
         boolean isNews = !isStarted || (remainingRows > remaining && remainingRows >= MANY_ROWS);
         remaining = remainingRows;
+        hasBegunSmall |= checkedRows == 0 && remainingRows < 0;
         if (isStarted) {
             long fitting = (rows - checkedRows) * CHECK_NANOS / Math.max(1, now - checkedNanos);
             interval = (int) Math.max(1, Math.min(fitting, Math.min(4L * interval, MAX_INTERVAL_ROWS)));
@@ -134,7 +139,7 @@ public final class StragglerDetector {
 
     /** Returns why the task is a straggler; empty if it is none. */
     public Optional<String> diagnose(boolean waits) {
-        if (inputShare * load.slots() >= 2) {
+        if (inputShare * load.clusterSlots() >= 2) {
             return Optional.of("it has " + Math.round(100 * inputShare) + " % of the input of its stage");
         }
         long least = load.settings().minRemainingNanos();
@@ -144,7 +149,9 @@ public final class StragglerDetector {
             return Optional.empty();
         }
         StageHistory.Typical typical = history.typical(point);
-        boolean isIdle = load.hasIdleSlot();
+        int idleHere = load.idleSlots();
+        int idleElsewhere = load.others().idleSlots();
+        boolean isIdle = idleHere + idleElsewhere > 0;
         if (4L * typical.finished() >= typical.started()) {
             boolean isEnding = isIdle && 2L * typical.finished() >= typical.started();
             double factor = load.settings().factor() * (isEnding ? 1 : WHILE_BUSY);
@@ -159,8 +166,16 @@ public final class StragglerDetector {
             } else if (spent / UNKNOWN_REMAINDER >= least && spent >= factor * usual) {
                 return Optional.of("it has run for " + millis(spent) + ", and the median task took " + millis(usual));
             }
+        } else if (hasBegunSmall
+                && remaining >= MANY_ROWS
+                && remaining >= load.settings().factor() * WHILE_BUSY * checkedRows) {
+            // Too few tasks have finished to compare with, so it is compared with its own beginning.
+            return Optional.of(
+                    "it has " + remaining + " rows left of one list or row group, after " + checkedRows + " in all");
         }
-        return isIdle && 2L * typical.started() <= load.slots() && spent / ALONE >= least
+        boolean isHalfIdle = (idleHere > 0 && 2L * typical.started() <= load.slots())
+                || (idleElsewhere > 0 && 2L * (idleHere + idleElsewhere) >= load.clusterSlots());
+        return isHalfIdle && spent / ALONE >= least
                 ? Optional.of("it has run for " + millis(spent) + ", and its stage leaves half of the slots idle")
                 : Optional.empty();
     }
@@ -171,7 +186,7 @@ public final class StragglerDetector {
      */
     public long sliceRows(boolean waits, long handedOut) {
         double rate = nanosPerRow(waits);
-        long even = (remaining < 0 ? handedOut : remaining) / Math.max(16, 2L * load.slots());
+        long even = (remaining < 0 ? handedOut : remaining) / Math.max(16, 2L * load.clusterSlots());
         long least =
                 rate == 0 ? MIN_UNTIMED_SLICE_ROWS : Math.min(MIN_UNTIMED_SLICE_ROWS, (long) (MIN_SLICE_NANOS / rate));
 

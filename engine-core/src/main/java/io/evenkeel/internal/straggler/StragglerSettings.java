@@ -17,7 +17,7 @@ public record StragglerSettings(
             "evenkeel.stragglers.enabled",
             true,
             "Whether a task that takes far longer than the others of its stage hands the rest of its rows to idle"
-                    + " slots of its executor.");
+                    + " slots. On Spark these are the slots of its own executor.");
 
     public static final Setting<Boolean> ASSUME_STATELESS = Setting.flag(
             "evenkeel.stragglers.assumeStateless",

@@ -9,12 +9,14 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the slices of a split task on threads, and returns their outputs in order. One thread uses the task's own slot, and
- * others are added while the executor has idle slots. The task's thread detaches the slices and takes the outputs.
+ * others are added while the executor has idle slots. After these, a thread stands for each idle slot of another executor.
+ * The task's thread detaches the slices and takes the outputs.
  *
  * <p>Thread-safe: one lock. {@link #next} and {@link #close} belong to the task's thread, which must close the pool.
  */
@@ -49,9 +51,23 @@ public final class SubtaskPool implements AutoCloseable {
         void run(InputSlice slice, Output output) throws Exception;
     }
 
+    /** Has another executor process slices. Used by one thread, which closes it. */
+    public interface RemoteWorker extends Worker, AutoCloseable {
+
+        /** Borrows the slot, and returns whether that has worked. */
+        boolean open();
+
+        /** Returns whether it must get no further slice. */
+        boolean isSpent();
+
+        @Override
+        void close();
+    }
+
     private final ExecutorLoad load;
     private final Input input;
     private final Supplier<Worker> workers;
+    private final Supplier<@Nullable RemoteWorker> remoteWorkers;
     private final ThreadFactory threadFactory;
     private final Runnable checkCancelled;
 
@@ -71,17 +87,24 @@ public final class SubtaskPool implements AutoCloseable {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private boolean isExhausted;
 
-    /** @param maxBytes the buffered output of each slice */
+    /**
+     * Creates a pool without threads.
+     *
+     * @param remoteWorkers returns null if no other executor can help now; must not wait
+     * @param maxBytes the buffered output of each slice
+     */
     public SubtaskPool(
             ExecutorLoad load,
             Input input,
             Supplier<Worker> workers,
+            Supplier<@Nullable RemoteWorker> remoteWorkers,
             ThreadFactory threadFactory,
             Runnable checkCancelled,
             long maxBytes) {
         this.load = load;
         this.input = input;
         this.workers = workers;
+        this.remoteWorkers = remoteWorkers;
         this.threadFactory = threadFactory;
         this.checkCancelled = checkCancelled;
         this.queue = new SliceQueue<>(maxBytes);
@@ -133,30 +156,48 @@ public final class SubtaskPool implements AutoCloseable {
     }
 
     private void addThreads() {
-        while (queue.unclaimed() > running - working && (running == 0 || load.tryBorrow())) {
-            boolean isBorrowed = running > 0;
-            try {
-                Thread thread = threadFactory.newThread(() -> work(isBorrowed));
-                threads.removeIf(earlier -> !earlier.isAlive());
-                threads.add(thread);
-                thread.start();
-                running++;
-            } catch (OutOfMemoryError e) {
-                if (isBorrowed) {
-                    load.release();
+        while (queue.unclaimed() > running - working) {
+            if (running == 0) {
+                start(() -> work(workers, this::claimForOwnSlot), () -> {});
+            } else if (load.tryBorrow()) {
+                start(() -> work(workers, () -> claim(load::tryYield, load::release)), load::release);
+            } else {
+                RemoteWorker remote = remoteWorkers.get();
+                if (remote == null) {
+                    return;
                 }
-                throw e;
+                start(() -> workRemotely(remote), remote::close);
             }
         }
     }
 
-    private void work(boolean isBorrowed) {
+    private void start(Runnable work, Runnable undo) {
+        try {
+            Thread thread = threadFactory.newThread(work);
+            threads.removeIf(earlier -> !earlier.isAlive());
+            threads.add(thread);
+            thread.start();
+            running++;
+        } catch (OutOfMemoryError e) {
+            undo.run();
+            throw e;
+        }
+    }
+
+    private void workRemotely(RemoteWorker remote) {
+        try (remote) {
+            boolean isOpen = remote.open();
+            work(() -> remote, () -> claim(() -> !isOpen || remote.isSpent(), () -> {}));
+        }
+    }
+
+    private void work(Supplier<Worker> source, Supplier<SliceQueue.@Nullable Entry<InputSlice>> claims) {
         Worker worker = null;
-        for (SliceQueue.Entry<InputSlice> entry = claim(isBorrowed); entry != null; entry = claim(isBorrowed)) {
+        for (SliceQueue.Entry<InputSlice> entry = claims.get(); entry != null; entry = claims.get()) {
             SliceQueue.Entry<InputSlice> claimed = entry;
             Throwable failure = null;
             try {
-                worker = worker == null ? workers.get() : worker;
+                worker = worker == null ? source.get() : worker;
                 worker.run(claimed.slice, (output, bytes) -> emit(claimed, output, bytes));
             } catch (Throwable e) {
                 failure = e;
@@ -172,22 +213,32 @@ public final class SubtaskPool implements AutoCloseable {
         }
     }
 
-    /** Returns the next slice, or null if the thread must end. Its slot is then released. */
-    private SliceQueue.@Nullable Entry<InputSlice> claim(boolean isBorrowed) {
+    private SliceQueue.@Nullable Entry<InputSlice> claimForOwnSlot() {
+        return claim(() -> false, null);
+    }
+
+    /**
+     * Returns the next slice, or null if the thread must end.
+     *
+     * @param yields returns true if the slot is needed elsewhere, and has then released it
+     * @param release releases a borrowed slot; null for the task's own, whose thread stays until the pool is closed
+     */
+    private SliceQueue.@Nullable Entry<InputSlice> claim(BooleanSupplier yields, @Nullable Runnable release) {
         lock.lock();
         try {
             for (boolean isPatient = true; ; isPatient = awaitSlice()) {
-                boolean hasYielded = isBorrowed && load.tryYield();
+                boolean hasYielded = yields.getAsBoolean();
                 SliceQueue.Entry<InputSlice> entry = isClosed || hasYielded ? null : queue.claim();
                 if (entry != null) {
                     working++;
                     hasOutput.signal(); // the task may detach another slice
                     return entry;
-                } else if (isClosed || hasYielded || (isBorrowed && !isPatient)) {
-                    if (isBorrowed && !hasYielded) {
-                        load.release();
+                } else if (isClosed || hasYielded || (release != null && !isPatient)) {
+                    if (release != null && !hasYielded) {
+                        release.run();
                     }
                     running--;
+                    hasSlice.signal(); // it may have taken the signal for a slice
                     return null;
                 }
             }

@@ -3,6 +3,7 @@ package io.evenkeel.internal.task;
 import io.evenkeel.internal.cache.BlockTransfer;
 import io.evenkeel.internal.exec.broadcast.BroadcastSource;
 import io.evenkeel.internal.shuffle.read.ChunkSource;
+import io.evenkeel.internal.straggler.RemoteSlots;
 
 /**
  * What joins an executor to the driver and to other executors. Immutable.
@@ -11,6 +12,18 @@ import io.evenkeel.internal.shuffle.read.ChunkSource;
  * @param blocks reaches what others keep of persisted datasets
  * @param broadcasts where it fetches values that are broadcast
  * @param commits decides who may publish
+ * @param slots the slots of other executors, which its stragglers may use
  */
 public record ExecutorLinks(
-        ChunkSource chunks, BlockTransfer blocks, BroadcastSource broadcasts, CommitAuthority commits) {}
+        ChunkSource chunks,
+        BlockTransfer blocks,
+        BroadcastSource broadcasts,
+        CommitAuthority commits,
+        RemoteSlots slots) {
+
+    /** Creates the links of an executor that cannot use the slots of others. */
+    public ExecutorLinks(
+            ChunkSource chunks, BlockTransfer blocks, BroadcastSource broadcasts, CommitAuthority commits) {
+        this(chunks, blocks, broadcasts, commits, RemoteSlots.NONE);
+    }
+}

@@ -117,7 +117,7 @@ public record ExecutorServices(
                     writers,
                     links.chunks(),
                     links.commits(),
-                    new ExecutorLoad(StragglerSettings.from(configuration), size.slots()));
+                    new ExecutorLoad(StragglerSettings.from(configuration), size.slots(), links.slots()));
         } catch (IOException e) {
             throw new EngineException(ErrorCode.DISK_FAILED, String.valueOf(e.getMessage()), e);
         }

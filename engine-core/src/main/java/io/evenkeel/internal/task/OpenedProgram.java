@@ -49,6 +49,10 @@ final class OpenedProgram {
         }
     }
 
+    byte[] bytes() {
+        return bytes;
+    }
+
     StageProgram program() {
         return program;
     }

@@ -21,6 +21,9 @@ final class SplitPoint implements RowPacer.Check {
     /** Rows that pass through the task's thread on their way to or from a subtask must cost so much to be worth it. */
     private static final long MIN_NANOS_PER_MOVED_ROW = 1_000;
 
+    /** Rows that are encoded on their way to or from another executor must cost so much. */
+    private static final long MIN_NANOS_PER_SENT_ROW = 10_000;
+
     /**
      * The rows that arrive at a point.
      *
@@ -135,9 +138,16 @@ final class SplitPoint implements RowPacer.Check {
         long sliceBytes = splitter.sliceBytes();
         Divisible divisible = input.divisible();
         RowSlicer slicer = new RowSlicer(input.rows(), input.areUnshared(), sliceRows, sliceBytes);
-        SubtaskPool.Input slices =
-                divisible != null && canDetach() ? () -> divisible.detach(sliceRows.getAsLong(), sliceBytes) : slicer;
-        splitter.start(chain, proven, slices, reason, () -> {
+        boolean isCostly =
+                forcedRows > 0 ? forcedRows % 2 == 0 : detector.nanosPerRow(proven.waits()) >= MIN_NANOS_PER_SENT_ROW;
+        boolean isPortable = divisible != null && canDetach() && divisible.isPortable();
+        boolean usesOthers = splitter.mayUseOthers() && (isCostly || (isPortable && proven.runsOutput()));
+        // Undecoded pieces of a file cannot be sent, and decoding is a small part of the work on costly rows.
+        boolean decodesHere = usesOthers && !isPortable && input.areUnshared();
+        SubtaskPool.Input slices = divisible != null && canDetach() && !decodesHere
+                ? () -> divisible.detach(sliceRows.getAsLong(), sliceBytes)
+                : slicer;
+        splitter.start(chain, proven, slices, usesOthers, reason, () -> {
             isDistorted = true;
             if (slicer.hasEnded()) {
                 chain.endInput();

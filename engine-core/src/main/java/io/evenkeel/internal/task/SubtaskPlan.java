@@ -32,7 +32,7 @@ import java.util.Set;
  * @param waits whether a function that they run may wait
  * @param copiesRows whether a function may reuse the rows that they return
  */
-record SubtaskPlan(List<Integer> steps, boolean runsOutput, boolean waits, boolean copiesRows) {
+record SubtaskPlan(List<Integer> steps, boolean runsOutput, boolean waits, boolean copiesRows) implements Serializable {
 
     /**
      * Returns the longest part that is proven safe; empty if there is none.

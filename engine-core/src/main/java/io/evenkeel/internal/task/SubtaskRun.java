@@ -21,6 +21,7 @@ import io.evenkeel.operator.TaskContext;
 import io.evenkeel.stats.Accumulator;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.stats.TaskCounters;
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -44,6 +45,24 @@ final class SubtaskRun implements SubtaskPool.Worker, TaskContext {
     /** The memory of a subtask's map-side buffers, as a multiple of the limit for its output. */
     private static final int BUFFER_FACTOR = 4;
 
+    /** The task that subtasks belong to, or what stands for it on another executor. Thread-safe. */
+    interface Parent {
+
+        TaskAttemptId attempt();
+
+        OpenedProgram copyOfProgram();
+
+        /** Returns how much memory the input and the output of a slice may each take. */
+        long sliceBytes();
+
+        /** Returns the shuffle layout to start with; null for that of the first row. */
+        @Nullable
+        RecordLayout layout();
+
+        /** Throws if a subtask must stop. */
+        void checkSubtaskCancelled();
+    }
+
     /** Rows that go on through the task. */
     record Rows(List<Object> rows) {}
 
@@ -52,19 +71,19 @@ final class SubtaskRun implements SubtaskPool.Worker, TaskContext {
 
     /** A serialised batch for a reducer. */
     @SuppressWarnings("ArrayRecordComponent") // handed over
-    record ShuffleBatch(RecordLayout layout, int reducer, byte[] bytes, int rows) {}
+    record ShuffleBatch(RecordLayout layout, int reducer, byte[] bytes, int rows) implements Serializable {}
 
     /** The last output of a slice, also of one that has failed. */
     record End(TaskSplit.Subtask report, Map<AccumulatorId, Object> added, LastRow lastRow) {}
 
-    private final TaskSplitter task;
+    private final Parent task;
     private final ExecutorServices services;
     private final SubtaskPlan plan;
     private final ObjectSizes sizes = new ObjectSizes();
     private @Nullable OpenedProgram opened;
     private TaskCounters counters = new TaskCounters();
 
-    SubtaskRun(TaskSplitter task, ExecutorServices services, SubtaskPlan plan) {
+    SubtaskRun(Parent task, ExecutorServices services, SubtaskPlan plan) {
         this.task = task;
         this.services = services;
         this.plan = plan;
@@ -111,7 +130,9 @@ final class SubtaskRun implements SubtaskPool.Worker, TaskContext {
             }
         }
         return new End(
-                new TaskSplit.Subtask(counters.snapshot(meter.times()), lastRow.counts(), numbers), added, lastRow);
+                new TaskSplit.Subtask(services.executor(), counters.snapshot(meter.times()), lastRow.counts(), numbers),
+                added,
+                lastRow);
     }
 
     private void returnRows(Records<Object> rows, SubtaskPool.Output output) throws Exception {
@@ -182,12 +203,12 @@ final class SubtaskRun implements SubtaskPool.Worker, TaskContext {
 
     @Override
     public TaskAttemptId attempt() {
-        return task.context().attempt();
+        return task.attempt();
     }
 
     @Override
     public PartitionIndex partition() {
-        return task.context().partition();
+        return task.attempt().partition();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.task;
 
+import io.evenkeel.id.ExecutorId;
 import io.evenkeel.internal.id.AccumulatorId;
 import io.evenkeel.stats.TaskMetrics;
 import java.io.Serializable;
@@ -26,9 +27,11 @@ public record TaskSplit(String reason, List<Subtask> subtasks) implements Serial
     /**
      * The work on one slice of the attempt's rows, or on several if there were very many.
      *
+     * @param executor where it ran
      * @param added its updates of long accumulators, for listeners
      */
-    public record Subtask(TaskMetrics metrics, RowCounts rows, Map<AccumulatorId, Long> added) implements Serializable {
+    public record Subtask(ExecutorId executor, TaskMetrics metrics, RowCounts rows, Map<AccumulatorId, Long> added)
+            implements Serializable {
 
         /** Copies the map. */
         public Subtask {
@@ -40,7 +43,7 @@ public record TaskSplit(String reason, List<Subtask> subtasks) implements Serial
             other.added.forEach((id, amount) -> sums.merge(id, amount, Long::sum));
             RowCounts both = new RowCounts(
                     rows.vectorized() + other.rows.vectorized(), rows.rowWise() + other.rows.rowWise(), 0);
-            return new Subtask(metrics.plus(other.metrics), both, sums);
+            return new Subtask(executor, metrics.plus(other.metrics), both, sums);
         }
     }
 

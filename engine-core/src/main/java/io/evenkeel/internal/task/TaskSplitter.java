@@ -1,6 +1,7 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.error.EngineException;
+import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.exec.aggregate.MergeableAction;
 import io.evenkeel.internal.exec.operator.Divisible;
@@ -33,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Splits one attempt while it runs, if it turns out to be a straggler.
  *
- * <p>Confined to the task's thread, except where stated. The task closes it.
+ * <p>Confined to the task's thread, except as a parent of subtasks and where stated. The task closes it.
  */
-final class TaskSplitter implements AutoCloseable {
+final class TaskSplitter implements SubtaskRun.Parent, AutoCloseable {
 
     /*
      * As in Dataflow's dynamic work rebalancing, a running task gives up the unread rest of its input. As in SkewTune, the
@@ -49,9 +50,6 @@ final class TaskSplitter implements AutoCloseable {
     /** Longer pipelines are not split. They may need {@link PipedRows}' links, or a large stack. */
     private static final int MAX_OPERATORS = 64;
 
-    /** Subtasks beyond so many, or four for each slot, are added to the reports of earlier ones. */
-    private static final int MAX_REPORTS = 1 << 8;
-
     private static final long MIN_SLICE_BYTES = 1 << 16;
     private static final long MAX_SLICE_BYTES = 1 << 22;
 
@@ -64,8 +62,7 @@ final class TaskSplitter implements AutoCloseable {
     private final Supplier<OpenedProgram> copies;
     private final LastRow lastRow;
     private final List<SplitPoint> points = new ArrayList<>();
-    private final List<TaskSplit.Subtask> reports = new ArrayList<>();
-    private long slices;
+    private final SubtaskReports reports;
     private String reason = "";
 
     /** Read by subtasks too. */
@@ -87,6 +84,7 @@ final class TaskSplitter implements AutoCloseable {
         this.opened = opened;
         this.copies = copies;
         this.lastRow = lastRow;
+        this.reports = new SubtaskReports(services.load().slots());
     }
 
     /**
@@ -193,8 +191,26 @@ final class TaskSplitter implements AutoCloseable {
         return running != null;
     }
 
-    /** Starts a split, whose outputs the caller takes. {@code afterwards} runs after the last of them. */
-    void start(SplittableChain chain, SubtaskPlan plan, SubtaskPool.Input input, String why, Callable<?> afterwards) {
+    /** Returns whether other executors may run subtasks. These may run a slice again, so the functions must be proven stateless. */
+    boolean mayUseOthers() {
+        return services.load().clusterSlots() > services.load().slots()
+                && !services.load().settings().trustsFunctions();
+    }
+
+    /**
+     * Starts a split, whose outputs the caller takes.
+     *
+     * @param usesOthers whether slices are worth sending to other executors
+     * @param afterwards runs after the last output
+     */
+    void start(
+            SplittableChain chain,
+            SubtaskPlan plan,
+            SubtaskPool.Input input,
+            boolean usesOthers,
+            String why,
+            Callable<?> afterwards) {
+        RemoteSubtasks remote = usesOthers ? new RemoteSubtasks(this, services, opened.bytes(), plan) : null;
         String name = Thread.currentThread().getName() + "-subtask";
         ThreadFactory threads = work -> {
             Thread thread = new Thread(work, name);
@@ -205,6 +221,7 @@ final class TaskSplitter implements AutoCloseable {
                 services.load(),
                 input,
                 () -> new SubtaskRun(this, services, plan),
+                () -> remote == null ? null : remote.reserve(),
                 threads,
                 task::checkCancelled,
                 sliceBytes());
@@ -238,12 +255,7 @@ final class TaskSplitter implements AutoCloseable {
                 accumulator.merge(gathered);
             }
         }
-        int index = (int) (slices++ % Math.max(MAX_REPORTS, 4 * services.load().slots()));
-        if (index == reports.size()) {
-            reports.add(end.report());
-        } else {
-            reports.set(index, reports.get(index).plus(end.report()));
-        }
+        reports.add(end.report());
     }
 
     /** Returns the rows that the subtasks of the current split return. They count as read by the task. */
@@ -268,21 +280,21 @@ final class TaskSplitter implements AutoCloseable {
         layout = current;
     }
 
-    /** Thread-safe. */
-    @Nullable
-    RecordLayout layout() {
+    @Override
+    public @Nullable RecordLayout layout() {
         return layout;
     }
 
     /** Returns what the driver records of the splits. */
     TaskSplit report() {
-        return reports.isEmpty() ? TaskSplit.NONE : new TaskSplit(reason, reports);
+        List<TaskSplit.Subtask> subtasks = reports.all();
+        return subtasks.isEmpty() ? TaskSplit.NONE : new TaskSplit(reason, subtasks);
     }
 
     /** Records the cost of the task, which has succeeded, as a yardstick for the other tasks of its stage. */
     void succeeded(TaskMetrics metrics) {
         TaskTimes times = metrics.times();
-        for (TaskSplit.Subtask subtask : reports) {
+        for (TaskSplit.Subtask subtask : reports.all()) {
             times = times.plus(subtask.metrics().times());
         }
         List<Long> rows = new ArrayList<>(points.size());
@@ -294,18 +306,23 @@ final class TaskSplitter implements AutoCloseable {
         return task;
     }
 
-    /** Returns how much memory the input and the output of a slice may each take. Thread-safe. */
-    long sliceBytes() {
+    @Override
+    public TaskAttemptId attempt() {
+        return task.attempt();
+    }
+
+    @Override
+    public long sliceBytes() {
         return Math.max(MIN_SLICE_BYTES, Math.min(MAX_SLICE_BYTES, services.combineBytes() / 32));
     }
 
-    /** Thread-safe. */
-    OpenedProgram copyOfProgram() {
+    @Override
+    public OpenedProgram copyOfProgram() {
         return copies.get();
     }
 
-    /** Throws if a subtask must stop. Thread-safe. */
-    void checkSubtaskCancelled() {
+    @Override
+    public void checkSubtaskCancelled() {
         task.checkCancelled();
         Objects.requireNonNull(running).pool().checkOpen();
     }

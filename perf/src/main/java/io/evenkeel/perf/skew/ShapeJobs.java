@@ -321,6 +321,9 @@ final class ShapeJobs {
     /** Writes half of the rows to one file, and the others to 127. */
     private String gzipFiles() {
         Path input = directory.resolve("gzip");
+        if (Files.exists(input)) {
+            return input.toString();
+        }
         try {
             Files.createDirectories(input);
             long row = 0;

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * {@code perf skew}: runs skewed job shapes with default settings and prints their efficiency beside Spark's. Each number of cores
- * gets a session with that many slots, so the engine plans for it. Every result is compared with that of a session without adaptive
- * execution. Stateless.
+ * gets a session with that many slots, so the engine plans for it. Every result is compared with that of a session without skew
+ * mitigation. Stateless.
  */
 public final class SkewTable {
 
@@ -25,13 +25,14 @@ public final class SkewTable {
     /**
      * Prints the table, and returns whether all results were right.
      *
-     * @param arguments {@code --rows N}, {@code --cores A,B}, and parts of the names of the shapes to run
+     * @param arguments {@code --rows N}, {@code --cores A,B}, {@code --wall} for {@link WallTimes}, and parts of the names of the shapes to run
      * @throws IllegalArgumentException if the arguments are wrong
      */
     public static boolean print(List<String> arguments, PrintStream out) throws IOException {
         int rows = 2_000_000;
         List<Integer> cores = List.of(64, 1000);
         List<String> names = new ArrayList<>();
+        boolean isWall = false;
         for (Iterator<String> each = arguments.iterator(); each.hasNext(); ) {
             String argument = each.next();
             if (argument.equals("--rows") && each.hasNext()) {
@@ -40,6 +41,8 @@ public final class SkewTable {
                 cores = Stream.of(each.next().split(",", -1))
                         .map(text -> number(argument, text, 1))
                         .toList();
+            } else if (argument.equals("--wall")) {
+                isWall = true;
             } else if (argument.startsWith("-")) {
                 throw new IllegalArgumentException("skew has no option " + argument + ", or its value is missing");
             } else {
@@ -48,7 +51,9 @@ public final class SkewTable {
         }
         Path directory = Files.createTempDirectory("evenkeel-skew");
         try {
-            return print(new SkewedData(rows), cores, names, directory, out);
+            return isWall
+                    ? new WallTimes(new SkewedData(rows), directory, out).print(names)
+                    : print(new SkewedData(rows), cores, names, directory, out);
         } finally {
             try (Stream<Path> files = Files.walk(directory)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -71,7 +76,7 @@ public final class SkewTable {
         List<EngineSession> sessions = new ArrayList<>();
         try {
             TaskMeter meter = new TaskMeter();
-            sessions.add(session(2).config("evenkeel.adaptive.enabled", "false").build());
+            sessions.add(withoutMitigation(session(2)).build());
             cores.forEach(
                     slots -> sessions.add(session(slots).listener(meter::record).build()));
             List<List<ShapeJobs.Shape>> shapes = new ArrayList<>();
@@ -91,7 +96,11 @@ public final class SkewTable {
         }
     }
 
-    private static SessionBuilder session(int slots) {
+    static SessionBuilder withoutMitigation(SessionBuilder session) {
+        return session.config("evenkeel.adaptive.enabled", "false").config("evenkeel.stragglers.enabled", "false");
+    }
+
+    static SessionBuilder session(int slots) {
         return EngineSession.builder().master("local[" + slots + "]").config("evenkeel.console", "none");
     }
 

@@ -28,6 +28,8 @@ public final class PerfCommand implements Command {
                perf compare WORKLOAD [options]   several runs in turn, medians and ratios
                perf report [--output FILE]       all recorded runs as a page (docs/performance.md)
                perf list                         the workloads and their variants
+                   perf skew --wall [--rows N] [NAME...]
+                                                     wall time of the shapes with a serial part, with and without mitigation
                    perf skew [--rows N] [--cores A,B] [NAME...]
                                                      efficiency of skewed job shapes on simulated cores (64,1000)
 

@@ -11,8 +11,13 @@ import java.util.List;
  * @param index the number of the part, and of its lane
  * @param count the number of parts
  * @param records the records of the whole partition
+ * @param partition the number of the partition
+ * @param partitions the number of partitions of its shuffle
+ * @param isOrdered whether its rows have a deterministic order, which the result must then keep
  */
-public record HotPart(List<KeyEntry> keys, int index, int count, long records) implements Serializable {
+public record HotPart(
+        List<KeyEntry> keys, int index, int count, long records, int partition, int partitions, boolean isOrdered)
+        implements Serializable {
 
     /** The number of lanes that belong to no part. */
     public static final int COMMON_LANES = 2;

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.exchange;
 
 import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.memory.TaskMemory;
 import io.evenkeel.internal.shuffle.ShuffleRecords;
 import io.evenkeel.internal.vector.Batch;
@@ -33,6 +34,11 @@ public final class LaneWriter implements Closeable {
             long maxBytes) {
         this.lanes = new PartitionFunction.ByLane(partitions, firstLane);
         this.writer = new ExchangeWriter(lanes, shuffle, KeyTracker.none(), codecs, memory, maxBytes);
+    }
+
+    /** Sets the type that single pairs are written with. Call it before the first one. */
+    public void beginWith(RowType pairs) {
+        writer.beginWith(pairs);
     }
 
     /** Writes one pair. Key and value are copied before this returns. */

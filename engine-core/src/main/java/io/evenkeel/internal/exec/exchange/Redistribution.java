@@ -28,7 +28,10 @@ public interface Redistribution extends Serializable {
     /** Returns the inputs of {@link #finish}. */
     List<Source> sources();
 
-    /** Returns whether one task per part computes the result; otherwise a single task does, with part index 0. */
+    /**
+     * Returns whether one task per part computes the result; otherwise a single task does, with part index 0. The parts must
+     * return the rows in the order of an unsplit task, because the number of parts depends on the number of cores.
+     */
     boolean splitsOutput();
 
     /** Returns how many times the average work of a slot a partition must have for the rounds to pay. */

@@ -88,6 +88,13 @@ public final class ReduceInputs {
         inputs.add(new Input(() -> buffer, buffer.layouts(), buffer::bytes));
     }
 
+    /** Returns a view of one input, whose key type does not depend on the others. */
+    public ReduceInputs only(int input) {
+        ReduceInputs view = new ReduceInputs(context, shuffles, spills, operatorBytes);
+        view.inputs.add(inputs.get(input));
+        return view;
+    }
+
     /** Returns the number of inputs. */
     public int count() {
         return inputs.size();

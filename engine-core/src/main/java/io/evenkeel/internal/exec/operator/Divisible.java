@@ -11,6 +11,11 @@ public interface Divisible {
     /** Returns whether {@link #detach} is likely to return a slice now. */
     boolean canDetach();
 
+    /** Returns whether its slices are {@link InputSlice.Portable}, except for rows that it has read already. */
+    default boolean isPortable() {
+        return false;
+    }
+
     /** Returns how many rows can be detached, or -1 if that is not known. */
     default long remainingRows() {
         return -1;

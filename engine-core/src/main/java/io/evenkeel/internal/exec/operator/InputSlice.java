@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.operator;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
+import java.io.Serializable;
 import java.util.List;
 
 /** Consecutive rows that were detached from a task's input, so that another thread can read them. Opened once. */
@@ -14,9 +15,19 @@ public interface InputSlice {
 
     /** Returns a slice of rows that do not change while it is read. */
     static InputSlice of(List<?> rows) {
-        return context -> {
+        return new OfRows(rows);
+    }
+
+    /** A slice that holds its rows. */
+    record OfRows(List<?> rows) implements InputSlice {
+        @Override
+        public Records<?> open(TaskContext context) {
             context.counters().addRead(rows.size(), 0);
             return new IteratorRecords<>(rows.iterator());
-        };
+        }
     }
+
+    /** A slice that only says where its rows are, so that any executor can read them. */
+    @FunctionalInterface
+    interface Portable extends InputSlice, Serializable {}
 }

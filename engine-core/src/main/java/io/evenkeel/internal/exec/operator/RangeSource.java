@@ -113,11 +113,16 @@ public record RangeSource(long start, long end, int partitions) implements RowSo
         }
 
         @Override
+        public boolean isPortable() {
+            return true;
+        }
+
+        @Override
         public @Nullable InputSlice detach(long rows, long maxBytes) {
             long from = next;
             long to = from + Math.min(rows, end - from);
             next = to;
-            return from == to ? null : other -> new Numbers(from, to, other);
+            return from == to ? null : (InputSlice.Portable) other -> new Numbers(from, to, other);
         }
 
         @Override

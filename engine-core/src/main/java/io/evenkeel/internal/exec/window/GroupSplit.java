@@ -35,7 +35,9 @@ public record GroupSplit(int sides, @Nullable Comparator<Object> order) implemen
     @Override
     public List<Round> rounds() {
         if (order == null) {
-            return IntStream.range(0, sides).<Round>mapToObj(Separating::new).toList();
+            return IntStream.range(0, sides)
+                    .<Round>mapToObj(side -> new Separating(side, sides))
+                    .toList();
         }
         RowOrder ofValues = new RowOrder(SameValue.function(), order);
         return new OrderRanges(ofValues, OrderRanges.Peers.TOGETHER).followedBy(new Sorting(ofValues));
@@ -66,23 +68,24 @@ public record GroupSplit(int sides, @Nullable Comparator<Object> order) implemen
 
     @Override
     public Records<Object> finish(ReduceInputs inputs, HotPart part) throws Exception {
-        if (part.index() < new KeyLanes(part, inputs.codecs()).hotKeys()) {
+        if (new KeyLanes(part, inputs).isOfHotKey(part.index())) {
             return new StreamedGroup(inputs, sides);
         }
         return sides == 1 ? GroupRecords.groupByKey(inputs, null) : GroupRecords.cogroup(inputs, sides);
     }
 
-    private record Separating(int side) implements Round {
+    /** Reads one side, with the key type that covers all of them. */
+    private record Separating(int side, int sides) implements Round {
         @Override
         public List<Source> sources() {
-            return List.of(Source.rows(side));
+            return IntStream.range(0, sides).mapToObj(Source::rows).toList();
         }
 
         @Override
         public void run(ReduceInputs inputs, HotPart part, LaneWriter output) throws Exception {
-            KeyLanes keyLanes = new KeyLanes(part, inputs.codecs());
+            KeyLanes keyLanes = new KeyLanes(part, inputs);
             int[] lanes = new int[Batch.MAX_ROWS];
-            try (BatchSource input = inputs.batches(0)) {
+            try (BatchSource input = inputs.batches(side)) {
                 for (Batch pairs = input.next(); pairs != null; pairs = input.next()) {
                     keyLanes.of(pairs.keys(), lanes);
                     output.write(pairs, lanes);
@@ -99,7 +102,8 @@ public record GroupSplit(int sides, @Nullable Comparator<Object> order) implemen
 
         @Override
         public void run(ReduceInputs inputs, HotPart part, LaneWriter output) throws Exception {
-            KeyLanes keyLanes = new KeyLanes(part, inputs.codecs());
+            KeyLanes keyLanes = new KeyLanes(part, inputs);
+            output.beginWith(inputs.pairType(0));
             RowSorter sorter = new RowSorter(inputs, 0, order);
             try (KeyGroups groups = new KeyGroups(inputs, 0, inputs.batches(0))) {
                 while (groups.next()) {

@@ -1,72 +1,95 @@
 package io.evenkeel.internal.exec.window;
 
 import io.evenkeel.internal.codec.ByteWriter;
-import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.exec.exchange.HotPart;
+import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.group.GroupHasher;
 import io.evenkeel.internal.shuffle.sketch.KeyEntry;
 import io.evenkeel.internal.shuffle.sketch.KeySample;
 import io.evenkeel.internal.vector.Batch;
-import io.evenkeel.internal.vector.BatchHasher;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns the keys of a hot partition to lanes. Each of the first lanes gets exactly one hot key, the hottest first, and
- * the other lanes share all other keys by hash. Confined to the task's thread.
+ * Assigns the keys of a hot partition to lanes, in the order of their hashes. That is the order of groups, so the lanes
+ * together return the same sequence as one task. The hashes of the partition are divided into equal ranges, and each hot key
+ * gets a lane of its own, which divides its range in two.
+ *
+ * <p>Confined to the task's thread.
  */
 final class KeyLanes {
+
+    private final HotPart part;
+
+    /** In the order of their unsigned hashes. */
     private final List<@Nullable Object> hotKeys = new ArrayList<>();
+
     private final long[] hashes;
-    private final int lanes;
-    private final BatchHasher hasher = new BatchHasher();
+    private final int ranges;
+    private final GroupHasher hasher;
 
     /** For each hot key, the encoding of a row that equalled it. All batches have one type. */
     private final byte[][] encodings;
 
     private final ByteWriter encoded = new ByteWriter(0);
 
-    KeyLanes(HotPart part, CodecRegistry codecs) {
+    KeyLanes(HotPart part, ReduceInputs inputs) {
+        this.hasher = hasher(part, inputs);
         for (KeyEntry entry : part.keys()) {
-            if (entry.sample() instanceof KeySample.Whole key && hotKeys.size() < part.count() - 1) {
-                hotKeys.add(key.decode(codecs));
+            if (entry.sample() instanceof KeySample.Whole key && hotKeys.size() < (part.count() - 1) / 2) {
+                hotKeys.add(key.decode(inputs.codecs()));
             }
         }
-        this.hashes = hotKeys.stream().mapToLong(StructuralHash::hash).toArray();
-        this.lanes = part.count();
-        this.encodings = new byte[hotKeys.size()][];
+        hotKeys.sort((one, other) -> Long.compareUnsigned(hasher.ofKey(one), hasher.ofKey(other)));
+        this.part = part;
+        this.hashes = hotKeys.stream().mapToLong(hasher::ofKey).toArray();
+        this.ranges = part.count() - 2 * hashes.length;
+        this.encodings = new byte[hashes.length][];
     }
 
-    /** Returns the number of lanes that have a single key. */
-    int hotKeys() {
-        return hotKeys.size();
+    /**
+     * Returns the hashes by which all rounds order the keys of a partition. Those of groups depend on the key type, which the
+     * lanes keep. Input without a deterministic order may get another type when it is recomputed, and has no order to keep.
+     */
+    static GroupHasher hasher(HotPart part, ReduceInputs inputs) {
+        return part.isOrdered() ? new GroupHasher(inputs.keyType()) : GroupHasher.structural();
+    }
+
+    /** Returns whether a lane has a single key. */
+    boolean isOfHotKey(int lane) {
+        return IntStream.range(0, hashes.length).anyMatch(hot -> lane(hashes[hot], hot, true) == lane);
     }
 
     int of(@Nullable Object key) {
-        long hash = StructuralHash.hash(key);
-        int hot = indexOf(hash);
-        return hot >= 0 && StructuralEquality.equals(hotKeys.get(hot), key) ? hot : sharedLane(hash);
+        long hash = hasher.ofKey(key);
+        int before = hotKeysBefore(hash);
+        return lane(hash, before, isHotHash(hash, before) && StructuralEquality.equals(hotKeys.get(before), key));
     }
 
     /** Stores the lane of each key. */
     void of(Batch keys, int[] into) {
         long[] ofRows = hasher.of(keys);
         for (int row = 0; row < keys.size(); row++) {
-            int hot = indexOf(ofRows[row]);
-            into[row] = hot >= 0 && isHotKey(hot, keys, row) ? hot : sharedLane(ofRows[row]);
+            int before = hotKeysBefore(ofRows[row]);
+            into[row] = lane(ofRows[row], before, isHotHash(ofRows[row], before) && isHotKey(before, keys, row));
         }
     }
 
-    private int indexOf(long hash) {
-        for (int hot = 0; hot < hashes.length; hot++) {
-            if (hashes[hot] == hash) {
-                return hot;
-            }
+    private int hotKeysBefore(long hash) {
+        int before = 0;
+        while (before < hashes.length && Long.compareUnsigned(hashes[before], hash) < 0) {
+            before++;
         }
-        return -1;
+        return before;
+    }
+
+    private boolean isHotHash(long hash, int hotKeysBefore) {
+        return hotKeysBefore < hashes.length && hashes[hotKeysBefore] == hash;
     }
 
     private boolean isHotKey(int hot, Batch keys, int row) {
@@ -82,8 +105,19 @@ final class KeyLanes {
         return true;
     }
 
-    /** The high bits of the hash have chosen the partition, so the low ones choose the lane. */
-    private int sharedLane(long hash) {
-        return hashes.length + Integer.remainderUnsigned((int) hash, lanes - hashes.length);
+    private int lane(long hash, int hotKeysBefore, boolean isHot) {
+        return range(hash) + 2 * hotKeysBefore + (isHot ? 1 : 0);
+    }
+
+    /** The high bits of a structural hash choose the partition, and the next ones the range. Other partitioners may send any hash. */
+    private int range(long hash) {
+        if (!hasher.isStructural()) {
+            return StructuralHash.reducer(hash, ranges);
+        }
+        int partition = StructuralHash.reducer(hash, part.partitions());
+        if (partition != part.partition()) {
+            return partition < part.partition() ? 0 : ranges - 1;
+        }
+        return StructuralHash.reducer(hash * part.partitions(), ranges);
     }
 }

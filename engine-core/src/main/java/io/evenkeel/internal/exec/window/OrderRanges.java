@@ -5,10 +5,10 @@ import io.evenkeel.internal.exec.exchange.HotPart;
 import io.evenkeel.internal.exec.exchange.LaneWriter;
 import io.evenkeel.internal.exec.exchange.Redistribution;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.group.GroupHasher;
 import io.evenkeel.internal.exec.project.RowDecoder;
 import io.evenkeel.internal.shuffle.sketch.RoutingChecksum;
 import io.evenkeel.internal.vector.Batch;
-import io.evenkeel.internal.vector.BatchHasher;
 import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.record.Pair;
 import java.io.Closeable;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The two rounds that divide a hot partition into ranges of equal size, one per lane. The first samples the rows, and in
  * the second every task derives the same bounds from the whole sample. Immutable.
  *
- * <p>Rows are ordered by the hash of their key, then by their sort key, and then as peers are. The rows of any key in a
+ * <p>Rows are ordered by the hash of their key, as groups are, then by their sort key, and then as peers are. The rows of any key in a
  * range are therefore consecutive in that key's order. No key needs to be known as hot, and even peers are divided.
  */
 record OrderRanges(RowOrder order, Peers peers) implements Serializable {
@@ -62,7 +62,7 @@ record OrderRanges(RowOrder order, Peers peers) implements Serializable {
     }
 
     private int compare(long hash, @Nullable Object key, long peer, Sample other) {
-        int result = Long.compare(hash, other.hash());
+        int result = Long.compareUnsigned(hash, other.hash());
         result = result != 0 ? result : order.compare(key, other.key());
         return result != 0 || peers == Peers.TOGETHER ? result : Long.compare(peer, other.peer());
     }
@@ -71,7 +71,7 @@ record OrderRanges(RowOrder order, Peers peers) implements Serializable {
     private final class Scan implements Closeable {
         private final BatchSource input;
         private final RowDecoder decoder;
-        private final BatchHasher hasher = new BatchHasher();
+        private final GroupHasher hasher;
         private final ContentOrder content = new ContentOrder();
         private final RoutingChecksum checksum;
         private Batch pairs;
@@ -80,7 +80,9 @@ record OrderRanges(RowOrder order, Peers peers) implements Serializable {
         private @Nullable IntFunction<@Nullable Object> rows;
         private long firstPosition;
 
-        Scan(ReduceInputs inputs, HotPart part) {
+        Scan(ReduceInputs all, HotPart part) {
+            ReduceInputs inputs = all.only(0);
+            this.hasher = KeyLanes.hasher(part, inputs);
             this.checksum = RoutingChecksum.of(inputs.context());
             this.pairs = new Batch(inputs.pairType(0));
             this.values = pairs.values();

@@ -7,10 +7,10 @@ import io.evenkeel.internal.exec.exchange.HotPart;
 import io.evenkeel.internal.exec.exchange.LaneWriter;
 import io.evenkeel.internal.exec.exchange.Redistribution;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.group.GroupHasher;
 import io.evenkeel.internal.exec.group.KeyGroups;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.vector.Batch;
-import io.evenkeel.internal.vector.BatchHasher;
 import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -74,7 +74,7 @@ record WindowSplit(WindowSpec spec) implements Redistribution {
                 .mapToLong(key -> StructuralHash.hash(key.value()))
                 .sorted()
                 .toArray();
-        return new WindowRecords(inputs, spec, (key, rows) -> {
+        return new WindowRecords(inputs.only(0), spec, (key, rows) -> {
             List<Segment> segments = Arrays.binarySearch(hashes, StructuralHash.hash(key)) < 0
                     ? null
                     : segmentsByKey.get(new DistinctValue(key));
@@ -108,12 +108,12 @@ record WindowSplit(WindowSpec spec) implements Redistribution {
         return segmentsByKey;
     }
 
-    private SortedRows load(ReduceInputs inputs, int range, @Nullable Object key) throws Exception {
-        int input = FIRST_RANGE_INPUT + range;
-        try (KeyGroups groups = WindowRecords.group(inputs, input, spec, inputs.batches(input))) {
+    private SortedRows load(ReduceInputs all, int range, @Nullable Object key) throws Exception {
+        ReduceInputs inputs = all.only(FIRST_RANGE_INPUT + range);
+        try (KeyGroups groups = WindowRecords.group(inputs, 0, spec, inputs.batches(0))) {
             while (groups.next()) {
                 if (StructuralEquality.equals(key, groups.key())) {
-                    return new RowSorter(inputs, input, spec.order()).sort(groups.values());
+                    return new RowSorter(inputs, 0, spec.order()).sort(groups.values());
                 }
             }
         }
@@ -129,11 +129,12 @@ record WindowSplit(WindowSpec spec) implements Redistribution {
         /** Only a key with the smallest or the largest hash can continue in another range. */
         @Override
         public void run(ReduceInputs inputs, HotPart part, LaneWriter output) throws Exception {
-            HashExtent pairs = new HashExtent(inputs.batches(0));
+            GroupHasher hasher = KeyLanes.hasher(part, inputs);
+            HashExtent pairs = new HashExtent(inputs.batches(0), hasher);
             RowSorter sorter = new RowSorter(inputs, 0, spec.order());
             try (KeyGroups groups = WindowRecords.group(inputs, 0, spec, pairs)) {
                 while (groups.next()) {
-                    long hash = StructuralHash.hash(groups.key());
+                    long hash = hasher.ofKey(groups.key());
                     if (hash == pairs.min || hash == pairs.max) {
                         try (WindowPartition rows = new WindowPartition(spec.order(), sorter.sort(groups.values()))) {
                             output.write(
@@ -167,14 +168,15 @@ record WindowSplit(WindowSpec spec) implements Redistribution {
         }
     }
 
-    /** Finds the smallest and the largest hash of the keys that pass. */
+    /** Finds the smallest and the largest unsigned hash of the keys that pass. */
     private static final class HashExtent implements BatchSource {
         private final BatchSource pairs;
-        private final BatchHasher hasher = new BatchHasher();
-        private long min = Long.MAX_VALUE;
-        private long max = Long.MIN_VALUE;
+        private final GroupHasher hasher;
+        private long min = -1;
+        private long max;
 
-        HashExtent(BatchSource pairs) {
+        HashExtent(BatchSource pairs, GroupHasher hasher) {
+            this.hasher = hasher;
             this.pairs = pairs;
         }
 
@@ -184,8 +186,8 @@ record WindowSplit(WindowSpec spec) implements Redistribution {
             if (batch != null) {
                 long[] hashes = hasher.of(batch.keys());
                 for (int row = 0; row < batch.size(); row++) {
-                    min = Math.min(min, hashes[row]);
-                    max = Math.max(max, hashes[row]);
+                    min = Long.compareUnsigned(hashes[row], min) < 0 ? hashes[row] : min;
+                    max = Long.compareUnsigned(hashes[row], max) > 0 ? hashes[row] : max;
                 }
             }
             return batch;

@@ -10,11 +10,14 @@ import java.util.stream.IntStream;
 /**
  * A partition that a round processes, and the lanes that it has in the round's output. Immutable.
  *
+ * @param reducers the number of partitions of its shuffle
  * @param keys its hot keys
  * @param parts the number of lanes that belong to a part or to a key
  * @param firstLane the partition of the round's output that is its lane 0
+ * @param isOrdered whether the result must keep a deterministic order of its rows
  */
-public record HotPartition(int reducer, long records, List<KeyEntry> keys, int parts, int firstLane) {
+public record HotPartition(
+        int reducer, int reducers, long records, List<KeyEntry> keys, int parts, int firstLane, boolean isOrdered) {
 
     /** Copies the keys. */
     public HotPartition {
@@ -22,7 +25,7 @@ public record HotPartition(int reducer, long records, List<KeyEntry> keys, int p
     }
 
     public HotPart part(int index) {
-        return new HotPart(keys, index, parts, records);
+        return new HotPart(keys, index, parts, records, reducer, reducers, isOrdered);
     }
 
     /** Returns tasks that each read a part of this partition of a shuffle, and write to the lanes from an offset on. */

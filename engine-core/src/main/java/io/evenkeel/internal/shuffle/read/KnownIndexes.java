@@ -30,6 +30,7 @@ public final class KnownIndexes {
     private static final int MOST = 1 << 14;
 
     private final Map<String, WeakReference<IndexReader>> known = new ConcurrentHashMap<>();
+    private final MapRowCounts rowCounts = new MapRowCounts();
 
     /**
      * Opens the index of a map output.
@@ -83,5 +84,9 @@ public final class KnownIndexes {
     /** Something was wrong with what an index led to: it is read again from scratch. */
     void forget(MapStatus status) {
         known.remove(status.indexFile());
+    }
+
+    MapRowCounts rowCounts() {
+        return rowCounts;
     }
 }

@@ -127,18 +127,18 @@ public final class ShuffleBlockReader implements ChunkReader {
         return false;
     }
 
-    /** Which of the rows of a map are read; where a part is read, all indexes are looked at first. */
+    /** Which of the rows of a map are read; a split needs the row counts of all maps first. */
     private RowRange range(int map) {
         if (share.isWhole()) {
             return RowRange.ALL;
         }
         RowRange[] known = ranges;
         if (known == null) {
-            long[] rows = new long[statuses.size()];
-            for (int each = 0; each < rows.length; each++) {
-                MapStatus status = statuses.get(each);
-                rows[each] = holdsAny(status) ? checked(status, files -> rows(status, files)) : 0;
-            }
+            long[] rows = indexes.rowCounts()
+                    .of(
+                            share,
+                            statuses,
+                            status -> holdsAny(status) ? checked(status, files -> rows(status, files)) : 0);
             known = RowRange.of(share, rows);
             ranges = known;
         }

@@ -275,8 +275,8 @@ final class ExchangeTest {
         List<Pair<Object, Object>> doubles = List.of(Pair.of(0.0, "a"), Pair.of(1.0, "b"), Pair.of(-0.0, "c"));
         List<Pair<Object, Object>> others = List.of(Pair.of(0L, null), Pair.of(null, "d"), Pair.of("hot", "e"));
         RowType wide = RowType.pair(RowType.of(codecs.tagged()), RowType.nullable(RowType.of(codecs.forValue(""))));
-        HotPart part =
-                new HotPart(List.of(entry(0.0, 0.0), entry("hot", "hot"), entry(null, "x"), entry(1.0, 2.0)), 0, 4, 6);
+        HotPart part = new HotPart(
+                List.of(entry(0.0, 0.0), entry("hot", "hot"), entry(null, "x"), entry(1.0, 2.0)), 0, 4, 6, 0, 1, false);
         HotKeyMatcher matcher = new HotKeyMatcher(part, codecs);
         Queue<Batch> batches = new ArrayDeque<>(List.of(batch(doubles), batch(others)));
         BatchSource source = new WidenedSource(batches::poll, wide);

@@ -13,6 +13,7 @@ import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanVisitor;
 import io.evenkeel.internal.plan.ReduceNode;
+import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.plan.UnionNode;
 import io.evenkeel.internal.plan.adapt.ReadSite;
@@ -42,6 +43,9 @@ final class ReadSites {
 
     private boolean showsCount;
 
+    /** Whether later stages may rely on the order of the rows. */
+    private boolean isShuffled;
+
     private final AuxiliaryStages auxiliary;
     private final ExternalCache kept;
     private final List<?> owners;
@@ -66,6 +70,7 @@ final class ReadSites {
         ReadSites sites = new ReadSites(auxiliary, kept, List.of(exchange.shuffle()));
         sites.isDealtOut = exchange.partitioning() instanceof Partitioning.RoundRobin
                 || (spreadsNulls && exchange.determinism() == Determinism.DETERMINATE);
+        sites.isShuffled = true;
         sites.keepsCount = sites.isDealtOut && exchange.partitions() > 1;
         return sites.collect(List.of(new Place(exchange.input(), 0, Optional.empty(), false, true)));
     }
@@ -80,6 +85,7 @@ final class ReadSites {
             ExternalCache kept) {
         ReadSites sites = new ReadSites(auxiliary, kept, List.of(stage));
         sites.showsCount = sight == PartitionVisibility.COUNT;
+        sites.keepsCount = sight == PartitionVisibility.BOUNDARIES;
         Optional<String> fixed = !isWhole
                 ? Optional.of("the action selects partitions")
                 : Optional.of("the action sees the numbers of partitions")
@@ -224,13 +230,25 @@ final class ReadSites {
 
         private void add(Producer producer, Set<Integer> singleKey) {
             ReadSite site = auxiliary.site(producer, maySplit(), owners);
-            boolean countGiven = showsCount || keepsCount || site.inPlace().isPresent() || isCountGiven(place.node());
+            boolean countGiven = showsCount
+                    || keepsCount
+                    || site.inPlace().isPresent()
+                    || isCountGiven(place.node())
+                    || (isShuffled && hasOrderedGroups(place.node(), site));
             site = site.limited(fixed(), countGiven, isDealtOut ? Set.of() : site.splittable(), singleKey);
             found.add(
                     place.isNested()
                             ? site.placed(0, Optional.of(place.node().id()))
                             : site.placed(place.firstPartition(), Optional.empty()));
         }
+    }
+
+    /** Coalesced partitions would return their groups in another order, which would then depend on the number of cores. */
+    private static boolean hasOrderedGroups(PlanNode node, ReadSite site) {
+        return node.determinism() == Determinism.DETERMINATE
+                && (site.operator() instanceof ReduceOperator.Group
+                        || site.operator() instanceof ReduceOperator.Cogroup
+                        || site.operator() instanceof ReduceOperator.Window);
     }
 
     /** Returns whether the program set the partition count of a shuffle whose partitions a node still has. */

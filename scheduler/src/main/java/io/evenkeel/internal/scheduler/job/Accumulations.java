@@ -1,7 +1,5 @@
 package io.evenkeel.internal.scheduler.job;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
@@ -11,6 +9,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.RoaringBitmap;
 
 /**

@@ -55,12 +55,16 @@ public final class DecidedReads {
         ReadPlan plan = decided.plan();
         if (decided.site().isAuxiliary()) {
             String verb = decided.site().operator() instanceof ReduceOperator.Aggregate ? "combined" : "processed";
-            lines.add("adapted: " + plan.groups().size() + " reducers are " + verb + " by " + plan.tasks()
-                    + " tasks first");
+            lines.add(
+                    "adapted: " + partitionsAre(plan.groups().size()) + verb + " by " + plan.tasks() + " tasks first");
         } else if (!plan.isAsPlanned()) {
-            lines.add("adapted: " + decided.site().reducers() + " reducers are read by " + plan.tasks() + " tasks");
+            lines.add("adapted: " + partitionsAre(decided.site().reducers()) + "read by " + plan.tasks() + " tasks");
         }
         plan.outcomes().forEach(outcome -> lines.add("  " + outcome));
         return lines;
+    }
+
+    private static String partitionsAre(int count) {
+        return count + (count == 1 ? " partition is " : " partitions are ");
     }
 }

@@ -1,7 +1,5 @@
 package io.evenkeel.internal.scheduler.job;
 
-import java.util.HashMap;
-import java.util.Map;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.id.JobId;
@@ -12,7 +10,9 @@ import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.scheduler.dag.PlannedJob;
 import io.evenkeel.internal.scheduler.task.SchedulingSettings;
 import io.evenkeel.stats.Accumulator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -115,7 +115,6 @@ public final class RunningJob {
         if (rows != null) {
             tell(new Answer(partition, rows));
         }
-        
     }
 
     private boolean fits(EncodedRows rows) {

@@ -11,6 +11,7 @@ import io.evenkeel.internal.task.TaskSplit;
 import io.evenkeel.stats.TaskMetrics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Publishes the ends of attempts that have succeeded, with their splits and subtasks. Confined to the driver's loop. */
 public final class TaskEnds {
@@ -37,14 +38,20 @@ public final class TaskEnds {
             TaskSplit split) {
         if (!split.subtasks().isEmpty()) {
             String change = attempt.partition() + ", " + attempt.attempt() + ", is split into "
-                    + split.subtasks().size() + " subtasks on " + executor;
+                    + split.subtasks().size() + " subtasks on "
+                    + split.subtasks().stream()
+                            .map(TaskSplit.Subtask::executor)
+                            .distinct()
+                            .sorted()
+                            .map(ExecutorId::toString)
+                            .collect(Collectors.joining(", "));
             events.publish(new EngineEvent.PlanAdapted(attempt.stage(), RULE, change, split.reason()));
         }
         for (TaskSplit.Subtask subtask : split.subtasks()) {
             TaskAttemptId id = new TaskAttemptId(
                     attempt.stage(), attempt.stageAttempt(), attempt.partition(), AttemptNumber.ofSubtask(subtasks++));
-            events.publish(new EngineEvent.TaskStarted(id, executor, false));
-            publish(id, executor, subtask.metrics(), subtask.rows(), Map.copyOf(subtask.added()));
+            events.publish(new EngineEvent.TaskStarted(id, subtask.executor(), false));
+            publish(id, subtask.executor(), subtask.metrics(), subtask.rows(), Map.copyOf(subtask.added()));
         }
         publish(attempt, executor, metrics, rows, split.ownShareOf(added));
     }

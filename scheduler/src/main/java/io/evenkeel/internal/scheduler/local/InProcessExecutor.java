@@ -125,6 +125,10 @@ public final class InProcessExecutor implements ExecutorHandle {
         return services.blocks();
     }
 
+    ExecutorServices services() {
+        return services;
+    }
+
     boolean alive() {
         return alive;
     }

@@ -100,7 +100,8 @@ public final class InProcessRunner extends DriverRunner {
                         new MapOutputFiles(this::filesOf, ShuffleSettings.from(configuration())),
                         new SharedBlocks(id, blocks(), this::storeOf),
                         broadcasts(),
-                        attempt -> mayCommit(attempt, id)));
+                        attempt -> mayCommit(attempt, id),
+                        new SharedSlots(id, slots() - cluster.slots(), executors)));
     }
 
     private BlockFiles filesOf(ExecutorId id) throws IOException {
@@ -129,6 +130,13 @@ public final class InProcessRunner extends DriverRunner {
     ExecutorBroadcasts broadcastsOf(ExecutorId executor) {
         return Objects.requireNonNull(executors.get(executor), executor::toString)
                 .broadcasts();
+    }
+
+    int idleSlotsOf(ExecutorId executor) {
+        return Objects.requireNonNull(executors.get(executor), executor::toString)
+                .services()
+                .load()
+                .idleSlots();
     }
 
     /** What the encoded values of broadcasts take at the driver. */

@@ -1,8 +1,8 @@
 package io.evenkeel.internal.scheduler.task;
 
-import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.ShuffleId;
+import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.shuffle.MapStatus;
 import java.util.LinkedHashMap;
 import java.util.List;

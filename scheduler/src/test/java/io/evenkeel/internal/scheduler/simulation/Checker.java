@@ -232,7 +232,8 @@ final class Checker {
 
     private void acceptResult(Decision.AcceptResult result) {
         Violation.unless(
-                held.remove(place(result.attempt()), result.attempt()) || result.attempt().equals(succeededNow),
+                held.remove(place(result.attempt()), result.attempt())
+                        || result.attempt().equals(succeededNow),
                 "accepts what is not held and did not just succeed: " + result);
         Violation.unless(unfinished.contains(result.job()), "accepts for a job that has ended: " + result);
         StageGraph graph = workload.job(result.job());

@@ -13,13 +13,13 @@ final class Tally {
         add(decision.getClass().getSimpleName());
         if (decision instanceof Decision.JobFailed failed) {
             add("JobFailed " + failed.code());
-            
+
         } else if (decision instanceof Decision.CancelTask cancel
                 && cancel.reason().contains("faster")) {
             add("second copy lost");
         } else if (decision instanceof Decision.StageEnded ended) {
             add("StageEnded " + ended.outcome());
-            if (ended.reason().contains("row order may have changed")) {
+            if (ended.reason().contains("another order")) {
                 add("siblings cut again");
             }
         } else if (decision instanceof Decision.AnswerCommit answer) {

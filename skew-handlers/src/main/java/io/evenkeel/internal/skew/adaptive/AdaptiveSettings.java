@@ -107,11 +107,7 @@ record AdaptiveSettings(
             "Minimum number of records that a skewed partition reads or produces, unless it reaches evenkeel.adaptive.split.minSize. Smaller tasks would cost more to start than they save.");
 
     static final Setting<Integer> MAX_PARTS = Setting.integer(
-            "evenkeel.adaptive.split.maxParts",
-            1000,
-            2,
-            100_000,
-            "Maximum number of parts into which a skewed partition is split.");
+            "evenkeel.adaptive.split.maxParts", 1000, 2, 100_000, "Maximum number of splits of a skewed partition.");
 
     static final Setting<Double> MAX_REPLICATION = Setting.fraction(
             "evenkeel.adaptive.split.maxReplication",
@@ -120,18 +116,18 @@ record AdaptiveSettings(
             1000.0,
             "Maximum bytes that splitting may read repeatedly, as a fraction of the stage's input"
                     + " (or of its output, if that is larger). The chunk at each boundary, which both adjacent"
-                    + " parts read, does not count.");
+                    + " splits read, does not count.");
 
     static final Setting<Boolean> GRID = Setting.flag(
             "evenkeel.adaptive.grid.enabled",
             true,
             "Whether to split both sides of an inner join if both are skewed in one partition, with"
-                    + " one task per pair of parts.");
+                    + " one task per pair of splits.");
 
     static final Setting<Boolean> BY_KEY = Setting.flag(
             "evenkeel.adaptive.byKey.enabled",
             true,
-            "Whether a skewed partition that cannot be read in parts is shuffled again, so that its hot keys can be split one by one.");
+            "Whether a skewed partition that cannot be split directly is shuffled again, so that its hot keys can be split one by one.");
 
     static final Setting<Double> BY_KEY_MAX_REPLICATION = Setting.fraction(
             "evenkeel.adaptive.byKey.maxReplication",
@@ -143,12 +139,12 @@ record AdaptiveSettings(
     static final Setting<Boolean> SORT = Setting.flag(
             "evenkeel.adaptive.sort.enabled",
             true,
-            "Whether a key that has a sort range of its own is read in consecutive parts by several" + " tasks.");
+            "Whether a key that has a sort range of its own is split over several consecutive tasks.");
 
     static final Setting<Boolean> TWO_STAGE = Setting.flag(
             "evenkeel.adaptive.twoStage.enabled",
             true,
-            "Whether several tasks first aggregate the parts of a skewed partition, if its rows were not combined map-side or its states are large.");
+            "Whether several tasks first aggregate the splits of a skewed partition, if its rows were not combined map-side or its states are large.");
 
     static final Setting<Double> TWO_STAGE_MIN_SHARE = Setting.fraction(
             "evenkeel.adaptive.twoStage.minShare",

@@ -59,9 +59,9 @@ final class BroadcastRule {
         RuleOutcome outcome = new RuleOutcome(
                 "broadcast",
                 true,
-                parts + " tasks read the whole " + name + " side, and of the other side a part each",
+                parts + " tasks read the whole " + name + " side, and one split of the other side each",
                 "the " + name + " side has " + side.totalRecords() + " records in " + side.totalBytes()
-                        + " bytes, and a reducer has a load of " + (long) loads.largest() + " where the median is "
+                        + " bytes, and a partition has a load of " + (long) loads.largest() + " where the median is "
                         + (long) loads.typical());
         return Optional.of(new ReadPlan(List.of(new ReadGroup(0, site.reducers(), cut)), List.of(outcome)));
     }

@@ -68,7 +68,8 @@ record ByKeyRule(AdaptiveSettings settings) {
                     && needsIsolation(site, loads, reducer)
                     && loads.bytes(reducer) <= bytesLeft
                     && lane + lanes <= site.lanes()) {
-                selected.add(new HotPartition(reducer, loads.read(reducer), keys, keys.size(), lane));
+                selected.add(new HotPartition(
+                        reducer, site.reducers(), loads.read(reducer), keys, keys.size(), lane, false));
                 bytesLeft -= loads.bytes(reducer);
                 lane += lanes;
             }
@@ -109,8 +110,8 @@ record ByKeyRule(AdaptiveSettings settings) {
             LaneTasks tasks = new LaneTasks(site, partition, shuffles, volumes, level, settings);
             groups.put(partition.reducer(), tasks.group());
             String keys = partition.parts() == 1 ? "a hot key" : partition.parts() + " hot keys";
-            String change = "reducer " + partition.reducer() + " is read in " + tasks.keyTasks + " parts for " + keys
-                    + ", and by " + (tasks.restTasks == 1 ? "one task" : tasks.restTasks + " tasks")
+            String change = "partition " + partition.reducer() + " is split into " + tasks.keyTasks + " tasks for "
+                    + keys + ", and " + (tasks.restTasks == 1 ? "one task" : tasks.restTasks + " tasks")
                     + " for all others";
             outcomes.add(new RuleOutcome("by-key", true, change, loads.describe(partition.reducer())));
         }

@@ -40,7 +40,7 @@ final class CoalesceRule {
             outcomes.add(new RuleOutcome(
                     "coalesce",
                     true,
-                    site.reducers() + " reducers are read in " + merged.size() + " groups",
+                    site.reducers() + " partitions are coalesced into " + merged.size(),
                     "they have " + bytes + " bytes, " + bytes / site.reducers() + " each"));
         }
         return merged;

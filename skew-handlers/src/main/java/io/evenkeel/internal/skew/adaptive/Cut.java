@@ -88,10 +88,10 @@ record Cut(List<Integer> parts, double perTask, double again) {
     @Override
     public String toString() {
         if (isGrid()) {
-            return "a grid of " + parts.get(0) + " × " + parts.get(1) + " parts";
+            return "a grid of " + parts.get(0) + " × " + parts.get(1) + " splits";
         }
         int input = parts.get(0) > 1 ? 0 : parts.size() - 1;
         String side = parts.size() == 1 ? "" : input == 0 ? " of the left side" : " of the right side";
-        return parts.get(input) + " parts" + side;
+        return parts.get(input) + " splits" + side;
     }
 }

@@ -49,10 +49,12 @@ record KeyCountRule(AdaptiveSettings settings) {
             }
             HotPartition partition = new HotPartition(
                     reducer,
+                    site.reducers(),
                     loads.read(reducer),
                     keys.stream().map(JoinKeys.Key::entry).toList(),
                     keys.size(),
-                    lane);
+                    lane,
+                    false);
             List<TaskReadSpec> tasks = new ArrayList<>();
             for (int side = 0; side < 2; side++) {
                 tasks.addAll(tasks(site, loads, partition, keys, side));

@@ -90,10 +90,17 @@ record RedistributionRule(AdaptiveSettings settings, Redistribution redistributi
                 continue;
             }
             List<KeyEntry> keys = keys(loads, reducer, redistribution.splitsOutput() ? parts - 1 : MAX_KEYS);
-            selected.add(new HotPartition(reducer, load.allRows(), keys, parts, lane));
+            selected.add(new HotPartition(
+                    reducer,
+                    site.reducers(),
+                    load.allRows(),
+                    keys,
+                    parts,
+                    lane,
+                    site.pinned().isEmpty()));
             lane += parts + HotPart.COMMON_LANES;
-            String change = "reducer " + reducer + " is " + (isAggregate ? "combined" : "processed") + " in " + parts
-                    + " parts first";
+            String change = "partition " + reducer + " is " + (isAggregate ? "combined" : "processed") + " in " + parts
+                    + " splits first";
             outcomes.add(new RuleOutcome(redistribution.name(), true, change, loads.describe(reducer)));
         }
         selected.sort(Comparator.comparingInt(HotPartition::reducer));

@@ -29,7 +29,7 @@ record SplitRule(AdaptiveSettings settings) {
         Map<Integer, ReadGroup> groups = new TreeMap<>();
         cuts.forEach((reducer, cut) -> {
             groups.put(reducer, new ReadGroup(reducer, reducer + 1, cut.parts(), (long) cut.perTask()));
-            String change = "reducer " + reducer + " is read in " + cut;
+            String change = "partition " + reducer + " is read in " + cut;
             outcomes.add(new RuleOutcome(cut.isGrid() ? "grid" : rule, true, change, loads.describe(reducer)));
         });
         List<Integer> whole = hot.stream()
@@ -72,7 +72,7 @@ record SplitRule(AdaptiveSettings settings) {
             if (site.operator() instanceof ReduceOperator.Sort) {
                 return Optional.of("no hot range is known to have a single key");
             } else if (site.operator() instanceof ReduceOperator.AnyJoin join) {
-                return Optional.of("neither side of a " + join.type().describe() + " may be read in parts here");
+                return Optional.of("neither side of a " + join.type().describe() + " may be split here");
             }
             return Optional.of("'" + site.operator().describe() + "' needs all rows of a key in one task");
         });
@@ -105,7 +105,7 @@ record SplitRule(AdaptiveSettings settings) {
     static RuleOutcome staysWhole(String rule, Loads loads, List<Integer> hot, String reason) {
         int hottest = hot.get(0);
         String change =
-                hot.size() + (hot.size() == 1 ? " hot reducer stays" : " hot reducers stay") + " whole, reducer "
+                hot.size() + (hot.size() == 1 ? " hot partition stays" : " hot partitions stay") + " whole, partition "
                         + hottest + " with " + loads.load(hottest) + ", a load of " + (long) loads.of(hottest)
                         + " where the median is " + (long) loads.typical();
         return new RuleOutcome(rule, false, change, reason);

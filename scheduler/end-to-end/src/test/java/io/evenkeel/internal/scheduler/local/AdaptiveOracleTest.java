@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.KeyedDataset;
-import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.internal.plan.JoinType;
@@ -20,7 +18,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -43,7 +40,6 @@ final class AdaptiveOracleTest {
 
     private final Map<String, Integer> applied = new TreeMap<>();
     private int deaths;
-    
 
     @Test
     void rowsAreThoseOfThePlainPlan() {

@@ -63,7 +63,7 @@ final class AdaptiveReadsTest {
             EngineEvent.PlanAdapted split = adapted(cluster, "split").get(0);
             assertThat(split.reason()).contains("the median is");
             assertThat(worst(cluster, split.stage())).isLessThan(2.0);
-            assertThat(joined.explain()).contains("adapted: 8 reducers are read by", "parts of the left side");
+            assertThat(joined.explain()).contains("adapted: 8 partitions are read by", "splits of the left side");
         }
     }
 
@@ -159,7 +159,7 @@ final class AdaptiveReadsTest {
             assertThat(kept.count()).isEqualTo(ROWS);
             assertThat(kept.numPartitions()).isEqualTo(8);
             assertThat(cluster.events(EngineEvent.PlanAdapted.class)).isEmpty();
-            assertThat(kept.explain()).contains("split (not applied): 1 hot reducer stays whole", "keeps partitions");
+            assertThat(kept.explain()).contains("split (not applied): 1 hot partition stays whole", "keeps partitions");
         }
     }
 
@@ -181,9 +181,8 @@ final class AdaptiveReadsTest {
                     .filter(key -> !lefts.containsKey(key))
                     .count();
             assertThat(joined.count()).isEqualTo(pairs + unmatched);
-            assertThat(adapted(cluster, "by-key").get(0).change())
-                    .contains("a hot key, and by one task for all others");
-            assertThat(joined.explain()).contains("by-key: reducer");
+            assertThat(adapted(cluster, "by-key").get(0).change()).contains("a hot key, and one task for all others");
+            assertThat(joined.explain()).contains("by-key: partition");
         }
     }
 
@@ -197,7 +196,7 @@ final class AdaptiveReadsTest {
             KeyedDataset<Long, ?> full =
                     halfUnderOneKey(cluster.session().range(0, ROWS)).fullOuterJoin(names(cluster));
             full.count();
-            assertThat(full.explain()).contains("neither side of a full outer join may be read in parts");
+            assertThat(full.explain()).contains("neither side of a full outer join may be split");
         }
     }
 
@@ -227,7 +226,7 @@ final class AdaptiveReadsTest {
                             .orElse(0))
                     .as("records of a task, where the reducer has half of all")
                     .isLessThan(ROWS / 5);
-            assertThat(sums.explain()).contains("adapted: 1 reducers are combined by", "two-stage: reducer");
+            assertThat(sums.explain()).contains("adapted: 1 partition is combined by", "two-stage: partition");
             assertThat(sums.numPartitions()).isEqualTo(8);
         }
     }

@@ -11,6 +11,7 @@ import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.stats.TaskMetrics;
 import io.evenkeel.testing.MemoryDirectory;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.ToLongFunction;
@@ -93,6 +94,31 @@ final class HotPartitionsTest {
         assertBalanced();
         assertThat(values.<Long>mapMulti((value, out) -> out.accept(value)).count())
                 .isEqualTo(ROWS);
+        assertBalanced();
+    }
+
+    @Test
+    void aZeroThatIsNotNeutralCountsOnceForEachPartition() {
+        Dataset<Long> values = joined().values();
+        long expected = (long) ROWS * (ROWS - 1) / 2 + 10L * values.numPartitions();
+        assertThat(values.<Long>aggregate(() -> 10L, Long::sum, Long::sum)).isEqualTo(expected);
+        assertThat(values.<Long>treeAggregate(() -> 10L, Long::sum, Long::sum)).isEqualTo(expected);
+        assertThat(rules()).doesNotContain("split");
+        cluster.forgetEvents();
+
+        assertThat(values.<Long>aggregate(() -> 10L, Math::max, Math::max)).isEqualTo(ROWS - 1L);
+        assertBalanced();
+        List<Long> odd = values.<List<Long>>treeAggregate(
+                ArrayList::new,
+                (list, value) -> {
+                    list.addAll(value % 2 == 1 ? List.of(value) : List.of());
+                    return list;
+                },
+                (left, right) -> {
+                    left.addAll(right);
+                    return left;
+                });
+        assertThat(odd).hasSize(ROWS / 2);
         assertBalanced();
     }
 

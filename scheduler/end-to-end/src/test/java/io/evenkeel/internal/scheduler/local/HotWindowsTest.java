@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -68,7 +69,7 @@ final class HotWindowsTest {
     /** Collects the rows, and asserts that a rule has split a partition. */
     private static <T> List<T> collect(Dataset<T> rows, String rule) {
         List<T> collected = rows.collect();
-        assertThat(rows.explain()).contains("  " + rule + ": reducer");
+        assertThat(rows.explain()).contains("  " + rule + ": partition");
         return collected;
     }
 
@@ -214,6 +215,43 @@ final class HotWindowsTest {
                         })
                         .collect())
                 .hasMessageContaining("valid until the next key");
+    }
+
+    @Test
+    void splitsKeepTheOrderOfAllRows() {
+        List<SerializableFunction<Long, Object>> keyTypes = List.of(
+                row -> row % 4 == 0 ? row : row % 2,
+                row -> row % 4 == 0 ? "key " + row : null,
+                row -> row % 4 == 0 ? row / 8.0 : -0.0,
+                row -> Pair.of(row % 4 == 0 ? row : 1, "north"));
+        for (SerializableFunction<Long, Object> key : keyTypes) {
+            KeyedDataset<Object, Long> keyed = session.range(0, ROWS).keyBy(key);
+            KeyedDataset<Object, Long> withNull = session.range(0, 9).keyBy(row -> row == 0 ? null : key.apply(row));
+            List<Dataset<?>> plans = List.of(
+                    keyed.groupByKey().withPartitions(1).flatMap(Pair::value),
+                    keyed.sortedGroups((SerializableFunction<Long, Long>) row -> -row)
+                            .flatMap(Pair::value),
+                    withNull.cogroup(keyed).mapValues(both -> List.of(sum(both.first()), sum(both.second()))),
+                    session.range(0, ROWS)
+                            .window(key, Ordering.ascending(row -> row % 7))
+                            .select(WindowFunctions.rank(), Pair::of));
+            for (Dataset<?> plan : plans) {
+                Dataset<?> shuffled =
+                        plan.keyBy(row -> 0).partitionByHash().withPartitions(1).values();
+                List<?> split = shuffled.collect();
+                String explained = shuffled.explain();
+                assertThat(explained).containsPattern("  (hot groups|ranges): partition");
+                assertThat(split.equals(plan.mapPartitions(rows -> rows).collect()))
+                        .as(explained)
+                        .isTrue();
+            }
+        }
+    }
+
+    private static long sum(Iterable<Long> values) {
+        return StreamSupport.stream(values.spliterator(), false)
+                .mapToLong(value -> value)
+                .sum();
     }
 
     @Test

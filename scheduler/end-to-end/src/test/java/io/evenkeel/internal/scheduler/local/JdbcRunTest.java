@@ -184,19 +184,15 @@ class JdbcRunTest {
     }
 
     @Test
-    void rowsThatMoveWithTheSplitOfAHotGroupAreNotResumed() throws SQLException {
+    void runsAreResumedHoweverAHotGroupWasSplit() throws SQLException {
         TestDatabase database = databases.get(0);
-        resumeOnFewerSlots(database, rows -> rows);
-        assertEachOnce(database);
-        List<UnaryOperator<Dataset<Long>>> reordering = List.of(
-                Dataset::cache, rows -> rows.keyBy(n -> n % 3).partitionByHash().values());
-        for (UnaryOperator<Dataset<Long>> plan : reordering) {
-            assertThatThrownBy(() -> {
-                        resumeOnFewerSlots(database, plan);
-                        assertEachOnce(database);
-                    })
-                    .isInstanceOf(EngineException.class)
-                    .hasMessageContaining("repartition at JdbcRunTest.java");
+        List<UnaryOperator<Dataset<Long>>> plans = List.of(
+                rows -> rows,
+                Dataset::cache,
+                rows -> rows.keyBy(n -> n % 3).partitionByHash().values());
+        for (UnaryOperator<Dataset<Long>> plan : plans) {
+            resumeOnFewerSlots(database, plan);
+            assertEachOnce(database);
         }
     }
 

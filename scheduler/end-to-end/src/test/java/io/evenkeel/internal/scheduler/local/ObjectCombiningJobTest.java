@@ -133,7 +133,7 @@ final class ObjectCombiningJobTest {
                 assertThat(found).isEqualTo(expected);
                 assertThat(cluster.events(EngineEvent.PlanAdapted.class))
                         .singleElement()
-                        .satisfies(adapted -> assertThat(adapted.change()).contains("is combined in", "parts first"));
+                        .satisfies(adapted -> assertThat(adapted.change()).contains("is combined in", "splits first"));
                 assertThat(cluster.events(EngineEvent.TaskEnded.class)
                                 .mapToLong(task -> task.metrics().shuffleRecordsRead())
                                 .max()

@@ -1,36 +1,29 @@
 package io.evenkeel.internal.scheduler.local;
 
-import io.evenkeel.stats.LongAccumulator;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.UUID;
-import java.util.Objects;
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.io.UncheckedIOException;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.dataset.Dataset;
-import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.internal.scheduler.fuzz.SkewedPlan;
 import io.evenkeel.record.Pair;
+import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Seeds;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,7 +56,8 @@ final class SkewedPlansTest {
 
     private void run(String name, int seeds) {
         Seeds.each(name, seeds, seed -> runSession(new Random(seed)));
-        System.out.println(name + ": " + applied + ", executors killed during a job: " + killed + ", stages rolled back: " + rolledBack);
+        System.out.println(name + ": " + applied + ", executors killed during a job: " + killed
+                + ", stages rolled back: " + rolledBack);
         if (Long.getLong("evenkeel.test.seed") == null) {
             assertThat(applied.keySet()).containsAll(SkewedPlan.RULES);
             assertThat(killed).isPositive();
@@ -72,15 +66,24 @@ final class SkewedPlansTest {
 
     private void runSession(Random random) {
         String[] settings = {
-            "evenkeel.default.parallelism", Integer.toString(3 + random.nextInt(5)),
-            "evenkeel.stage.maxConsecutiveAttempts", "30",
-            "evenkeel.shuffle.chunkSize", (200 + random.nextInt(2000)) + "b",
-            "evenkeel.adaptive.split.factor", List.of("1", "1.2", "1.8").get(random.nextInt(3)),
-            "evenkeel.adaptive.split.minRecords", Integer.toString(random.nextInt(20)),
-            "evenkeel.adaptive.split.maxParts", Integer.toString(2 + random.nextInt(5)),
-            "evenkeel.adaptive.twoStage.minShare", "0.1",
- "evenkeel.stragglers.forcedRows", random.nextBoolean() ? "0" : "50",
-            "evenkeel.adaptive.broadcast.enabled", Boolean.toString(random.nextInt(4) == 0)
+            "evenkeel.default.parallelism",
+            Integer.toString(3 + random.nextInt(5)),
+            "evenkeel.stage.maxConsecutiveAttempts",
+            "30",
+            "evenkeel.shuffle.chunkSize",
+            (200 + random.nextInt(2000)) + "b",
+            "evenkeel.adaptive.split.factor",
+            List.of("1", "1.2", "1.8").get(random.nextInt(3)),
+            "evenkeel.adaptive.split.minRecords",
+            Integer.toString(random.nextInt(20)),
+            "evenkeel.adaptive.split.maxParts",
+            Integer.toString(2 + random.nextInt(5)),
+            "evenkeel.adaptive.twoStage.minShare",
+            "0.1",
+            "evenkeel.stragglers.forcedRows",
+            random.nextBoolean() ? "0" : "50",
+            "evenkeel.adaptive.broadcast.enabled",
+            Boolean.toString(random.nextInt(4) == 0)
         };
         try (TestCluster cluster = TestCluster.of(2, 4, directory, settings)) {
             for (int query = 0; query < 8; query++) {
@@ -97,8 +100,11 @@ final class SkewedPlansTest {
                         return row;
                     });
                     boolean saves = random.nextBoolean();
-                    plan.verify(whileOneDies(cluster, random, 6, saves ? () -> saved(counted, plan) : counted::collect));
-                    assertThat(seen.value()).as(plan.steps()).isEqualTo(plan.rows().size());
+                    plan.verify(
+                            whileOneDies(cluster, random, 6, saves ? () -> saved(counted, plan) : counted::collect));
+                    assertThat(seen.value())
+                            .as(plan.steps())
+                            .isEqualTo(plan.rows().size());
                 }
             }
             rolledBack += cluster.events(EngineEvent.StageEnded.class)

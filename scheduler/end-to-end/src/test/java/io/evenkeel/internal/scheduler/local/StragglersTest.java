@@ -2,11 +2,13 @@ package io.evenkeel.internal.scheduler.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.file.BadRow;
+import io.evenkeel.id.ExecutorId;
 import io.evenkeel.internal.scheduler.fuzz.ForcedSplits;
 import io.evenkeel.internal.scheduler.fuzz.OrderedPlan;
 import io.evenkeel.record.Pair;
@@ -15,8 +17,11 @@ import io.evenkeel.stats.LongAccumulator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -78,6 +83,63 @@ class StragglersTest {
             assertThat(lines)
                     .filteredOn(line -> line.contains("SparkListenerTaskEnd"))
                     .hasSize(16);
+        }
+    }
+
+    private static Stream<EngineEvent.TaskEnded> subtasks(TestCluster cluster) {
+        return cluster.events(EngineEvent.TaskEnded.class)
+                .filter(ended -> ended.task().attempt().isSubtask());
+    }
+
+    @Test
+    void executorsWithOneSlotHelpEachOther() {
+        try (TestCluster cluster = TestCluster.of(4, 1, directory)) {
+            LongAccumulator seen = cluster.session().longAccumulator("seen");
+            Dataset<Long> rows = slowAtFirst(cluster.session()).map(n -> {
+                seen.add(1);
+                return n;
+            });
+            assertThat(rows.collect())
+                    .isEqualTo(LongStream.range(0, 3200).boxed().toList());
+            assertThat(seen.value()).isEqualTo(3200);
+            assertThat(subtasks(cluster).map(EngineEvent.TaskEnded::executor).distinct())
+                    .hasSizeGreaterThan(1);
+        }
+    }
+
+    @Test
+    void aFunctionThatFailsOnAnotherExecutorFailsTheJobWithItsRow() {
+        try (TestCluster cluster = TestCluster.of(4, 1, directory, FORCED)) {
+            Dataset<Long> rows = cluster.session().range(0, 20_000).map(n -> n / (n - 15_000));
+            assertThatThrownBy(rows::count)
+                    .hasMessageContaining("/ by zero")
+                    .hasMessageContaining("record at hand: 15000");
+        }
+    }
+
+    @Test
+    void theLossOfAHelpingExecutorFailsNoTask() {
+        try (TestCluster cluster = TestCluster.of(3, 1, directory, FORCED)) {
+            LongAccumulator seen = cluster.session().longAccumulator("seen");
+            Dataset<Long> rows = cluster.session().range(0, 400).map(n -> {
+                Thread.sleep(2);
+                seen.add(1);
+                return n;
+            });
+            CompletableFuture<Optional<Long>> sum = CompletableFuture.supplyAsync(() -> rows.reduce(Long::sum));
+            await().pollInterval(Duration.ofMillis(1))
+                    .until(() -> !cluster.lenders().isEmpty() || sum.isDone());
+            List<ExecutorId> lenders = cluster.lenders();
+            lenders.forEach(cluster::kill);
+            assertThat(sum.join()).contains(400L * 399 / 2);
+            assertThat(lenders).isNotEmpty();
+            assertThat(seen.value()).isEqualTo(400);
+            assertThat(cluster.events(EngineEvent.TaskEnded.class)
+                            .mapToLong(ended -> ended.metrics().recordsRead())
+                            .sum())
+                    .isEqualTo(400);
+            assertThat(cluster.events(EngineEvent.TaskEnded.class))
+                    .allMatch(ended -> ended.problem().isEmpty());
         }
     }
 

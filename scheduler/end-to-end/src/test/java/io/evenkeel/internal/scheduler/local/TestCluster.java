@@ -125,6 +125,17 @@ public final class TestCluster implements AutoCloseable, PlanRunnerFactory {
         }
     }
 
+    /** Returns the executors that are busy although no task has started there, as a straggler has borrowed their slots. */
+    List<ExecutorId> lenders() {
+        List<ExecutorId> withTasks = events(EngineEvent.TaskStarted.class)
+                .map(EngineEvent.TaskStarted::executor)
+                .toList();
+        return executors().stream()
+                .filter(executor ->
+                        !withTasks.isEmpty() && !withTasks.contains(executor) && runner().idleSlotsOf(executor) == 0)
+                .toList();
+    }
+
     BlockStore blocks(ExecutorId executor) {
         return runner().blocksOf(executor);
     }

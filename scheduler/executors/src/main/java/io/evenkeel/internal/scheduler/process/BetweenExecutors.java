@@ -7,7 +7,7 @@ import io.evenkeel.storage.StorageLevel;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
-/** What executors say to each other: blocks go from one to the other a chunk at a time, when it is asked for. */
+/** What executors say to each other: they send blocks a chunk at a time, and the slices of stragglers. */
 sealed interface BetweenExecutors extends Serializable {
 
     /**
@@ -25,6 +25,19 @@ sealed interface BetweenExecutors extends Serializable {
     /** Asks to keep a copy of a block, whose chunks a stream of the asker has. */
     record TakeCopy(BlockId block, StorageLevel level, TaskAttemptId maker, int port, int stream)
             implements BetweenExecutors {}
+
+    /** Asks for an idle slot, under a number that the asker has chosen; the answer is whether there was one. */
+    @SuppressWarnings("ArrayRecordComponent") // handed over
+    record BorrowSlot(long loan, byte[] work) implements BetweenExecutors {}
+
+    /** Asks a borrowed slot to process a slice; the answer is its output. */
+    @SuppressWarnings("ArrayRecordComponent") // handed over
+    record RunSlice(long loan, byte[] slice) implements BetweenExecutors {}
+
+    record ReturnSlot(long loan) implements BetweenExecutors {}
+
+    /** Another executor, and how many of its slots have no task: an answer. */
+    record Idle(ExecutorId executor, int port, int slots) implements Serializable {}
 
     /** Some rows of a block: an answer. */
     @SuppressWarnings("ArrayRecordComponent") // handed over

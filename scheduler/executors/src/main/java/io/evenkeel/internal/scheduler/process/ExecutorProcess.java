@@ -90,6 +90,7 @@ public final class ExecutorProcess {
         BlockFiles files = EncryptedFiles.with(start.fileKey(), new LocalBlockFiles());
         OpenFilePool taskFiles = new OpenFilePool(files);
         BlockExchange exchange = new BlockExchange(environment, driver, port);
+        SlotExchange slots = new SlotExchange(environment, driver, (start.executors() - 1) * start.slots());
         ExecutorServices services = ExecutorServices.start(
                 id,
                 new ExecutorSize(
@@ -107,11 +108,13 @@ public final class ExecutorProcess {
                         exchange,
                         new AskedBroadcasts(driver),
                         attempt -> Boolean.TRUE.equals(
-                                ExecutorProtocol.await(driver.ask(new ToDriver.MayCommit(attempt)), Boolean.class))));
+                                ExecutorProtocol.await(driver.ask(new ToDriver.MayCommit(attempt)), Boolean.class)),
+                        slots));
         // Nobody else would: the driver may be gone.
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> services.directories().close(), "evenkeel-cleanup"));
         exchange.serve(services.blocks());
+        slots.serve(services);
         TaskEndpoint tasks = new TaskEndpoint(services, start.slots(), configuration, driver, end::come);
         environment.register(ExecutorProtocol.TASKS, tasks);
         driver.send(new ToDriver.Ready(port, tasks.memoryBytes()));

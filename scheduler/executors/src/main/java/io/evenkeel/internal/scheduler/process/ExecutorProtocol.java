@@ -27,6 +27,9 @@ final class ExecutorProtocol {
     /** The endpoint of an executor that hands out blocks. */
     static final String BLOCKS = "blocks";
 
+    /** The endpoint of an executor that lends its idle slots. */
+    static final String SLOTS = "slots";
+
     private static final int VERSION = 1;
 
     private ExecutorProtocol() {}

@@ -279,6 +279,17 @@ public final class ProcessRunner extends DriverRunner {
         return places;
     }
 
+    List<BetweenExecutors.Idle> idle(ExecutorId asker) {
+        List<BetweenExecutors.Idle> idle = new ArrayList<>();
+        for (ExecutorId other : executors()) {
+            RemoteExecutor executor = processes.get(other);
+            if (executor != null && !other.equals(asker) && executor.idleSlots() > 0) {
+                idle.add(new BetweenExecutors.Idle(other, executor.port(), executor.idleSlots()));
+            }
+        }
+        return idle;
+    }
+
     ToDriver.BroadcastPiece piece(ToDriver.AskBroadcast ask) {
         BroadcastValue value = broadcasts().fetch(ask.broadcast(), ask.createdAt());
         List<BroadcastChunk> pieces = value.pieces();

@@ -95,6 +95,10 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
         return ender;
     }
 
+    synchronized int idleSlots() {
+        return slots - running.size();
+    }
+
     /** What ran when the process ended. */
     synchronized List<TaskAttemptId> running() {
         return List.copyOf(running);
@@ -139,6 +143,8 @@ final class RemoteExecutor implements ExecutorHandle, Endpoint {
             runner.mayCommit(ask.attempt(), id, answer);
         } else if (message instanceof ToDriver.WhoElse ask) {
             answer.give(runner.places(id, ask.block(), ask.isHeld()));
+        } else if (message instanceof ToDriver.WhoIsIdle) {
+            answer.give(runner.idle(id));
         } else if (message instanceof ToDriver.IsKept ask) {
             answer.give(runner.isKept(ask.dataset()));
         } else if (message instanceof ToDriver.CanRepeat ask) {

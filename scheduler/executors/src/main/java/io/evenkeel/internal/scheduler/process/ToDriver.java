@@ -90,6 +90,9 @@ sealed interface ToDriver extends Serializable {
     /** Asks for the other executors, or for those that hold a block. */
     record WhoElse(BlockId block, boolean isHeld) implements ToDriver {}
 
+    /** Asks for the other executors that have idle slots. */
+    record WhoIsIdle() implements ToDriver {}
+
     /** Says that it took a copy of a block, and waits until that is known. */
     record TookCopy(BlockId block, TaskAttemptId maker) implements ToDriver {}
 

@@ -2,15 +2,23 @@ package io.evenkeel.internal.scheduler.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.event.EngineEvent;
+import io.evenkeel.id.ExecutorId;
 import io.evenkeel.internal.plan.NaiveRunner;
 import io.evenkeel.internal.scheduler.fuzz.ForcedSplits;
 import io.evenkeel.internal.scheduler.fuzz.RandomPlan;
+import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.testing.SchemaRowJobs;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +53,36 @@ class ProcessPlansTest {
                 EngineSession.builder().master("local-cluster[2,2,512]"),
                 directory,
                 15);
+    }
+
+    @Test
+    void stragglersUseTheSlotsOfOtherProcesses() {
+        Set<ExecutorId> helped = ConcurrentHashMap.newKeySet();
+        try (EngineSession session = EngineSession.builder()
+                .master("local-cluster[2,1,512]")
+                .config("evenkeel.default.parallelism", "1")
+                .listener(event -> {
+                    if (event instanceof EngineEvent.TaskEnded ended
+                            && ended.task().attempt().isSubtask()) {
+                        helped.add(ended.executor());
+                    }
+                })
+                .build()) {
+            LongAccumulator seen = session.longAccumulator("seen");
+            Dataset<Long> rows = session.range(0, 1_500).map(n -> {
+                Thread.sleep(2);
+                seen.add(1);
+                return n;
+            });
+            assertThat(rows.collect())
+                    .isEqualTo(LongStream.range(0, 1_500).boxed().toList());
+            assertThat(helped).hasSize(2);
+            helped.clear();
+            assertThat(rows.keyBy(n -> n % 2).reduceByKey(Long::sum).collectAsMap())
+                    .isEqualTo(Map.of(0L, 749L * 750, 1L, 750L * 750));
+            assertThat(helped).hasSize(2);
+            assertThat(seen.value()).isEqualTo(3_000);
+        }
     }
 
     private static void run(String test, int plans) {

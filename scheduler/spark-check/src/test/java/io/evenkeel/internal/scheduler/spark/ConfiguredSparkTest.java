@@ -217,7 +217,7 @@ class ConfiguredSparkTest {
             SparkMeter meter = SparkMeter.during(
                     context.sc(), () -> assertThat(joined.reduce(Long::sum)).contains(9_999L * 10_000 / 2));
 
-            assertThat(joined.explain()).containsPattern("is read in 1\\d parts");
+            assertThat(joined.explain()).containsPattern("is read in 1\\d splits");
             assertThat(meter.fetched()).isBetween(meter.written(), (long) (1.3 * meter.written()));
         }
     }
