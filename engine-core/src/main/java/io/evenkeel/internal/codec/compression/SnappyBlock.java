@@ -6,7 +6,11 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Unpacks blocks of Snappy in plain Java, about as fast as the native library does, of which newer JVMs warn. Stateless.
+ * Decompresses Snappy blocks in pure Java, about as fast as the native library. Stateless.
+ *
+ * <p>The libraries are not used here because JDK 25 would print warnings in every program that reads a Snappy file:
+ * snappy-java loads native code, and aircompressor 2 calls {@code sun.misc.Unsafe}. Later versions of aircompressor do
+ * not run on JDK 17.
  *
  * <pre>
  * block:    plain length (7 bits a byte, the lowest first), element ...

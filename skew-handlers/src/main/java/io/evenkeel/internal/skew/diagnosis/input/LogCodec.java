@@ -11,7 +11,11 @@ import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 import org.xerial.snappy.SnappyInputStream;
 
-/** What an event log is compressed with; told by its first bytes, never by its name. */
+/**
+ * The compression of an event log, detected from its magic bytes and never from its name. This is separate from the
+ * detector of data files because Spark writes logs in framings that data files do not support (snappy-java, LZF), and
+ * because a log may come from standard input or be truncated.
+ */
 enum LogCodec {
     PLAIN,
     /** Blocks of lz4-java behind the magic {@code LZ4Block}, as Spark writes them. */

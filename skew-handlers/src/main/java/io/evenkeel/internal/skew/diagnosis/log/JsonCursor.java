@@ -4,9 +4,12 @@ import io.evenkeel.internal.error.Credentials;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Walks over one JSON value in a buffer: what the caller doesn't ask for is skipped, and a value of another kind than asked for
- * counts as absent. Event logs are mostly what nobody asks for, so skipping looks at strings and brackets only. Confined to one
- * thread.
+ * Iterates over one JSON value in a buffer. Values that the caller does not read are skipped, and a value of an
+ * unexpected type counts as absent. Confined to one thread.
+ *
+ * <p>This is used instead of Jackson because most of an event log is skipped, which needs only a scan for strings and
+ * brackets. On Spark event logs, Jackson's streaming parser takes 1.3 to 1.9 times the CPU time in a warm JVM, and about
+ * 4 times for the first 100 MB in a new JVM, which is how {@code diagnose} runs.
  *
  * <pre>
  * if (cursor.enterObject()) { while (cursor.nextField()) { switch (cursor.name()) { case "x" -> x = cursor.number(…); … } } }
