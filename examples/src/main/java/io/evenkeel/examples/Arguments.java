@@ -1,7 +1,7 @@
 package io.evenkeel.examples;
 
+import io.evenkeel.internal.command.ArgumentParser;
 import io.evenkeel.internal.launcher.UsageException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /**
  * What followed an example's name on the command line: flags such as {@code --overwrite}, options such as
- * {@code --partitions 4}, {@code --partitions=4} or {@code -n 4}, and operands; behind {@code --} all are operands. Immutable.
+ * {@code --partitions 4}, {@code --partitions=4} or {@code -n 4}, and operands; after {@code --} all are operands. Immutable.
  *
  * @param flags which flags were given
  * @param options values by option; of one given twice the last
@@ -33,31 +33,22 @@ public record Arguments(Set<String> flags, Map<String, String> options, List<Str
     public static Arguments parse(List<String> arguments, Set<String> knownFlags, Set<String> knownOptions) {
         Set<String> flags = new TreeSet<>();
         Map<String, String> options = new HashMap<>();
-        List<String> operands = new ArrayList<>();
-        for (int i = 0; i < arguments.size(); i++) {
-            String argument = arguments.get(i);
-            int equals = argument.indexOf('=');
-            String name = equals < 0 ? argument : argument.substring(0, equals);
-            if (argument.equals("--")) {
-                operands.addAll(arguments.subList(i + 1, arguments.size()));
-                break;
-            } else if (!argument.startsWith("--") && !knownOptions.contains(name)) {
-                operands.add(argument);
-            } else if (knownFlags.contains(argument)) {
-                flags.add(argument);
-            } else if (!knownOptions.contains(name)) {
-                Set<String> known = new TreeSet<>(knownFlags);
-                known.addAll(knownOptions);
-                throw new UsageException("unknown flag '" + argument + "'; the flags are " + String.join(", ", known));
-            } else if (equals >= 0) {
-                options.put(name, argument.substring(equals + 1));
-            } else if (i + 1 < arguments.size()) {
-                options.put(name, arguments.get(++i));
-            } else {
-                throw new UsageException(name + " needs a value");
-            }
+        ArgumentParser parser = new ArgumentParser();
+        knownFlags.forEach(flag -> parser.flag(() -> flags.add(flag), flag));
+        knownOptions.forEach(option -> parser.option(value -> options.put(option, value), option));
+        try {
+            List<String> operands = parser.parse(arguments, operand -> {
+                if (operand.startsWith("--")) {
+                    Set<String> known = new TreeSet<>(knownFlags);
+                    known.addAll(knownOptions);
+                    throw new UsageException(
+                            "unknown flag '" + operand + "'; the flags are " + String.join(", ", known));
+                }
+            });
+            return new Arguments(flags, options, operands);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
         }
-        return new Arguments(flags, options, operands);
     }
 
     /** Whether a flag was given. */
@@ -65,7 +56,7 @@ public record Arguments(Set<String> flags, Map<String, String> options, List<Str
         return flags.contains(flag);
     }
 
-    /** An option's whole number from 1 on, or the default. */
+    /** Returns an option's positive integer, or the default. */
     public long positive(String option, long defaultValue) {
         String text = options.get(option);
         if (text == null) {

@@ -1,8 +1,7 @@
 package io.evenkeel.internal.inspect;
 
 import io.evenkeel.dataset.CsvReader;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.evenkeel.internal.command.ArgumentParser;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,20 +26,15 @@ final class ShowOptions {
     /** @throws IllegalArgumentException if the arguments are wrong */
     static ShowOptions parse(List<String> arguments) {
         ShowOptions options = new ShowOptions();
-        Deque<String> rest = new ArrayDeque<>(arguments);
-        while (!rest.isEmpty()) {
-            String argument = rest.remove();
-            String[] flag = argument.split("=", 2);
-            switch (flag[0].matches("--(rows|format|separator)") ? flag[0] : argument) {
-                case "--count" -> options.counts = true;
-                case "--record" -> options.printsRecord = true;
-                case "--no-header" -> options.hasHeader = false;
-                case "--format" -> options.format = value(flag, rest);
-                case "--rows" -> options.rows = count(value(flag, rest));
-                case "--separator" -> options.separator = character(value(flag, rest));
-                default -> options.setPath(argument);
-            }
-        }
+        new ArgumentParser()
+                .flag(() -> options.counts = true, "--count")
+                .flag(() -> options.printsRecord = true, "--record")
+                .flag(() -> options.hasHeader = false, "--no-header")
+                .option(value -> options.format = value, "--format")
+                .option(value -> options.rows = count(value), "--rows")
+                .option(value -> options.separator = character(value), "--separator")
+                .parse(arguments, ShowOptions::checkOperand)
+                .forEach(options::setPath);
         if (options.path.isEmpty()) {
             throw new IllegalArgumentException("a path is missing");
         } else if (options.format == null && (options.separator != null || !options.hasHeader)) {
@@ -49,20 +43,17 @@ final class ShowOptions {
         return options;
     }
 
-    private void setPath(String argument) {
+    private static void checkOperand(String argument) {
         if (argument.startsWith("-")) {
             throw new IllegalArgumentException("unknown flag " + argument);
-        } else if (!path.isEmpty()) {
+        }
+    }
+
+    private void setPath(String argument) {
+        if (!path.isEmpty()) {
             throw new IllegalArgumentException("one path at a time; quote a pattern, or join paths with commas");
         }
         path = argument;
-    }
-
-    private static String value(String[] flag, Deque<String> rest) {
-        if (flag.length == 1 && rest.isEmpty()) {
-            throw new IllegalArgumentException(flag[0] + " requires a value");
-        }
-        return flag.length == 2 ? flag[1] : rest.remove();
     }
 
     private static int count(String text) {

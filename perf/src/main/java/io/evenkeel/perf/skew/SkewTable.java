@@ -2,15 +2,17 @@ package io.evenkeel.perf.skew;
 
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.SessionBuilder;
+import io.evenkeel.internal.command.ArgumentParser;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
@@ -29,31 +31,27 @@ public final class SkewTable {
      * @throws IllegalArgumentException if the arguments are wrong
      */
     public static boolean print(List<String> arguments, PrintStream out) throws IOException {
-        int rows = 2_000_000;
-        List<Integer> cores = List.of(64, 1000);
-        List<String> names = new ArrayList<>();
-        boolean isWall = false;
-        for (Iterator<String> each = arguments.iterator(); each.hasNext(); ) {
-            String argument = each.next();
-            if (argument.equals("--rows") && each.hasNext()) {
-                rows = number(argument, each.next(), 1_000);
-            } else if (argument.equals("--cores") && each.hasNext()) {
-                cores = Stream.of(each.next().split(",", -1))
-                        .map(text -> number(argument, text, 1))
-                        .toList();
-            } else if (argument.equals("--wall")) {
-                isWall = true;
-            } else if (argument.startsWith("-")) {
-                throw new IllegalArgumentException("skew has no option " + argument + ", or its value is missing");
-            } else {
-                names.add(argument);
-            }
-        }
+        AtomicInteger rows = new AtomicInteger(2_000_000);
+        List<Integer> cores = new ArrayList<>(List.of(64, 1000));
+        AtomicBoolean isWall = new AtomicBoolean();
+        List<String> names = new ArgumentParser()
+                .flag(() -> isWall.set(true), "--wall")
+                .option(value -> rows.set(number("--rows", value, 1_000)), "--rows")
+                .option(
+                        value -> {
+                            cores.clear();
+                            Stream.of(value.split(",", -1)).forEach(text -> cores.add(number("--cores", text, 1)));
+                        },
+                        "--cores")
+                .parse(arguments, operand -> {
+                    if (operand.startsWith("-")) {
+                        throw new IllegalArgumentException("skew has no option " + operand);
+                    }
+                });
         Path directory = Files.createTempDirectory("evenkeel-skew");
         try {
-            return isWall
-                    ? new WallTimes(new SkewedData(rows), directory, out).print(names)
-                    : print(new SkewedData(rows), cores, names, directory, out);
+            SkewedData data = new SkewedData(rows.get());
+            return isWall.get() ? new WallTimes(data, directory, out).print(names) : print(data, cores, names, directory, out);
         } finally {
             try (Stream<Path> files = Files.walk(directory)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -1,6 +1,7 @@
 package io.evenkeel.perf.workload;
 
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.internal.command.ArgumentParser;
 import io.evenkeel.stats.TaskMetrics;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,15 +33,13 @@ public final class MemoryShows {
     private Path directory = Path.of(System.getProperty("java.io.tmpdir"));
 
     private MemoryShows(List<String> arguments) {
-        for (int i = 0; i < arguments.size(); i++) {
-            switch (arguments.get(i)) {
-                case "--scale" -> scale = arguments.get(++i);
-                case "--heap" -> heap = arguments.get(++i);
-                case "--pages" -> pages = List.of(arguments.get(++i));
-                case "--directory" -> directory = Path.of(arguments.get(++i));
-                default -> cases.add(MemoryCase.named(arguments.get(i)));
-            }
-        }
+        new ArgumentParser()
+                .option(value -> scale = value, "--scale")
+                .option(value -> heap = value, "--heap")
+                .option(value -> pages = List.of(value), "--pages")
+                .option(value -> directory = Path.of(value), "--directory")
+                .parse(arguments, operand -> {})
+                .forEach(name -> cases.add(MemoryCase.named(name)));
         if (cases.isEmpty()) {
             cases.addAll(List.of(MemoryCase.values()));
         }

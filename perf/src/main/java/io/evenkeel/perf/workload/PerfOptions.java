@@ -1,5 +1,6 @@
 package io.evenkeel.perf.workload;
 
+import io.evenkeel.internal.command.ArgumentParser;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,46 +42,49 @@ record PerfOptions(
             throw new IllegalArgumentException(
                     "the first argument must be run, compare, report or list, not '" + action + "'");
         }
-        String workload = "";
-        String variant = "";
-        List<String> engines = List.of("evenkeel");
-        double scale = 1;
-        String heap = USUAL_HEAP;
-        int runs = action.equals("compare") ? 3 : 1;
-        Path directory = Path.of(System.getProperty("java.io.tmpdir"), "evenkeel-perf");
-        List<String> jvmOptions = new ArrayList<>();
-        boolean fresh = false;
-        Path page = Path.of("docs", "performance.md");
-        for (int i = 1; i < arguments.size(); i++) {
-            String argument = arguments.get(i);
-            switch (argument) {
-                case "--variant" -> variant = value(arguments, ++i);
-                case "--engine", "--engines" ->
-                    engines = List.of(value(arguments, ++i).split(","));
-                case "--scale" -> scale = positive(argument, value(arguments, ++i));
-                case "--heap" -> heap = value(arguments, ++i);
-                case "--runs" -> runs = (int) positive(argument, value(arguments, ++i));
-                case "--directory" -> directory = Path.of(value(arguments, ++i));
-                case "--fresh" -> fresh = true;
-                case "--output" -> page = Path.of(value(arguments, ++i));
-                case "--jvm-option" -> jvmOptions.add(value(arguments, ++i));
-                default -> {
-                    if (argument.startsWith("-") || !workload.isEmpty()) {
-                        throw new IllegalArgumentException("'" + argument + "' is not understood");
-                    }
-                    workload = argument;
-                }
-            }
-        }
-        return new PerfOptions(
-                action, workload, variant, engines, scale, heap, runs, directory, List.copyOf(jvmOptions), fresh, page);
+        return new Parser(action).parse(arguments.subList(1, arguments.size()));
     }
 
-    private static String value(List<String> arguments, int place) {
-        if (place >= arguments.size()) {
-            throw new IllegalArgumentException(arguments.get(place - 1) + " needs a value");
+    private static final class Parser {
+
+        private final String action;
+        private final List<String> jvmOptions = new ArrayList<>();
+        private String workload = "";
+        private String variant = "";
+        private List<String> engines = List.of("evenkeel");
+        private double scale = 1;
+        private String heap = USUAL_HEAP;
+        private int runs;
+        private Path directory = Path.of(System.getProperty("java.io.tmpdir"), "evenkeel-perf");
+        private boolean fresh;
+        private Path page = Path.of("docs", "performance.md");
+
+        Parser(String action) {
+            this.action = action;
+            this.runs = action.equals("compare") ? 3 : 1;
         }
-        return arguments.get(place);
+
+        PerfOptions parse(List<String> arguments) {
+            List<String> operands = new ArgumentParser()
+                    .option(value -> variant = value, "--variant")
+                    .option(value -> engines = List.of(value.split(",")), "--engines", "--engine")
+                    .option(value -> scale = positive("--scale", value), "--scale")
+                    .option(value -> heap = value, "--heap")
+                    .option(value -> runs = (int) positive("--runs", value), "--runs")
+                    .option(value -> directory = Path.of(value), "--directory")
+                    .option(value -> page = Path.of(value), "--output")
+                    .option(jvmOptions::add, "--jvm-option")
+                    .flag(() -> fresh = true, "--fresh")
+                    .parse(arguments, operand -> {});
+            for (String operand : operands) {
+                if (operand.startsWith("-") || !workload.isEmpty()) {
+                    throw new IllegalArgumentException("unexpected argument '" + operand + "'");
+                }
+                workload = operand;
+            }
+            return new PerfOptions(
+                    action, workload, variant, engines, scale, heap, runs, directory, List.copyOf(jvmOptions), fresh, page);
+        }
     }
 
     private static double positive(String flag, String text) {

@@ -57,7 +57,8 @@ public final class DiagnoseCommand implements Command {
           --data                              the files are CSV, JSON lines or Parquet: how their keys would spread
           --key COLUMN                        the key column; a dotted path for a nested one
           --charset NAME                      charset, if it is not detected, such as windows-1252
-          --packing NAME                      compression, if it is not detected, such as gzip or none
+          --compression NAME                  compression, if it is not detected, such as gzip or none
+          --packing NAME                      deprecated alias of --compression
           --separator CHARACTER               CSV delimiter, or tab
           --quote CHARACTER                   CSV quote character, or none
           --escape CHARACTER                  CSV escape character

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.skew.diagnosis;
 
 import io.evenkeel.config.ByteSize;
+import io.evenkeel.internal.command.ArgumentParser;
 import io.evenkeel.internal.skew.diagnosis.data.DataInput;
 import io.evenkeel.internal.skew.diagnosis.judge.Severity;
 import io.evenkeel.internal.skew.diagnosis.log.ParseLimits;
@@ -15,7 +16,7 @@ import java.util.Optional;
  * @param paths files and directories; {@code -} is standard input
  * @param output file to write to instead of standard output; empty for standard output
  * @param failOn the least severity that gives exit code 4
- * @param input what was said of data files
+ * @param input the options for reading data files
  * @param compare whether the two paths are two runs to compare
  */
 record DiagnoseOptions(
@@ -53,14 +54,12 @@ record DiagnoseOptions(
      * @throws IllegalArgumentException if they are wrong; the message says what is right
      */
     static DiagnoseOptions parse(List<String> arguments) {
-        return new Parser(arguments).parse();
+        return new Parser().parse(arguments);
     }
 
     private static final class Parser {
 
-        private final List<String> arguments;
         private final List<String> paths = new ArrayList<>();
-        private int next;
         private Format format = Format.TEXT;
         private String output = "";
         private Optional<Severity> failOn = Optional.empty();
@@ -74,22 +73,22 @@ record DiagnoseOptions(
         private int maxLineBytes = ParseLimits.DEFAULT.maxLineBytes();
         private int maxTasks = ParseLimits.DEFAULT.maxTasks();
 
-        Parser(List<String> arguments) {
-            this.arguments = arguments;
-        }
-
-        DiagnoseOptions parse() {
-            boolean onlyPaths = false;
-            while (next < arguments.size()) {
-                String argument = arguments.get(next++);
-                if (onlyPaths || argument.equals("-") || !argument.startsWith("-")) {
-                    paths.add(argument);
-                } else if (argument.equals("--")) {
-                    onlyPaths = true;
-                } else {
-                    option(argument);
-                }
-            }
+        DiagnoseOptions parse(List<String> arguments) {
+            ArgumentParser parser = new ArgumentParser()
+                    .ignoringFlagValues()
+                    .flag(() -> help = true, "--help", "-h")
+                    .flag(() -> compare = true, "--compare")
+                    .flag(() -> redactKeys = true, "--redact-keys")
+                    .flag(() -> data = true, "--data")
+                    .option(value -> key = value, "--key")
+                    .option(value -> partitions = count("--partitions", value), "--partitions")
+                    .option(value -> format = choice("--format", value, Format.values()), "--format")
+                    .option(value -> output = value, "--output", "-o")
+                    .option(value -> failOn = Optional.of(severity("--fail-on", value)), "--fail-on")
+                    .option(value -> maxLineBytes = lineBytes(value), "--max-line")
+                    .option(value -> maxTasks = count("--max-tasks", value), "--max-tasks");
+            DataInput.FLAGS.forEach(flag -> parser.option(value -> input = input.with(flag, value), flag));
+            paths.addAll(parser.parse(arguments, Parser::checkOperand));
             if (!help) {
                 checkPaths();
             }
@@ -120,43 +119,14 @@ record DiagnoseOptions(
             }
         }
 
-        private void option(String argument) {
-            int equals = argument.indexOf('=');
-            String name = equals < 0 ? argument : argument.substring(0, equals);
-            switch (name) {
-                case "-h", "--help" -> help = true;
-                case "--compare" -> compare = true;
-                case "--redact-keys" -> redactKeys = true;
-                case "--data" -> data = true;
-                case "--key" -> key = value(argument, equals);
-                case "--partitions" -> partitions = count(name, value(argument, equals));
-                case "--format" -> format = choice(name, value(argument, equals), Format.values());
-                case "--output", "-o" -> output = value(argument, equals);
-                case "--fail-on" -> failOn = Optional.of(severity(name, value(argument, equals)));
-                case "--max-line" ->
-                    maxLineBytes = Math.toIntExact(Math.max(
-                            1,
-                            Math.min(
-                                    1 << 30,
-                                    ByteSize.parse(value(argument, equals), "b").bytes())));
-                case "--max-tasks" -> maxTasks = count(name, value(argument, equals));
-                default -> {
-                    if (!DataInput.FLAGS.contains(name)) {
-                        throw new IllegalArgumentException("unknown option " + name);
-                    }
-                    input = input.with(name, value(argument, equals));
-                }
+        private static void checkOperand(String argument) {
+            if (argument.startsWith("-") && !argument.equals("-")) {
+                throw new IllegalArgumentException("unknown option " + argument.split("=", 2)[0]);
             }
         }
 
-        private String value(String argument, int equals) {
-            if (equals >= 0) {
-                return argument.substring(equals + 1);
-            }
-            if (next == arguments.size()) {
-                throw new IllegalArgumentException(argument + " needs a value");
-            }
-            return arguments.get(next++);
+        private static int lineBytes(String value) {
+            return Math.toIntExact(Math.max(1, Math.min(1 << 30, ByteSize.parse(value, "b").bytes())));
         }
 
         private static Severity severity(String name, String value) {

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.skew.page;
 
 import io.evenkeel.error.EngineException;
+import io.evenkeel.internal.command.ArgumentParser;
 import io.evenkeel.internal.command.Command;
 import io.evenkeel.internal.command.CommandStreams;
 import io.evenkeel.internal.event.log.LivePageSettings;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The subcommand {@code history}: shows event logs as pages, until it is interrupted. Confined to one thread. */
 public final class HistoryCommand implements Command {
@@ -61,28 +63,34 @@ public final class HistoryCommand implements Command {
             streams.out().print(USAGE);
             return DONE;
         }
-        int port = 0;
-        String path = "";
-        for (int i = 0; i < arguments.size(); i++) {
-            String argument = arguments.get(i);
-            if (argument.startsWith("--port")) {
-                boolean isJoined = argument.startsWith("--port=");
-                String value = isJoined
-                        ? argument.substring("--port=".length())
-                        : i + 1 < arguments.size() ? arguments.get(++i) : "";
-                port = Request.count(value);
-                if (port < 0 || port > MAX_PORT) {
-                    return refuse(streams, "--port needs a number up to " + MAX_PORT + ", not '" + value + "'");
-                }
-            } else if (argument.startsWith("-") && argument.length() > 1) {
-                return refuse(streams, "unknown flag " + argument);
-            } else if (!path.isEmpty()) {
-                return refuse(streams, "one directory or log at a time");
-            } else {
-                path = argument;
-            }
+        AtomicInteger port = new AtomicInteger();
+        List<String> paths;
+        try {
+            paths = new ArgumentParser()
+                    .option(value -> port.set(port(value)), "--port")
+                    .parse(arguments, HistoryCommand::checkOperand);
+        } catch (IllegalArgumentException e) {
+            return refuse(streams, String.valueOf(e.getMessage()));
         }
-        return path.isEmpty() ? refuse(streams, "a directory or a log is missing") : show(path, port, token, streams);
+        paths = paths.stream().dropWhile(String::isEmpty).toList();
+        if (paths.size() != 1) {
+            return refuse(streams, paths.isEmpty() ? "a directory or a log is missing" : "one directory or log at a time");
+        }
+        return show(paths.get(0), port.get(), token, streams);
+    }
+
+    private static int port(String value) {
+        int port = Request.count(value);
+        if (port < 0 || port > MAX_PORT) {
+            throw new IllegalArgumentException("--port needs a number up to " + MAX_PORT + ", not '" + value + "'");
+        }
+        return port;
+    }
+
+    private static void checkOperand(String argument) {
+        if (argument.startsWith("-") && argument.length() > 1) {
+            throw new IllegalArgumentException("unknown flag " + argument);
+        }
     }
 
     private static int refuse(CommandStreams streams, String reason) {

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * What was said of data files, where they don't show it. Immutable.
+ * The options for reading data files, which override detection. Immutable.
  *
  * @param csv how they are written
  * @param skipsBadRows whether rows of CSV that can't be read are left out
@@ -22,9 +22,10 @@ public record DataInput(CsvOptions csv, boolean skipsBadRows) {
     public static final DataInput UNSAID =
             new DataInput(CsvOptions.of(TextOptions.ofFields(TextSettings.from(Configuration.empty()), 1)), false);
 
-    /** The flags that say something, each with a value behind it. */
+    /** The flags for these options; each takes a value. */
     public static final Set<String> FLAGS = Set.of(
             "--charset",
+            "--compression",
             "--packing",
             "--separator",
             "--quote",
@@ -55,7 +56,7 @@ public record DataInput(CsvOptions csv, boolean skipsBadRows) {
     private CsvOptions changed(String flag, String value) {
         return switch (flag) {
             case "--charset" -> csv.withText(csv.text().withCharset(charset(value)));
-            case "--packing" -> csv.withText(csv.text().withPacking(Packing.valueOf(value.toUpperCase(Locale.ROOT))));
+            case "--compression", "--packing" -> csv.withText(csv.text().withPacking(Packing.valueOf(value.toUpperCase(Locale.ROOT))));
             case "--separator" -> csv.withSeparator(character(value));
             case "--quote" -> value.equals("none") ? csv.withoutQuotes() : csv.withQuote(character(value));
             case "--escape" -> csv.withEscape(character(value));
