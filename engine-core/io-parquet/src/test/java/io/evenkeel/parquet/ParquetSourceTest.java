@@ -208,7 +208,7 @@ class ParquetSourceTest {
         assertRefused(file(text("\0\1\2\3".repeat(9))), Id.class, "corrupt or encrypted");
         assertThat(ParquetSource.of(directory.resolve("ids.parquet").toString(), Id.class, 1, 1, 1)
                         .findings())
-                .startsWith("Parquet (detected from its footer, UNCOMPRESSED, written by parquet-mr version 1");
+                .startsWith("Parquet (detected from its footer), UNCOMPRESSED, written by parquet-mr version 1");
         for (int length = 1; length < whole.length; length++) {
             assertRefused(file(Arrays.copyOf(whole, length)), Id.class, "not a complete Parquet file", "at its end");
         }

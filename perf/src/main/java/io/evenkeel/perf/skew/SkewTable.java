@@ -51,7 +51,9 @@ public final class SkewTable {
         Path directory = Files.createTempDirectory("evenkeel-skew");
         try {
             SkewedData data = new SkewedData(rows.get());
-            return isWall.get() ? new WallTimes(data, directory, out).print(names) : print(data, cores, names, directory, out);
+            return isWall.get()
+                    ? new WallTimes(data, directory, out).print(names)
+                    : print(data, cores, names, directory, out);
         } finally {
             try (Stream<Path> files = Files.walk(directory)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -83,7 +83,17 @@ record PerfOptions(
                 workload = operand;
             }
             return new PerfOptions(
-                    action, workload, variant, engines, scale, heap, runs, directory, List.copyOf(jvmOptions), fresh, page);
+                    action,
+                    workload,
+                    variant,
+                    engines,
+                    scale,
+                    heap,
+                    runs,
+                    directory,
+                    List.copyOf(jvmOptions),
+                    fresh,
+                    page);
         }
     }
 

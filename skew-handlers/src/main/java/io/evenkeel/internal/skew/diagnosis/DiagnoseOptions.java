@@ -126,7 +126,8 @@ record DiagnoseOptions(
         }
 
         private static int lineBytes(String value) {
-            return Math.toIntExact(Math.max(1, Math.min(1 << 30, ByteSize.parse(value, "b").bytes())));
+            return Math.toIntExact(
+                    Math.max(1, Math.min(1 << 30, ByteSize.parse(value, "b").bytes())));
         }
 
         private static Severity severity(String name, String value) {

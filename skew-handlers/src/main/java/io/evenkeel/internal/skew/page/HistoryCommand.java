@@ -74,7 +74,8 @@ public final class HistoryCommand implements Command {
         }
         paths = paths.stream().dropWhile(String::isEmpty).toList();
         if (paths.size() != 1) {
-            return refuse(streams, paths.isEmpty() ? "a directory or a log is missing" : "one directory or log at a time");
+            return refuse(
+                    streams, paths.isEmpty() ? "a directory or a log is missing" : "one directory or log at a time");
         }
         return show(paths.get(0), port.get(), token, streams);
     }

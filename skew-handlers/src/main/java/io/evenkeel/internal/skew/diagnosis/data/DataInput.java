@@ -56,7 +56,8 @@ public record DataInput(CsvOptions csv, boolean skipsBadRows) {
     private CsvOptions changed(String flag, String value) {
         return switch (flag) {
             case "--charset" -> csv.withText(csv.text().withCharset(charset(value)));
-            case "--compression", "--packing" -> csv.withText(csv.text().withPacking(Packing.valueOf(value.toUpperCase(Locale.ROOT))));
+            case "--compression", "--packing" ->
+                csv.withText(csv.text().withPacking(Packing.valueOf(value.toUpperCase(Locale.ROOT))));
             case "--separator" -> csv.withSeparator(character(value));
             case "--quote" -> value.equals("none") ? csv.withoutQuotes() : csv.withQuote(character(value));
             case "--escape" -> csv.withEscape(character(value));
