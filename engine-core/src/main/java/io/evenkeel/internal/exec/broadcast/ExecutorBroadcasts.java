@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.broadcast;
 
+import java.util.Optional;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
@@ -9,7 +10,7 @@ import io.evenkeel.internal.memory.MemoryManager;
 import io.evenkeel.internal.memory.MemoryMode;
 import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.internal.memory.StorageEvictor;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ public final class ExecutorBroadcasts implements AutoCloseable {
     private final ObjectSizes sizes = new ObjectSizes();
 
     @GuardedBy("this")
-    private final Map<BroadcastId, Copy> copies = new HashMap<>();
+    private final Map<BroadcastId, Copy> copies = new LinkedHashMap<>();
 
     /** A value here, or on its way. Its counts are guarded by the lock of the map, the value by its own. */
     static final class Copy {
@@ -114,7 +115,7 @@ public final class ExecutorBroadcasts implements AutoCloseable {
         } else {
             bytes = sizes.of(value);
         }
-        if (!memory.acquireStorage(MemoryMode.ON_HEAP, bytes, false, evictor)) {
+        if (!reserve(bytes)) {
             throw new EngineException(
                     ErrorCode.OUT_OF_MEMORY,
                     "the broadcast of " + createdAt + " takes about " + bytes
@@ -126,6 +127,28 @@ public final class ExecutorBroadcasts implements AutoCloseable {
             copy.heldBytes = bytes;
         }
         return value;
+    }
+
+    /**
+     * Reserves storage memory, if necessary that of copies that no task uses, which can be fetched again. Those of finished
+     * jobs remain until the driver's garbage collector finds their plans.
+     */
+    private boolean reserve(long bytes) {
+        while (!memory.acquireStorage(MemoryMode.ON_HEAP, bytes, false, evictor)) {
+            Optional<BroadcastId> unused = oldestUnused();
+            if (unused.isEmpty()) {
+                return false;
+            }
+            drop(unused.get());
+        }
+        return true;
+    }
+
+    private synchronized Optional<BroadcastId> oldestUnused() {
+        return copies.entrySet().stream()
+                .filter(copy -> copy.getValue().users == 0)
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     /** Ends a use. */
