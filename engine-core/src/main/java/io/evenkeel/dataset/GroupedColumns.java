@@ -7,9 +7,11 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializableSupplier;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.Combiners;
+import io.evenkeel.internal.exec.aggregate.DecimalCombiner;
 import io.evenkeel.internal.exec.aggregate.DistinctCount;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
+import io.evenkeel.internal.exec.aggregate.NumberCombiner;
 import io.evenkeel.internal.exec.aggregate.PartsCombiner;
 import io.evenkeel.internal.exec.aggregate.ResultArguments;
 import io.evenkeel.internal.exec.aggregate.StateSplitter;
@@ -17,6 +19,7 @@ import io.evenkeel.internal.exec.operator.DefaultRowOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.lambda.ElementAt;
+import io.evenkeel.internal.lambda.FunctionKey;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.internal.plan.CallSite;
@@ -50,6 +53,9 @@ final class GroupedColumns {
     private final List<SerializableFunction<?, ?>> keys = new ArrayList<>();
     private final List<PartsCombiner.Part> parts = new ArrayList<>();
 
+    /** The index of the part of each aggregator. */
+    private final List<Integer> states = new ArrayList<>();
+
     /** The index of the part that keeps an original value of each key; -1 if the key is not converted. */
     private final List<Integer> originals = new ArrayList<>();
 
@@ -74,9 +80,9 @@ final class GroupedColumns {
                 : SameValue.function();
         for (GroupColumn<?, ?> column : columns) {
             if (column instanceof Aggregator<?, ?> aggregator) {
-                parts.add(new PartsCombiner.Part(
+                states.add(addPart(new PartsCombiner.Part(
                         areComputedFirst ? then(VALUE, aggregator.input()) : aggregator.input(),
-                        aggregator.combiner()));
+                        aggregator.combiner())));
             }
         }
         for (SerializableFunction<?, ?> field : fields) {
@@ -87,6 +93,23 @@ final class GroupedColumns {
         if (parts.isEmpty()) {
             parts.add(counting());
         }
+    }
+
+    /** Returns the index of a part. The sum and the average of one pure field share theirs. */
+    private int addPart(PartsCombiner.Part part) {
+        Combiner<?, ?> combiner = part.combiner();
+        if (combiner instanceof NumberCombiner || combiner instanceof DecimalCombiner) {
+            Optional<FunctionKey> input = FunctionKey.of(part.input());
+            for (int i = 0; input.isPresent() && i < parts.size(); i++) {
+                if (parts.get(i).combiner().equals(combiner)
+                        && FunctionKey.of(parts.get(i).input()).equals(input)
+                        && Purity.isPure(part.input())) {
+                    return i;
+                }
+            }
+        }
+        parts.add(part);
+        return parts.size() - 1;
     }
 
     private void addKey(SerializableFunction<Object, Object> field, SerializableFunction<Object, Object> conversion) {
@@ -175,12 +198,13 @@ final class GroupedColumns {
     /** Returns the functions that compute the columns from the pair of a key and its states. */
     private ResultArguments arguments() {
         List<SerializableFunction<Object, Object>> arguments = new ArrayList<>();
-        int states = 0;
+        int aggregators = 0;
         for (GroupColumn<?, ?> column : columns) {
             if (column instanceof Aggregator<?, ?> aggregator) {
-                arguments.add(Projections.inTurn(Projections.inTurn(VALUE, element(states++)), aggregator.finish()));
+                arguments.add(Projections.inTurn(
+                        Projections.inTurn(VALUE, element(states.get(aggregators++))), aggregator.finish()));
             } else {
-                arguments.add(keyAt(arguments.size() - states, keys.size()));
+                arguments.add(keyAt(arguments.size() - aggregators, keys.size()));
             }
         }
         return ResultArguments.of(arguments);

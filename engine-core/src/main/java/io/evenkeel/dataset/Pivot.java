@@ -9,6 +9,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.NaturalOrder;
 import io.evenkeel.internal.codec.SqlKeys;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
+import io.evenkeel.internal.lambda.FieldType;
 import io.evenkeel.internal.lambda.SerializedLambdas;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Projections;
@@ -129,6 +130,7 @@ final class Pivot {
         private final Map<@Nullable Object, @Nullable Object> values = new HashMap<>();
 
         private int changesOfValues;
+        private @Nullable Cell last;
         private final Set<Class<?>> valueClasses = new HashSet<>();
         private TableLayout keys = TableLayout.empty();
         private ObservedType results = ObservedType.UNKNOWN;
@@ -142,6 +144,10 @@ final class Pivot {
             List<Cell> examples = new ArrayList<>();
             while (cells.hasNext() && values.size() <= MAX_VALUES) {
                 Cell cell = cells.next();
+                if (repeatsClasses(cell) && (!findsValues || isKnown(cell.value()))) {
+                    continue;
+                }
+                last = cell;
                 List<Object> before = state();
                 add(cell);
                 if (!state().equals(before)) {
@@ -149,6 +155,26 @@ final class Pivot {
                 }
             }
             return examples.iterator();
+        }
+
+        /** Returns whether a cell has single values of the same classes as the last one that was examined. */
+        private boolean repeatsClasses(Cell cell) {
+            return last != null
+                    && isLike(cell.key(), last.key())
+                    && isLike(cell.value(), last.value())
+                    && isLike(cell.result(), last.result());
+        }
+
+        private static boolean isLike(@Nullable Object value, @Nullable Object other) {
+            return value != null
+                    && other != null
+                    && value.getClass() == other.getClass()
+                    && FieldType.isScalar(value.getClass());
+        }
+
+        @SuppressWarnings("NullAway") // a value may be null
+        private boolean isKnown(@Nullable Object value) {
+            return value != null && value.equals(values.get(SqlKeys.of(value)));
         }
 
         private List<Object> state() {

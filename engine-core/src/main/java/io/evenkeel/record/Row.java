@@ -47,7 +47,9 @@ public final class Row implements Serializable {
         }
         @Nullable Object[] checked = new Object[values.length];
         for (int i = 0; i < checked.length; i++) {
-            checked[i] = ColumnValues.convert(schema.column(i), values[i]);
+            if (values[i] != null) {
+                checked[i] = ColumnValues.convert(schema.column(i), values[i]);
+            }
         }
         return new Row(schema, checked);
     }

@@ -1,6 +1,5 @@
 package io.evenkeel.internal.exec.broadcast;
 
-import java.util.Optional;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
@@ -13,6 +12,7 @@ import io.evenkeel.internal.memory.StorageEvictor;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -245,7 +245,10 @@ class BroadcastTest {
             Broadcast<byte[]> another = cluster.session().broadcast(new byte[1_500_001]);
             Broadcast<byte[]> third = cluster.session().broadcast(new byte[1_500_002]);
             assertThat(Stream.of(another, third, large)
-                            .map(value -> cluster.session().range(0, 1).map(n -> value.value().length).first()))
+                            .map(value -> cluster.session()
+                                    .range(0, 1)
+                                    .map(n -> value.value().length)
+                                    .first()))
                     .containsExactly(1_500_001, 1_500_002, 1_500_000);
             Broadcast<byte[]> tooLarge = cluster.session().broadcast(new byte[4_000_000]);
             assertThatThrownBy(() -> cluster.session()

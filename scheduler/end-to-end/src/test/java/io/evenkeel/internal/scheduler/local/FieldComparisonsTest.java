@@ -1,9 +1,11 @@
 package io.evenkeel.internal.scheduler.local;
 
+import static io.evenkeel.aggregate.FieldAggregators.average;
 import static io.evenkeel.aggregate.FieldAggregators.averageDecimal;
 import static io.evenkeel.aggregate.FieldAggregators.count;
 import static io.evenkeel.aggregate.FieldAggregators.countDistinct;
 import static io.evenkeel.aggregate.FieldAggregators.key;
+import static io.evenkeel.aggregate.FieldAggregators.sumDouble;
 import static io.evenkeel.dataset.WindowFunctions.over;
 import static io.evenkeel.dataset.WindowFunctions.overPartition;
 import static io.evenkeel.dataset.WindowFunctions.rank;
@@ -152,6 +154,19 @@ final class FieldComparisonsTest {
         assertThat(rows.pivot(d -> d, d -> d, count()).map(Row::toString).collect())
                 .containsExactlyInAnyOrder("{key=1.500, 1.500=3, 100=null}", "{key=100, 1.500=null, 100=2}");
         assertThat(rows.describe().first().getLong("distinct")).isEqualTo(2);
+    }
+
+    @Test
+    void aSumAndAnAverageOfOneFieldShareAState() {
+        Dataset<List<Object>> totals = narrow().aggregateBy(
+                        sumDouble(Narrow::id),
+                        key(row -> 1),
+                        sumDouble(Narrow::id).where(row -> row.id() > 1),
+                        countDistinct(Narrow::name),
+                        average(Narrow::id),
+                        List::<Object>of);
+        assertThat(totals.explain()).contains("in 3 ways");
+        assertThat(totals.collect()).containsExactly(List.of(6.0, 1, 5.0, 3L, 2.0));
     }
 
     @Test
