@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -20,6 +21,7 @@ import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotat
 import org.apache.parquet.schema.LogicalTypeAnnotation.EnumLogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.Float16LogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.IntLogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.IntervalLogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.JsonLogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.StringLogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.UUIDLogicalTypeAnnotation;
@@ -88,9 +90,23 @@ final class Decodings {
             case UUID ->
                 meaning instanceof UUIDLogicalTypeAnnotation ? binary(Decodings::uuid) : parsed(wanted, meaning);
             case LOCAL_DATE, LOCAL_DATE_TIME, INSTANT -> TimeDecodings.of(wanted, physical, meaning);
-            case LOCAL_TIME, OFFSET_DATE_TIME, ZONED_DATE_TIME, OFFSET_TIME, YEAR, YEAR_MONTH, MONTH_DAY, DURATION ->
+            case DURATION ->
+                meaning instanceof IntervalLogicalTypeAnnotation
+                        ? binary(Decodings::duration)
+                        : parsed(wanted, meaning);
+            case LOCAL_TIME, OFFSET_DATE_TIME, ZONED_DATE_TIME, OFFSET_TIME, YEAR, YEAR_MONTH, MONTH_DAY ->
                 TimeDecodings.of(wanted, physical, meaning).or(() -> parsed(wanted, meaning));
         });
+    }
+
+    /** Decodes an interval: months, days and milliseconds, each an unsigned little-endian int. */
+    private static Duration duration(Binary interval) {
+        ByteBuffer parts = interval.toByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
+        if (parts.getInt() != 0) {
+            throw new IllegalArgumentException("an interval with months is not a Duration; read it as byte[]");
+        }
+        return Duration.ofDays(Integer.toUnsignedLong(parts.getInt()))
+                .plusMillis(Integer.toUnsignedLong(parts.getInt()));
     }
 
     private static boolean isBytes(PrimitiveTypeName physical, @Nullable LogicalTypeAnnotation meaning) {

@@ -6,6 +6,7 @@ import io.evenkeel.internal.format.text.ConditionRewrites;
 import io.evenkeel.internal.format.text.Outcomes;
 import io.evenkeel.internal.format.text.ValueOrder;
 import io.evenkeel.internal.format.text.Values;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.HashMap;
@@ -62,6 +63,14 @@ record FileCondition(ConditionNode condition, List<String> columns, Map<String, 
         return ConditionRewrites.mapLeaves(condition, leaf -> {
             if (leaf instanceof ConditionNode.Typed typed && ValueOrder.isComparedAsString(typed.type())) {
                 return bound(typed.condition(), types);
+            }
+            if (leaf instanceof ConditionNode.Typed typed && typed.type() == Duration.class) {
+                for (String column : Outcomes.columns(typed)) {
+                    if (types.get(column) == byte[].class) {
+                        throw new BadValueException(
+                                column, "Parquet defines no order for an INTERVAL; filter the rows that were read");
+                    }
+                }
             }
             if (leaf instanceof ConditionNode.Compared compared && types.containsKey(compared.column())) {
                 Class<?> type = types.getOrDefault(compared.column(), Void.class);

@@ -36,11 +36,6 @@ record StoredScalar(
         Consumer<Object> objects,
         Words words) {
 
-    /** Spark's default decimal type, for values of any scale. */
-    private static final int DECIMAL_DIGITS = 38;
-
-    private static final int DECIMAL_SCALE = 18;
-
     private static final int WIDE_BYTES = 16;
     private static final int NANOS_PER_MICRO = 1_000;
     private static final long MICROS_PER_SECOND = 1_000_000;
@@ -66,7 +61,7 @@ record StoredScalar(
             case LONG -> primitives(PrimitiveTypeName.INT64, null, value -> (Long) value);
             case FLOAT -> primitives(PrimitiveTypeName.FLOAT, null, value -> Float.floatToIntBits((Float) value));
             case DOUBLE -> primitives(PrimitiveTypeName.DOUBLE, null, value -> Double.doubleToLongBits((Double) value));
-            case BIG_INTEGER -> decimals(DECIMAL_DIGITS, 0, scale -> {});
+            case BIG_INTEGER -> decimals(DecimalType.MAX_PRECISION, 0, scale -> {});
             case BIG_DECIMAL -> bigDecimals(place, types);
             case ENUM -> binaries(LogicalTypeAnnotation.enumType(), value -> Utf8.encode(((Enum<?>) value).name()));
             case BYTES -> binaries(null, value -> (byte[]) value);
@@ -187,7 +182,7 @@ record StoredScalar(
             }
             return decimals(precision, declared.scale(), scale -> {});
         }
-        DecimalType type = types.inherited().orElse(new DecimalType(DECIMAL_DIGITS, DECIMAL_SCALE));
+        DecimalType type = types.inherited().orElse(DecimalType.DEFAULT);
         Set<Integer> scales = types.scalesOf(place);
         return decimals(type.precision(), type.scale(), scales::add);
     }

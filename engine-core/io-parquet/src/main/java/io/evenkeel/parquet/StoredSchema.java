@@ -23,9 +23,6 @@ import org.apache.parquet.schema.Type;
 /** Derives a schema from the footers of Parquet files. Confined to one thread. */
 final class StoredSchema {
 
-    /** The column type that decimals without a declared one are written to. */
-    private static final DecimalType DEFAULT_DECIMAL = new DecimalType(38, 18);
-
     private final Set<String> names = new LinkedHashSet<>();
     private final Map<String, ColumnType> types = new HashMap<>();
 
@@ -86,7 +83,7 @@ final class StoredSchema {
     private static ColumnType scalar(PrimitiveType column, Footer file) {
         if (column.getLogicalTypeAnnotation() instanceof DecimalLogicalTypeAnnotation decimal) {
             DecimalType type = new DecimalType(decimal.getPrecision(), decimal.getScale());
-            return type.isValid() && !type.equals(DEFAULT_DECIMAL)
+            return type.isValid() && !type.equals(DecimalType.DEFAULT)
                     ? ColumnType.decimal(type.precision(), type.scale())
                     : ColumnType.DECIMAL;
         } else if (column.getLogicalTypeAnnotation() instanceof IntLogicalTypeAnnotation integer

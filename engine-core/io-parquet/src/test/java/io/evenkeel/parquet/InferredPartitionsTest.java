@@ -7,6 +7,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.SaveMode;
 import io.evenkeel.record.Row;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -66,8 +67,22 @@ class InferredPartitionsTest {
                 .containsExactlyInAnyOrder(1.0, 2.25);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"csv", "json", "parquet"})
+    void timestampsOfSparkStayTimestampsWhenOneIsRewritten(String format, @TempDir Path directory) {
+        String table = table(format, directory, List.of("2026-01-01 10:00:00", "2026-01-01 11:00:00.5"));
+
+        write(format, read(format, table).filter(row -> row.getLong("id") == 0), table);
+
+        assertThat(read(format, table).collect())
+                .extracting(row -> row.get("version"))
+                .containsExactlyInAnyOrder(
+                        LocalDateTime.parse("2026-01-01T10:00"), LocalDateTime.parse("2026-01-01T11:00:00.5"));
+    }
+
     private static String table(String format, Path directory, List<String> versions) {
-        String table = directory.resolve(String.join("-", versions)).toString();
+        String table =
+                directory.resolve(String.join("-", versions).replace(':', '-')).toString();
         List<Event> events = IntStream.range(0, versions.size())
                 .mapToObj(id -> new Event(id, versions.get(id)))
                 .toList();

@@ -8,6 +8,9 @@ public record DecimalType(int precision, int scale) implements Serializable {
     /** The most digits that Spark and DuckDB read. */
     public static final int MAX_PRECISION = 38;
 
+    /** The column type of decimals without a declared or inherited one, as in Spark. */
+    public static final DecimalType DEFAULT = new DecimalType(MAX_PRECISION, 18);
+
     /** Returns whether a column of this type can be written. */
     public boolean isValid() {
         return precision >= 1 && precision <= MAX_PRECISION && scale >= 0 && scale <= precision;

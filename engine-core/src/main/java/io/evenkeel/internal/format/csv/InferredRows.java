@@ -3,6 +3,7 @@ package io.evenkeel.internal.format.csv;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.format.text.TypeInference;
 import io.evenkeel.internal.format.text.ValueSpelling;
+import io.evenkeel.internal.record.DecimalType;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Schema;
 import java.util.Arrays;
@@ -43,9 +44,7 @@ final class InferredRows<R> extends CsvRowMapper.Bound<R> {
         Schema.Column column = schema.column(index);
         ColumnType type = column.type();
         String text = type.javaClass() == String.class ? null : Columns.text(parser, places[index], column.name());
-        if (text != null
-                && !TypeInference.admits(type.javaClass(), text, spellings[index])
-                && !isNull(parser, places[index], text)) {
+        if (text != null && !admits(type, text, spellings[index]) && !isNull(parser, places[index], text)) {
             throw new BadFieldException(column.name(), text, "it is not a valid " + type);
         }
     }
@@ -83,6 +82,12 @@ final class InferredRows<R> extends CsvRowMapper.Bound<R> {
         } catch (BadFieldException | EngineException e) {
             return false; // the row is read again, which reports it
         }
+    }
+
+    private static boolean admits(ColumnType type, String text, ValueSpelling spelling) {
+        return TypeInference.admits(type.javaClass(), text, spelling)
+                && (type.precision() == 0
+                        || TypeInference.fits(new DecimalType(type.precision(), type.scale()), text.strip(), spelling));
     }
 
     @Override

@@ -2,9 +2,13 @@ package io.evenkeel.internal.format.json;
 
 import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.format.text.ByteSearch;
+import io.evenkeel.internal.format.text.CanonicalTimes;
 import io.evenkeel.internal.format.text.TypeInference;
 import io.evenkeel.internal.format.text.ValueSpelling;
+import io.evenkeel.internal.record.DecimalType;
 import io.evenkeel.internal.record.ValueType;
+import io.evenkeel.record.ColumnType;
+import java.time.LocalDateTime;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -13,26 +17,33 @@ import tools.jackson.core.JsonToken;
  * Reads single values of an inferred type. It rejects those of another JSON type, such as {@code "7"} for a number, and those that
  * the type does not {@linkplain TypeInference#admits admit}. Confined to one thread.
  */
-record InferredValue(Class<?> type, ValueSpelling spelling, ValueReader reader) implements ValueReader {
+record InferredValue(Class<?> type, @Nullable DecimalType decimal, ValueSpelling spelling, ValueReader reader)
+        implements ValueReader {
 
-    /** Returns the reader of an inferred type. */
-    static ValueReader of(ValueType type, ValueSpelling spelling, NumberStrings numbers) {
+    private static final int DATE_LENGTH = "yyyy-MM-dd".length();
+
+    /** Returns the reader of an inferred type, whose decimals may have a precision and scale. */
+    static ValueReader of(
+            ValueType type, @Nullable DecimalType decimal, ValueSpelling spelling, NumberStrings numbers) {
         if (type instanceof ValueType.ListOf list) {
-            return new OfList(of(list.element(), spelling, numbers));
+            return new OfList(of(list.element(), decimal, spelling, numbers));
         } else if (type instanceof ValueType.MapOf map) {
-            return new OfMap(of(map.value(), spelling, numbers));
+            return new OfMap(of(map.value(), decimal, spelling, numbers));
         } else if (type.javaClass() == Object.class) {
             return AnyValue.EXACT;
         }
         ValueReader reader = ValueReader.of(type, spelling, numbers);
-        return type instanceof ValueType.Scalar ? new InferredValue(type.javaClass(), spelling, reader) : reader;
+        return type instanceof ValueType.Scalar
+                ? new InferredValue(type.javaClass(), decimal, spelling, reader)
+                : reader;
     }
 
     @Override
     public @Nullable Object read(JsonParser json, JsonToken token, String field) throws BadValueException {
         if (token != JsonToken.VALUE_NULL && !admits(json, token)) {
-            throw new BadValueException(
-                    field, AnyValue.shown(json, token), "it is not a valid " + type.getSimpleName());
+            ColumnType column =
+                    decimal == null ? ColumnType.of(type) : ColumnType.decimal(decimal.precision(), decimal.scale());
+            throw new BadValueException(field, AnyValue.shown(json, token), "it is not a valid " + column);
         }
         return reader.read(json, token, field);
     }
@@ -58,9 +69,17 @@ record InferredValue(Class<?> type, ValueSpelling spelling, ValueReader reader) 
     }
 
     private boolean admits(byte[] bytes, int start, int end) {
-        return TypeInference.admitsPlainly(type, bytes, start, end)
+        boolean isPlain = TypeInference.admitsPlainly(type, bytes, start, end)
+                && (type != LocalDateTime.class || bytes[start + DATE_LENGTH] == 'T');
+        return isPlain
                 || (ByteSearch.find((byte) '\\', bytes, start, end) < 0
-                        && TypeInference.admits(type, PlainValues.text(bytes, start, end - start), spelling));
+                        && admits(PlainValues.text(bytes, start, end - start)));
+    }
+
+    private boolean admits(String text) {
+        return TypeInference.admits(type, text, spelling)
+                && (!TypeInference.TIMES.contains(type) || CanonicalTimes.isWritten(type, text, spelling.times()))
+                && (decimal == null || TypeInference.fits(decimal, text, spelling));
     }
 
     private boolean admits(JsonParser json, JsonToken token) {
@@ -69,11 +88,11 @@ record InferredValue(Class<?> type, ValueSpelling spelling, ValueReader reader) 
             hasKind = token.isBoolean();
         } else if (ValueSpelling.isNumber(type)) {
             hasKind = token.isNumeric()
-                    || (token == JsonToken.VALUE_STRING && TypeInference.isNotFinite(json.getString()));
+                    || (token == JsonToken.VALUE_STRING && TypeInference.isQuotedNotFinite(json.getString()));
         } else {
             hasKind = token == JsonToken.VALUE_STRING;
         }
-        return hasKind && TypeInference.admits(type, json.getString(), spelling);
+        return hasKind && admits(json.getString());
     }
 
     @Override

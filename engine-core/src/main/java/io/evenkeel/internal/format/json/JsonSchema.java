@@ -9,7 +9,6 @@ import io.evenkeel.internal.format.text.TextOptions;
 import io.evenkeel.internal.format.text.TimeFormats;
 import io.evenkeel.internal.format.text.TypeInference;
 import io.evenkeel.internal.format.text.ValueSpelling;
-import io.evenkeel.internal.record.ColumnTypes;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Schema;
 import java.util.ArrayList;
@@ -120,8 +119,8 @@ public final class JsonSchema {
                 }
             } else if (token == JsonToken.VALUE_STRING) {
                 kinds.add(Kind.STRING);
-                strings.add(json.getString(), type -> spelling);
-                hasText |= !TypeInference.isNotFinite(json.getString());
+                strings.addQuoted(json.getString(), spelling);
+                hasText |= !TypeInference.isQuotedNotFinite(json.getString());
                 if (!hasText) {
                     numbers.add(json.getString(), type -> ValueSpelling.USUAL);
                 }
@@ -138,9 +137,13 @@ public final class JsonSchema {
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = json.currentName();
                 json.nextToken();
-                boolean hasRoom = fields.size() < limit || fields.containsKey(name);
-                (hasRoom ? fields.computeIfAbsent(name, unused -> new Values()) : others()).add(json);
+                field(name, limit).add(json);
             }
+        }
+
+        private Values field(String name, int limit) {
+            boolean hasRoom = fields.size() < limit || fields.containsKey(name);
+            return hasRoom ? fields.computeIfAbsent(name, unused -> new Values()) : others();
         }
 
         private Values others() {
@@ -172,16 +175,23 @@ public final class JsonSchema {
         }
 
         private ColumnType mapType() {
-            List<Values> all = new ArrayList<>(fields.values());
-            all.add(others());
-            return ColumnType.map(
-                    ColumnType.STRING,
-                    all.stream()
-                            .filter(values -> !values.kinds.isEmpty())
-                            .map(Values::type)
-                            .reduce((one, other) ->
-                                    ColumnTypes.common(one, other).orElse(ColumnType.ANY))
-                            .orElse(ColumnType.STRING));
+            Values all = new Values();
+            fields.values().forEach(all::addAll);
+            all.addAll(others());
+            return ColumnType.map(ColumnType.STRING, all.type());
+        }
+
+        /** Adds what was seen at another path. */
+        private void addAll(Values other) {
+            kinds.addAll(other.kinds);
+            numbers.addAll(other.numbers);
+            strings.addAll(other.strings);
+            hasText |= other.hasText;
+            other.fields.forEach(
+                    (name, values) -> field(name, MAX_STRUCT_FIELDS).addAll(values));
+            if (other.others != null) {
+                others().addAll(other.others);
+            }
         }
     }
 }

@@ -42,7 +42,7 @@ final class RecordReader implements ValueReader, RowReader {
         this.names = columns.names().toArray(String[]::new);
         this.readers = rowClass.properties().stream()
                 .map(property -> rowClass.isInferred()
-                        ? InferredValue.of(property.type(), spelling, numbers)
+                        ? InferredValue.of(property.type(), property.decimal().orElse(null), spelling, numbers)
                         : ValueReader.of(property.type(), spelling, numbers))
                 .toArray(ValueReader[]::new);
         this.path = new PathColumn[names.length];

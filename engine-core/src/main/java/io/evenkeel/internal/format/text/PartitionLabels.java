@@ -5,6 +5,7 @@ import io.evenkeel.internal.format.file.PathColumn;
 import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Schema;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +44,11 @@ public final class PartitionLabels {
 
     private static boolean holds(ColumnType type, Set<String> texts) {
         ScalarType scalar = ScalarType.of(type.javaClass()).orElse(ScalarType.STRING);
+        if (TypeInference.TIMES.contains(type.javaClass())) {
+            // Programs differ in how they write a time, and two directories of one time are one partition.
+            return texts.stream()
+                    .allMatch(text -> CanonicalTimes.isIsoOrSql(type.javaClass(), text) || keepsText(type, text));
+        }
         return scalar == ScalarType.STRING
                 || (texts.stream().allMatch(text -> keepsText(type, text)) && !merges(scalar, texts));
     }
@@ -52,6 +58,7 @@ public final class PartitionLabels {
         return ValueOrder.TextReading.USUAL
                 .read(type.javaClass(), text)
                 .filter(value -> value.toString().equals(text))
+                .filter(value -> type.precision() == 0 || ((BigDecimal) value).scale() == type.scale())
                 .isPresent();
     }
 

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.format.text;
 
 import io.evenkeel.internal.format.file.FilePiece;
+import io.evenkeel.internal.record.DecimalType;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Schema;
 import java.math.BigDecimal;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -33,7 +35,7 @@ public final class TypeInference {
 
     private static final int MIN_ROWS_PER_FILE = 100;
     private static final int EXACT_DOUBLE_DIGITS = 15;
-    private static final int DECIMAL_DIGITS = 38;
+    private static final int DECIMAL_DIGITS = DecimalType.MAX_PRECISION;
     private static final int MAX_LENGTH = 100;
 
     private static final Set<String> NOT_FINITE = Set.of("NaN", "nan", "Infinity", "-Infinity", "inf", "-inf");
@@ -47,6 +49,9 @@ public final class TypeInference {
 
     /** Whether a value other than a word for NaN or infinity was added. */
     private boolean hasEvidence;
+
+    /** The digits that the values need as decimals. */
+    private DecimalType decimalDigits = new DecimalType(0, 0);
 
     /** Starts with the candidates in order of preference. */
     public TypeInference(List<Class<?>> candidates) {
@@ -76,14 +81,31 @@ public final class TypeInference {
         candidates.removeIf(type -> !reads(type, text, spellings.apply(type)));
     }
 
+    /** Adds a JSON string, which is a date or time only in its {@linkplain CanonicalTimes canonical form}. */
+    public void addQuoted(String text, ValueSpelling spelling) {
+        candidates.removeIf(type -> !CanonicalTimes.isWritten(type, text, spelling.times()));
+        add(text, type -> spelling);
+    }
+
+    /** Adds the values of another inference. */
+    public void addAll(TypeInference other) {
+        candidates.retainAll(other.candidates);
+        hasEvidence |= other.hasEvidence;
+        decimalDigits = decimalDigits.widen(other.decimalDigits);
+    }
+
     /** Rules out that the values are numbers. */
     public void excludeNumbers() {
         candidates.removeAll(NUMBERS);
     }
 
-    private static boolean reads(Class<?> type, String text, ValueSpelling spelling) {
+    private boolean reads(Class<?> type, String text, ValueSpelling spelling) {
         try {
-            return admits(type, text, spelling) && spelling.read(type, text).isPresent();
+            Optional<Object> value = admits(type, text, spelling) ? spelling.read(type, text) : Optional.empty();
+            if (value.orElse(null) instanceof BigDecimal decimal) {
+                decimalDigits = decimalDigits.widen(new DecimalType(decimal.precision(), decimal.scale()));
+            }
+            return value.isPresent();
         } catch (UnclearValueException e) {
             return false;
         }
@@ -91,11 +113,25 @@ public final class TypeInference {
 
     /** Returns the type of the values so far. */
     public ColumnType type() {
-        return hasEvidence && !candidates.isEmpty() ? ColumnType.of(candidates.get(0)) : ColumnType.STRING;
+        if (!hasEvidence || candidates.isEmpty()) {
+            return ColumnType.STRING;
+        }
+        // Decimals get a scale only if the column type of those without one would not hold them.
+        boolean needsScale = candidates.get(0) == BigDecimal.class
+                && decimalDigits.precision() <= DECIMAL_DIGITS
+                && !decimalDigits.widen(DecimalType.DEFAULT).isValid();
+        return needsScale
+                ? ColumnType.decimal(DECIMAL_DIGITS, decimalDigits.scale())
+                : ColumnType.of(candidates.get(0));
+    }
+
+    /** Returns whether a string is NaN or an infinity as JSON writers quote them. */
+    public static boolean isQuotedNotFinite(String text) {
+        return text.equals("NaN") || text.equals("Infinity") || text.equals("-Infinity");
     }
 
     /** Returns whether a string is a word for NaN or an infinity. */
-    public static boolean isNotFinite(String text) {
+    private static boolean isNotFinite(String text) {
         return NOT_FINITE.contains(text);
     }
 
@@ -165,6 +201,20 @@ public final class TypeInference {
             fits = wanted == '0' ? found >= '0' && found <= '9' : found == wanted || (wanted == 'T' && found == ' ');
         }
         return fits;
+    }
+
+    /** Returns whether a string is a decimal that an inferred type holds without rounding. */
+    public static boolean fits(DecimalType type, String text, ValueSpelling spelling) {
+        try {
+            return spelling.read(BigDecimal.class, text)
+                    .map(value -> ((BigDecimal) value).stripTrailingZeros())
+                    .filter(value -> value.signum() == 0
+                            || type.widen(new DecimalType(value.precision(), value.scale()))
+                                    .equals(type))
+                    .isPresent();
+        } catch (UnclearValueException e) {
+            return false;
+        }
     }
 
     /** Returns the number of digits of an integer without leading zeros, or 0 for another string. */

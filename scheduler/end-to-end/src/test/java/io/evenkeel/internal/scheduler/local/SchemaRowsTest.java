@@ -78,7 +78,7 @@ class SchemaRowsTest {
             1 -20                                   | Long
             1 2.5 NaN 1e-3                          | Double
             1 99999999999999999999                  | BigInteger
-            0.5 0.12345678901234567890123           | BigDecimal
+            0.5 0.12345678901234567890123           | BigDecimal(38,23)
             0.5 9007199254740993                    | BigDecimal
             1 007                                   | String
             +4179 +4178                             | String
