@@ -69,7 +69,8 @@ public final class FieldAggregators {
 
     /**
      * Counts the distinct values of a field, compared as by {@link #key}. The values of one group must fit in memory, except
-     * for the first such column of {@code Dataset.aggregateBy}, which spills.
+     * for the first such column of {@code Dataset.aggregateBy} and for the only aggregator of an unpartitioned {@code
+     * KeyedDataset}, which spill.
      */
     public static <V> Aggregator<V, Long> countDistinct(SerializableFunction<? super V, ?> field) {
         SerializableFunction<Object, Object> key = GroupKeys.conversion(field);

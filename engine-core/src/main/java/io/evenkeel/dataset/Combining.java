@@ -3,8 +3,12 @@ package io.evenkeel.dataset;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.Combiners;
+import io.evenkeel.internal.exec.aggregate.DistinctCount;
+import io.evenkeel.internal.exec.aggregate.DistinctSet;
+import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.exec.aggregate.StateSplitter;
+import io.evenkeel.internal.optimizer.KeyPartitioning;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.Projections;
@@ -37,10 +41,37 @@ final class Combining {
     }
 
     /** Combines on the map side and after the shuffle, into states that only the aggregator's finish function may read. */
+    @SuppressWarnings("unchecked") // the state of a distinct count
     static <K, V, C> KeyedDataset<K, C> finished(
             KeyedDataset<K, V> rows, CallSite site, Combiner<Object, Object> combiner) {
+        Side side = rows.side(Optional.empty());
+        boolean countsNull = combiner.equals(DistinctSet.COUNTING);
+        if ((countsNull || combiner.equals(DistinctCount.COMBINER))
+                && KeyPartitioning.of(side.rows(), side.key()).isEmpty()) {
+            return Combining.<K>distinctCounts(rows.session, side, site, countsNull)
+                    .mapped(site, count -> (C) DistinctSet.counted(count));
+        }
         return rows.reduced(
                 site, new ReduceOperator.Aggregate(combiner, StateSplitter.of(combiner)), Optional.of(combiner));
+    }
+
+    /**
+     * Groups by key and value, and then counts the groups of each key. Unlike a set for each key, this needs no objects,
+     * can spill, and spreads the values of a hot key over all tasks.
+     */
+    private static <K> KeyedDataset<K, Long> distinctCounts(
+            EngineSession session, Side side, CallSite site, boolean countsNull) {
+        SerializableFunction<Object, Pair<Object, Object>> both = new Projections.ToPair<>(side.key(), side.value());
+        KeyedDataset<?, ?> groups = KeyedDataset.projected(
+                        session, side.rows(), site, both, new Projections.Constant<>(1L))
+                .combined(site, new LongCombiner<>(LongCombiner.Kind.MAX));
+        SerializableFunction<Pair<Pair<K, Object>, Object>, K> key =
+                group -> group.key().key();
+        SerializableFunction<Pair<Pair<K, Object>, Object>, Long> isCounted = countsNull
+                ? new Projections.Constant<>(1L)
+                : group -> group.key().value() == null ? 0L : 1L;
+        return KeyedDataset.projected(session, groups.node, site, key, isCounted)
+                .combined(site, new LongCombiner<>(LongCombiner.Kind.SUM));
     }
 
     /** Combines only after the shuffle. Each shuffled state is created from a single value. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.evenkeel.aggregate.Aggregators;
+import io.evenkeel.aggregate.FieldAggregators;
 import io.evenkeel.aggregate.Statistics;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
@@ -155,6 +156,24 @@ class KeyedOperationsTest {
                                     .sorted(Comparator.reverseOrder())
                                     .limit(3)
                                     .toList()));
+            var withNulls = keyed.mapValues(value -> value % 3 == 0 ? null : value);
+            assertThat(withNulls.aggregate(Aggregators.countDistinct()).collectAsMap())
+                    .isEqualTo(mapped(
+                            groups,
+                            values -> values.stream()
+                                    .map(value -> value % 3 == 0 ? 0 : value)
+                                    .distinct()
+                                    .count()));
+            assertThat(withNulls
+                            .aggregate(FieldAggregators.countDistinct(value -> value))
+                            .withPartitions(3)
+                            .collectAsMap())
+                    .isEqualTo(mapped(
+                            groups,
+                            values -> values.stream()
+                                    .filter(value -> value % 3 != 0)
+                                    .distinct()
+                                    .count()));
             assertThat(keyed.aggregate(Aggregators.countDistinct()).collectAsMap())
                     .isEqualTo(
                             mapped(groups, values -> values.stream().distinct().count()));
