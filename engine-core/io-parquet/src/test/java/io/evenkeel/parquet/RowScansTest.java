@@ -174,7 +174,7 @@ final class RowScansTest {
                     directory.resolve(late.length() + ".json"),
                     "{\"a\":1,\"b\":2}\n".repeat(20_100) + "{\"a\":1," + late + "}\n");
             assertThatThrownBy(() -> session.json(json.toString()).records().count())
-                    .hasMessageMatching("(?s).*(it is no Long|the field is new).*");
+                    .hasMessageMatching("(?s).*(it is not a valid Long|the field is new).*");
         }
     }
 }
