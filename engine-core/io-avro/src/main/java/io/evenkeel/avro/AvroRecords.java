@@ -102,7 +102,11 @@ final class AvroRecords<R> implements Iterator<R>, Closeable {
             }
             while (!reader.pastSync(piece.end())) {
                 if (!reader.hasNext()) {
-                    throw new IOException("a block after byte " + reader.previousSync() + " is incomplete");
+                    if (reader.getBlockCount() != 0) {
+                        throw new IOException("a block after byte " + reader.previousSync() + " is incomplete");
+                    }
+                    reader.sync(reader.previousSync()); // the library takes a block without records for the end
+                    continue;
                 }
                 record = reader.next(record);
                 progress.accept(Math.max(0, reader.previousSync() - position));

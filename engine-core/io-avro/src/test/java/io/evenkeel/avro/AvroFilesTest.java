@@ -1,5 +1,6 @@
 package io.evenkeel.avro;
 
+import java.nio.file.StandardOpenOption;
 import static io.evenkeel.file.Condition.column;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -161,6 +162,20 @@ class AvroFilesTest {
             assertThat(ids.map(Id::id).collect())
                     .isEqualTo(LongStream.range(0, 5000).boxed().toList());
         }
+    }
+
+    @Test
+    void blocksWithoutRecordsAreSkipped() throws IOException {
+        Path file = Path.of(write("gaps.avro", "{'name':'id','type':'long'}", List.of()));
+        byte[] header = Files.readAllBytes(file);
+        byte[] marker = Arrays.copyOfRange(header, header.length - 16, header.length);
+        // A block has its record count, its size and its records, in zig-zag encoding.
+        for (byte[] block : new byte[][] {{0, 0}, {2, 2, 2}, {0, 0}, {0, 0}, {2, 2, 4}, {0, 0}}) {
+            Files.write(file, block, StandardOpenOption.APPEND);
+            Files.write(file, marker, StandardOpenOption.APPEND);
+        }
+        assertThat(AvroFiles.read(session, file.toString()).records(Id.class).collect())
+                .containsExactly(new Id(1), new Id(2));
     }
 
     @Test
