@@ -10,7 +10,13 @@ final class CallSites {
     private static final String HERE = CallSites.class.getPackageName() + ".";
 
     /** The packages of connector modules, which call operations on behalf of the user. */
-    private static final List<String> CONNECTORS = List.of("io.evenkeel.parquet.", "io.evenkeel.kafka.");
+    private static final List<String> CONNECTORS = List.of(
+            "io.evenkeel.parquet.",
+            "io.evenkeel.internal.parquet.",
+            "io.evenkeel.iceberg.",
+            "io.evenkeel.delta.",
+            "io.evenkeel.avro.",
+            "io.evenkeel.kafka.");
 
     /** The libraries of JVM languages, which may call an operation on behalf of the user. */
     private static final List<String> RUNTIMES =

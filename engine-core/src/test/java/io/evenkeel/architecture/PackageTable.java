@@ -111,7 +111,7 @@ final class PackageTable {
         // formats with libraries of their own
         "parquet: format.table inspect format.predicate format.scan exec.project codegen vector packing format.compression codec.compression dataset text format.text file format.file storage.store operator exec.operator codec config stats "
                 + BASE,
-        "iceberg: format.table parquet broadcast inspect dataset format.predicate format.text file format.file storage.store operator exec.operator config stats "
+        "iceberg: format.jdbc format.table parquet broadcast inspect dataset format.predicate format.text file format.file storage.store operator exec.operator config stats "
                 + BASE,
         "delta: format.table parquet inspect dataset format.predicate format.text file format.file storage.store operator exec.operator config stats "
                 + BASE,

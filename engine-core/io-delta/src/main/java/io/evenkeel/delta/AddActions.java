@@ -31,7 +31,7 @@ record AddActions(TableSchema schema, DeltaLayout layout, List<WrittenFile> file
     private static final int MAX_BOUND_LENGTH = 64;
 
     /** Returns the actions that add the files in a transaction. */
-    CloseableIterable<Row> of(Engine engine, Transaction transaction) throws IOException {
+    List<Row> of(Engine engine, Transaction transaction) throws IOException {
         Row state = transaction.getTransactionState(engine);
         long now = System.currentTimeMillis();
         List<Row> actions = new ArrayList<>();
@@ -47,7 +47,7 @@ record AddActions(TableSchema schema, DeltaLayout layout, List<WrittenFile> file
                 rows.forEachRemaining(actions::add);
             }
         }
-        return CloseableIterable.inMemoryIterable(Utils.toCloseableIterator(actions.iterator()));
+        return actions;
     }
 
     private DataFileStatistics statistics(WrittenFile file, Set<Column> indexed) {

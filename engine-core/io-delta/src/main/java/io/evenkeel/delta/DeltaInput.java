@@ -110,7 +110,6 @@ public final class DeltaInput {
     }
 
     private DeltaSnapshot open() {
-        ZoneId zone = TimeSettings.zone(scan.session().configuration()).orElse(ZoneOffset.UTC);
-        return DeltaSnapshot.open(location, version, time, zone);
+        return DeltaSnapshot.open(location, version, time, PartitionValues.zoneOf(scan.session().configuration()));
     }
 }

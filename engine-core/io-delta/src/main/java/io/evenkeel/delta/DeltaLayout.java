@@ -1,5 +1,6 @@
 package io.evenkeel.delta;
 
+import java.util.function.Function;
 import io.delta.kernel.expressions.Literal;
 import io.delta.kernel.internal.util.PartitionUtils;
 import io.evenkeel.error.EngineException;
@@ -33,15 +34,21 @@ record DeltaLayout(String table, List<TableField> columns) implements TableLayou
 
     @Override
     public String location(List<@Nullable Object> partition, String fileName) {
-        List<String> names = columns.stream().map(TableField::name).toList();
-        return PartitionUtils.getTargetDirectory(table, names, literals(partition)) + "/" + fileName;
+        List<String> names = columns.stream().map(TableField::storedName).toList();
+        return PartitionUtils.getTargetDirectory(table, names, literals(partition, TableField::storedName)) + "/"
+                + fileName;
     }
 
+    /** Returns the values of a partition by the logical names of their columns. */
     Map<String, Literal> literals(List<@Nullable Object> partition) {
+        return literals(partition, TableField::name);
+    }
+
+    private Map<String, Literal> literals(List<@Nullable Object> partition, Function<TableField, String> name) {
         Map<String, Literal> literals = new HashMap<>();
         for (int i = 0; i < columns.size(); i++) {
             literals.put(
-                    columns.get(i).name(), DeltaTypes.literal(columns.get(i).type(), partition.get(i)));
+                    name.apply(columns.get(i)), DeltaTypes.literal(columns.get(i).type(), partition.get(i)));
         }
         return literals;
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.delta;
 
+import io.evenkeel.internal.parquet.LibraryCalls;
 import io.delta.kernel.Snapshot;
 import io.delta.kernel.SnapshotBuilder;
 import io.delta.kernel.TableManager;
@@ -19,7 +20,7 @@ final class DeltaLog {
     static final String DIRECTORY = "_delta_log";
 
     private final String location;
-    private final Engine engine = DefaultEngine.create(new StoreFileIO());
+    private final Engine engine = DefaultEngine.create(new KernelFileIO());
 
     DeltaLog(String location) {
         this.location = location;
@@ -64,21 +65,7 @@ final class DeltaLog {
         }
     }
 
-    /** Calls of the library. */
-    @FunctionalInterface
-    interface Calls<T> {
-        T run() throws IOException;
-    }
-
-    /** Runs calls of the library, and gives their failures a code and the table's name. */
-    <T> T translated(ErrorCode code, Calls<T> calls) {
-        try {
-            return calls.run();
-        } catch (EngineException e) {
-            throw e;
-        } catch (IOException | RuntimeException e) {
-            throw new EngineException(
-                    code, title() + ": " + (e.getMessage() == null ? Thrown.textOf(e) : e.getMessage()), e);
-        }
+    <T> T translated(ErrorCode code, LibraryCalls<T> calls) {
+        return LibraryCalls.translated(title(), code, calls);
     }
 }

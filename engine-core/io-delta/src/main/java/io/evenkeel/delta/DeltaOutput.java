@@ -28,10 +28,7 @@ public final class DeltaOutput<R> {
         this.options = options;
     }
 
-    /**
-     * Sets the save mode, which applies if the table exists. The default is {@link SaveMode#ERROR_IF_EXISTS};
-     * {@link SaveMode#OVERWRITE_PARTITIONS} is not supported.
-     */
+    /** Sets the save mode, which applies if the table exists. The default is {@link SaveMode#ERROR_IF_EXISTS}. */
     public DeltaOutput<R> mode(SaveMode chosen) {
         return with(new WriteOptions(
                 chosen, options.partitioning(), options.properties(), options.targetBytes(), options.runId()));
@@ -57,7 +54,7 @@ public final class DeltaOutput<R> {
                 options.mode(), options.partitioning(), options.properties(), size.bytes(), options.runId()));
     }
 
-    /** Names an append in the table's log. It does nothing if the log already has that name. */
+    /** Names this write in the table's log. It does nothing if the log already has that name. */
     public DeltaOutput<R> runId(String id) {
         return with(new WriteOptions(
                 options.mode(), options.partitioning(), options.properties(), options.targetBytes(), Optional.of(id)));

@@ -1,5 +1,6 @@
 package io.evenkeel.delta;
 
+import io.delta.kernel.internal.util.ColumnMapping;
 import io.delta.kernel.expressions.AlwaysFalse;
 import io.delta.kernel.expressions.AlwaysTrue;
 import io.delta.kernel.expressions.And;
@@ -32,12 +33,14 @@ final class DeltaPushdown extends PredicatePushdown<Predicate> {
 
     /**
      * The statistics of a column with a collation have another order, and those of a widened one another type. Kernel
-     * would parse times in partitions differently from {@link PartitionValues}.
+     * would parse times in partitions differently from {@link PartitionValues}, and uses a physical name that was
+     * copied to a table without column mapping.
      */
     @Override
     protected boolean isPushable(TableField column) {
         StructField field = columns.get(column.name());
         return !(partitionColumns.contains(column) && PartitionValues.isTime(column.type()))
+                && ColumnMapping.getPhysicalName(field).equals(column.storedName())
                 && field.getTypeChanges().isEmpty()
                 && field.getDataType().equals(DeltaTypes.toDelta(column.type()));
     }
@@ -71,7 +74,7 @@ final class DeltaPushdown extends PredicatePushdown<Predicate> {
     @Override
     protected Predicate compare(TableField column, Comparison comparison, Object value) {
         if (PartitionValues.isTime(column.type()) && value instanceof Integer day && day < FIRST_SAFE_DAY) {
-            return constant(true);
+            return unknown();
         }
         return new Predicate(
                 comparison.toString(), new Column(column.name()), DeltaTypes.literal(column.type(), value));

@@ -1,5 +1,10 @@
 package io.evenkeel.delta;
 
+import java.io.IOException;
+import java.util.function.Consumer;
+import io.delta.kernel.internal.util.Utils;
+import io.delta.kernel.internal.actions.AddFile;
+import io.delta.kernel.internal.actions.SingleAction;
 import io.delta.kernel.ScanBuilder;
 import io.delta.kernel.Snapshot;
 import io.delta.kernel.data.FilteredColumnarBatch;
@@ -39,12 +44,14 @@ final class DeltaSnapshot implements TableSnapshot {
     private final Snapshot snapshot;
     private final TableSchema schema;
     private final PartitionValues partitionValues;
+    private final List<TableField> partitionColumns;
 
-    private DeltaSnapshot(DeltaLog log, Snapshot snapshot, ZoneId zone) {
+    DeltaSnapshot(DeltaLog log, Snapshot snapshot, ZoneId zone) {
         this.partitionValues = new PartitionValues(zone);
         this.log = log;
         this.snapshot = snapshot;
         this.schema = DeltaTypes.schema(snapshot.getSchema(), snapshot.getTableProperties());
+        this.partitionColumns = partitionColumns(schema, snapshot.getPartitionColumnNames());
     }
 
     /** Takes the time zone of partition values without an offset. */
@@ -76,29 +83,41 @@ final class DeltaSnapshot implements TableSnapshot {
     @Override
     public List<TableFile> files(TableRows rows) {
         return log.translated(ErrorCode.INPUT_UNREADABLE, () -> {
-            List<TableField> partitionColumns = partitionColumns(schema, snapshot.getPartitionColumnNames());
             Predicate filter =
                     new DeltaPushdown(schema, snapshot.getSchema(), partitionColumns).translate(rows.where());
             List<TableFile> files = new ArrayList<>();
-            if (filter instanceof AlwaysFalse) {
-                return files;
-            }
-            ScanBuilder scan = snapshot.getScanBuilder();
-            try (CloseableIterator<FilteredColumnarBatch> batches = (filter instanceof AlwaysTrue
-                            ? scan
-                            : scan.withFilter(filter))
-                    .build()
-                    .getScanFiles(log.engine())) {
-                while (batches.hasNext()) {
-                    try (CloseableIterator<Row> entries = batches.next().getRows()) {
-                        entries.forEachRemaining(entry ->
-                                file(entry, partitionColumns, rows.where()).ifPresent(files::add));
-                    }
-                }
+            if (!(filter instanceof AlwaysFalse)) {
+                scan(filter, entry -> file(entry, rows.where()).ifPresent(files::add));
             }
             files.sort(Comparator.comparing(TableFile::location));
             return files;
         });
+    }
+
+    /** Returns the actions that remove the files of some partitions, which are tested as lists of stored values. */
+    List<Row> removals(java.util.function.Predicate<List<@Nullable Object>> isReplaced) throws IOException {
+        List<Row> actions = new ArrayList<>();
+        scan(AlwaysTrue.ALWAYS_TRUE, entry -> {
+            Map<Integer, @Nullable Object> constants = file(entry, null).orElseThrow().constants();
+            List<@Nullable Object> partition = new ArrayList<>();
+            for (TableField column : partitionColumns) {
+                Object value = constants.get(column.id());
+                partition.add("".equals(value) ? null : value);
+            }
+            if (isReplaced.test(partition)) {
+                AddFile file = new AddFile(entry.getStruct(InternalScanFileUtils.ADD_FILE_ORDINAL));
+                actions.add(SingleAction.createRemoveFileSingleAction(file.toRemoveFileRow(true, Optional.empty())));
+            }
+        });
+        return actions;
+    }
+
+    private void scan(Predicate filter, Consumer<Row> files) throws IOException {
+        ScanBuilder all = snapshot.getScanBuilder();
+        ScanBuilder scan = filter instanceof AlwaysTrue ? all : all.withFilter(filter);
+        try (CloseableIterator<Row> entries = Utils.intoRows(scan.build().getScanFiles(log.engine()))) {
+            entries.forEachRemaining(files);
+        }
     }
 
     /** Returns the partition columns, whose names the log may have in another case. */
@@ -112,7 +131,7 @@ final class DeltaSnapshot implements TableSnapshot {
     }
 
     /** Returns empty if its partition's dates and timestamps rule out a match. */
-    private Optional<TableFile> file(Row entry, List<TableField> partitionColumns, @Nullable ConditionNode where) {
+    private Optional<TableFile> file(Row entry, @Nullable ConditionNode where) {
         FileStatus status = InternalScanFileUtils.getAddFileStatus(entry);
         Map<Integer, @Nullable Object> constants = Map.of();
         if (!partitionColumns.isEmpty()) {
@@ -137,7 +156,6 @@ final class DeltaSnapshot implements TableSnapshot {
         DeletionVectorDescriptor vector = InternalScanFileUtils.getDeletionVectorDescriptorFromRow(entry);
         return Optional.of(new TableFile(
                 status.getPath(),
-                0,
                 status.getSize(),
                 constants,
                 vector == null ? null : DeletionVector.of(snapshot.getPath(), vector),

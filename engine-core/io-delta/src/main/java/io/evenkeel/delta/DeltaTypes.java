@@ -54,7 +54,7 @@ final class DeltaTypes {
     }
 
     /** Returns whether a table with these properties has column mapping. */
-    static boolean isMapped(Map<String, String> properties) {
+    private static boolean isMapped(Map<String, String> properties) {
         return !properties.getOrDefault(MAPPING_MODE, "none").equalsIgnoreCase("none");
     }
 

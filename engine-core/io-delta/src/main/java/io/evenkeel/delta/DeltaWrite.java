@@ -1,5 +1,11 @@
 package io.evenkeel.delta;
 
+import io.evenkeel.config.Configuration;
+import io.delta.kernel.data.Row;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import io.delta.kernel.internal.util.Utils;
+import io.evenkeel.internal.format.table.TableValues;
 import io.delta.kernel.Operation;
 import io.delta.kernel.Snapshot;
 import io.delta.kernel.TableManager;
@@ -103,7 +109,7 @@ final class DeltaWrite<R> {
         List<WrittenFile> files = DataFileJob.write(log.title(), rows, format, layout);
         try {
             run.beforeCommit();
-            boolean isNew = commit(planned, new AddActions(schema, layout, files));
+            boolean isNew = commit(base, planned, new AddActions(schema, layout, files));
             run.afterCommit();
             return isNew;
         } finally {
@@ -117,21 +123,21 @@ final class DeltaWrite<R> {
         boolean isPartitioned = !base.map(Snapshot::getPartitionColumnNames)
                 .orElse(options.partitioning())
                 .isEmpty();
-        boolean isDynamic = rows.session().configuration().get(OutputSettings.PARTITION_OVERWRITE_MODE)
-                == OutputSettings.PartitionOverwriteMode.DYNAMIC;
-        if (options.mode() == SaveMode.OVERWRITE_PARTITIONS
-                || (options.mode() == SaveMode.OVERWRITE && isDynamic && isPartitioned)) {
-            throw invalid("dynamic partition overwrite is not supported");
-        } else if (options.mode() != SaveMode.ERROR_IF_EXISTS
-                && base.filter(snapshot -> DeltaTypes.isMapped(snapshot.getTableProperties()))
-                        .isPresent()) {
-            throw invalid("writing a table with column mapping is not supported");
-        } else if (runName.isPresent() && options.mode() != SaveMode.APPEND) {
-            throw invalid("a run id, and rows that are read since the last run, need SaveMode.APPEND");
+        if (isOverwrite()) {
+            run.requireNoPositions("an overwrite");
+        }
+        if (options.mode() == SaveMode.OVERWRITE_PARTITIONS && !isPartitioned) {
+            throw invalid("a dynamic partition overwrite needs a partitioned table; use OVERWRITE to replace all of it");
+        } else if (runName.isPresent() && options.mode() == SaveMode.ERROR_IF_EXISTS) {
+            throw invalid("a run id, and rows that are read since the last run, need a mode() such as SaveMode.APPEND");
         } else if (run.positions().size() > 1) {
             throw invalid("a commit records the run of one source, and "
                     + run.positions().size() + " are read since the last run");
         }
+    }
+
+    private boolean isOverwrite() {
+        return options.mode() == SaveMode.OVERWRITE || options.mode() == SaveMode.OVERWRITE_PARTITIONS;
     }
 
     /** The commit that creates a table cannot record a run. */
@@ -172,27 +178,32 @@ final class DeltaWrite<R> {
             return (columns.isEmpty() ? create : create.withDataLayoutSpec(partitioned(columns))).build(log.engine());
         }
         Snapshot snapshot = base.get();
-        if (options.mode() == SaveMode.OVERWRITE) {
-            return replace(snapshot);
+        UpdateTableTransactionBuilder update = snapshot.buildUpdateTableTransaction(ENGINE, Operation.WRITE);
+        if (isOverwrite()) {
+            for (String property : List.of("delta.appendOnly", "delta.enableChangeDataFeed")) {
+                if (Boolean.parseBoolean(snapshot.getTableProperties().get(property))) {
+                    throw invalid("it cannot be overwritten, because it has " + property);
+                }
+            }
+            update = update.withMaxRetries(0); // Kernel would keep the files that the winner has added
         }
-        UpdateTableTransactionBuilder append = snapshot.buildUpdateTableTransaction(ENGINE, Operation.WRITE);
-        return runName.map(name -> append.withTransactionId(name, 0))
-                .orElse(append)
-                .build(log.engine());
+        return (runName.isPresent() ? update.withTransactionId(runName.get(), 0) : update).build(log.engine());
     }
 
-    /** Kernel removes files only by replacing the table, here with one that has the same definition. */
-    private Transaction replace(Snapshot snapshot) {
-        if (Boolean.parseBoolean(snapshot.getTableProperties().get("delta.appendOnly"))) {
-            throw invalid("it cannot be overwritten, because it has delta.appendOnly");
-        } else if (snapshot.getClusteringColumnInfos().isPresent()) {
-            throw invalid("overwriting a table with liquid clustering is not supported");
+    /** Returns the actions that remove the files that an overwrite replaces. */
+    private List<Row> removals(Snapshot base, List<WrittenFile> files) throws IOException {
+        if (!isOverwrite()) {
+            return List.of();
         }
-        ReplaceTableTransactionBuilder replace = ((SnapshotImpl) snapshot)
-                .buildReplaceTableTransaction(snapshot.getSchema(), ENGINE)
-                .withTableProperties(snapshot.getTableProperties());
-        List<String> columns = snapshot.getPartitionColumnNames();
-        return (columns.isEmpty() ? replace : replace.withDataLayoutSpec(partitioned(columns))).build(log.engine());
+        Configuration settings = rows.session().configuration();
+        boolean isDynamic = !base.getPartitionColumnNames().isEmpty()
+                && (options.mode() == SaveMode.OVERWRITE_PARTITIONS
+                        || settings.get(OutputSettings.PARTITION_OVERWRITE_MODE)
+                                == OutputSettings.PartitionOverwriteMode.DYNAMIC);
+        Set<String> written =
+                files.stream().map(file -> TableValues.key(file.partition())).collect(Collectors.toSet());
+        return new DeltaSnapshot(log, base, PartitionValues.zoneOf(settings))
+                .removals(partition -> !isDynamic || written.contains(TableValues.key(partition)));
     }
 
     private static DataLayoutSpec partitioned(List<String> columns) {
@@ -235,20 +246,22 @@ final class DeltaWrite<R> {
         return storesPartitionColumns ? Set.of() : Set.copyOf(layout.sourceIds());
     }
 
-    private boolean commit(Transaction planned, AddActions files) throws IOException {
+    private boolean commit(Optional<Snapshot> read, Transaction planned, AddActions files) throws IOException {
+        Optional<Snapshot> base = read;
         Transaction transaction = planned;
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
-            var actions = files.of(log.engine(), transaction);
+            List<Row> actions = new ArrayList<>(base.isEmpty() ? List.of() : removals(base.get(), files.files()));
+            actions.addAll(files.of(log.engine(), transaction));
             try {
                 mayBeCommitted = true;
-                runHooks(transaction.commit(log.engine(), actions));
+                runHooks(transaction.commit(log.engine(), CloseableIterable.inMemoryIterable(Utils.toCloseableIterator(actions.iterator()))));
                 return true;
             } catch (ConcurrentWriteException | MaxCommitRetryLimitReachedException e) {
                 mayBeCommitted = false;
                 LoggerFactory.getLogger(DeltaWrite.class)
                         .info("Commit to {} conflicted: {}", log.title(), e.getMessage());
             }
-            Optional<Snapshot> base = log.latest();
+            base = log.latest();
             if (isDone(base)) {
                 return false;
             }

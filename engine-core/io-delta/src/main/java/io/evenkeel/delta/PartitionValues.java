@@ -1,5 +1,8 @@
 package io.evenkeel.delta;
 
+import io.evenkeel.config.Configuration;
+import io.evenkeel.internal.format.text.TimeSettings;
+import java.time.ZoneOffset;
 import io.delta.kernel.internal.util.PartitionUtils;
 import io.evenkeel.internal.format.table.TableType;
 import io.evenkeel.internal.format.table.TableType.Kind;
@@ -31,6 +34,11 @@ record PartitionValues(ZoneId zone) {
             .appendPattern("[XXX]]")
             .toFormatter(Locale.ROOT)
             .withResolverStyle(ResolverStyle.STRICT);
+
+    /** Returns the zone in which a session reads timestamps without an offset. */
+    static ZoneId zoneOf(Configuration settings) {
+        return TimeSettings.zone(settings).orElse(ZoneOffset.UTC);
+    }
 
     /** Returns whether a type is a date or timestamp. */
     static boolean isTime(TableType type) {

@@ -224,6 +224,65 @@ class DeltaTablesTest {
     }
 
     @Test
+    void overwritesReplaceRowsAndNotTheTable() throws IOException {
+        String table = newLocation();
+        write(table, 0, 6)
+                .partitionBy("shop")
+                .tableProperty("delta.columnMapping.mode", "name")
+                .saveRecords(Sale.class);
+        DeltaOutput<Sale> twoShops =
+                write(table, 7, 9).mode(SaveMode.OVERWRITE_PARTITIONS).runId("shops");
+        assertThat(twoShops.saveRecords(Sale.class)).isTrue();
+        assertThat(DeltaTables.read(session, table).records(Sale.class).collect())
+                .containsExactlyInAnyOrder(sale(0), sale(3), sale(7), sale(8));
+        write(table, 9, 10).mode(SaveMode.OVERWRITE).saveRecords(Sale.class);
+        assertThat(twoShops.saveRecords(Sale.class)).isFalse();
+        assertThat(DeltaTables.read(session, table).records(Sale.class).collect())
+                .containsExactly(sale(9));
+        assertThat(Files.readString(Path.of(table, "_delta_log/00000000000000000002.json")))
+                .doesNotContain("metaData");
+    }
+
+    @Test
+    void anOverwriteAlsoReplacesWhatWasAppendedDuringItsJob() {
+        String table = newLocation();
+        write(table, 0, 3).saveRecords(Sale.class);
+        Dataset<Sale> slow = session.range(9, 10).map(id -> {
+            Path first = Path.of(table, "_delta_log/00000000000000000000.json");
+            Files.write(
+                    first.resolveSibling("00000000000000000001.json"),
+                    Files.readAllLines(first).stream()
+                            .filter(action -> action.startsWith("{\"add\""))
+                            .map(action -> action.replace("part-", "other-"))
+                            .toList());
+            return sale(id);
+        });
+        DeltaTables.write(slow, table).mode(SaveMode.OVERWRITE).saveRecords(Sale.class);
+        assertThat(DeltaTables.read(session, table).records(Sale.class).collect())
+                .containsExactly(sale(9));
+    }
+
+    /** Some versions of Spark copy them from the table that a new one is selected from. */
+    @Test
+    void physicalNamesAreIgnoredWithoutColumnMappingAndSoIsAWrongFileSize() throws IOException {
+        String table = newLocation();
+        write(table, 0, 6).partitionBy("shop").saveRecords(Sale.class);
+        Path commit = Path.of(table, "_delta_log/00000000000000000000.json");
+        String metadata = "\\\"metadata\\\":{";
+        assertThat(Files.readString(commit)).contains(metadata, "\"size\":");
+        Files.writeString(
+                commit,
+                Files.readString(commit)
+                        .replace(metadata, metadata + "\\\"delta.columnMapping.physicalName\\\":\\\"col-1\\\"")
+                        .replaceAll("\"size\":\\d+", "\"size\":0"));
+        assertThat(DeltaTables.read(session, table)
+                        .where(column("shop").equalTo("a"))
+                        .records(Sale.class)
+                        .collect())
+                .containsExactlyInAnyOrder(sale(0), sale(3));
+    }
+
+    @Test
     void concurrentWritersLoseNothingAndARunIsCommittedOnce() throws Exception {
         String table = newLocation();
         List<Callable<Boolean>> writers = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.evenkeel.iceberg;
 
+import org.apache.iceberg.jdbc.JdbcCatalog;
 import io.evenkeel.internal.iceberg.StoreFileIO;
 import io.evenkeel.internal.parquet.TableStorage;
 import java.io.Closeable;
@@ -34,11 +35,14 @@ final class CatalogHome implements TableHome {
     static CatalogHome open(String name, Map<String, String> properties, String table) {
         Map<String, String> all = new HashMap<>(properties);
         all.putIfAbsent(CatalogProperties.FILE_IO_IMPL, StoreFileIO.class.getName());
-        // Other programs cannot resolve a relative location.
-        if ("jdbc".equalsIgnoreCase(all.get("type"))) {
-            all.computeIfPresent(CatalogProperties.WAREHOUSE_LOCATION, (key, path) -> TableStorage.locate(path));
+        if (!IcebergCatalog.hasType(all, "jdbc", CatalogUtil.ICEBERG_CATALOG_JDBC)) {
+            return new CatalogHome(CatalogUtil.buildIcebergCatalog(name, all, null), TableIdentifier.parse(table));
         }
-        return new CatalogHome(CatalogUtil.buildIcebergCatalog(name, all, null), TableIdentifier.parse(table));
+        // Other programs cannot resolve a relative location.
+        all.computeIfPresent(CatalogProperties.WAREHOUSE_LOCATION, (key, path) -> TableStorage.locate(path));
+        Catalog catalog = new JdbcCatalog(null, JdbcConnections::new, true);
+        catalog.initialize(name, all);
+        return new CatalogHome(catalog, TableIdentifier.parse(table));
     }
 
     @Override

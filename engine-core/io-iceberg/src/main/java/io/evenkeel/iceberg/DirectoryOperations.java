@@ -149,7 +149,6 @@ final class DirectoryOperations implements TableOperations {
         try {
             TableStorage.replace(
                     metadataFileLocation(HINT), Integer.toString(next).getBytes(StandardCharsets.UTF_8));
-            TableStorage.delete(metadataFileLocation("." + HINT + ".crc")); // Hadoop's checksum of the old hint
             CatalogUtil.deleteRemovedMetadataFiles(io, base, metadata);
         } catch (IOException | RuntimeException e) {
             LoggerFactory.getLogger(DirectoryOperations.class).warn("{} of {} was not updated", HINT, location, e);

@@ -1,5 +1,6 @@
 package io.evenkeel.iceberg;
 
+import org.apache.iceberg.CatalogUtil;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import java.util.Arrays;
@@ -37,7 +38,7 @@ public final class IcebergCatalog {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT, "'" + table + "' is not a table name such as sales.orders");
         }
-        if (!"hadoop".equalsIgnoreCase(properties.get("type"))) {
+        if (!hasType(properties, "hadoop", CatalogUtil.ICEBERG_CATALOG_HADOOP)) {
             return new TableAddress(name + "." + table, () -> CatalogHome.open(name, properties, table));
         }
         String warehouse = properties.get("warehouse");
@@ -46,6 +47,11 @@ public final class IcebergCatalog {
                     ErrorCode.INVALID_ARGUMENT, "the Hadoop catalog '" + name + "' needs the property 'warehouse'");
         }
         return TableAddress.ofLocation(warehouse + "/" + table.replace('.', '/'));
+    }
+
+    /** Returns whether properties select a kind of catalog, by its type or its class. */
+    static boolean hasType(Map<String, String> properties, String type, String className) {
+        return type.equalsIgnoreCase(properties.get("type")) || className.equals(properties.get("catalog-impl"));
     }
 
     /** Returns the name. The properties may contain credentials. */

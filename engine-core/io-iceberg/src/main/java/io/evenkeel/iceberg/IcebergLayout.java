@@ -1,5 +1,8 @@
 package io.evenkeel.iceberg;
 
+import java.util.BitSet;
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.parquet.TableLayout;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +23,7 @@ final class IcebergLayout implements TableLayout {
     private final PartitionSpec spec;
     private final LocationProvider locations;
     private final List<@Nullable Function<Object, Object>> transforms = new ArrayList<>();
+    private final BitSet hours = new BitSet();
 
     @SuppressWarnings("unchecked") // a transform takes the values of its column
     IcebergLayout(Table table) {
@@ -30,6 +34,7 @@ final class IcebergLayout implements TableLayout {
             if (transform instanceof UnknownTransform) {
                 throw new IllegalArgumentException("the partition transform " + transform + " is not supported");
             }
+            hours.set(transforms.size(), TransformRanges.isHour(field, table.schema().findType(field.sourceId())));
             transforms.add(
                     transform.isVoid() ? null : transform.bind(table.schema().findType(field.sourceId())));
         }
@@ -43,6 +48,12 @@ final class IcebergLayout implements TableLayout {
     @Override
     public @Nullable Object partitionValue(int index, Object source) {
         Function<Object, Object> transform = transforms.get(index);
+        if (hours.get(index) && TransformRanges.isBeyondHours((Long) source)) {
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "partition field '" + spec.fields().get(index).name()
+                            + "': a time must be within 245,000 years of 1970");
+        }
         return transform == null ? null : IcebergTypes.stored(transform.apply(IcebergTypes.internal(source)));
     }
 

@@ -1,5 +1,7 @@
 package io.evenkeel.iceberg;
 
+import java.util.Collection;
+import org.apache.iceberg.PartitionSpec;
 import io.evenkeel.internal.format.predicate.ConditionNode.Comparison;
 import io.evenkeel.internal.format.table.TableField;
 import io.evenkeel.internal.format.table.TableType;
@@ -15,11 +17,13 @@ import org.apache.iceberg.types.Type;
 final class IcebergPushdown extends PredicatePushdown<Expression> {
 
     private final List<Schema> schemas;
+    private final TransformRanges transforms;
 
     /** Only a column that has one name and type in all the given schemas is tested. */
-    IcebergPushdown(TableSchema schema, List<Schema> schemas) {
+    IcebergPushdown(TableSchema schema, List<Schema> schemas, Collection<PartitionSpec> specs) {
         super(schema);
         this.schemas = schemas;
+        this.transforms = TransformRanges.of(specs);
     }
 
     @Override
@@ -55,6 +59,10 @@ final class IcebergPushdown extends PredicatePushdown<Expression> {
     /** The library orders null before all values, and takes a bare number for microseconds. */
     @Override
     protected Expression compare(TableField column, Comparison comparison, Object value) {
+        Type type = schemas.get(0).findType(column.id());
+        if (transforms.mayOverflow(column.id(), type, value)) {
+            return unknown();
+        }
         Expression.Operation operation = switch (comparison) {
             case EQUAL -> Expression.Operation.EQ;
             case LESS -> Expression.Operation.LT;
@@ -66,6 +74,13 @@ final class IcebergPushdown extends PredicatePushdown<Expression> {
         Expression compared = kind == TableType.Kind.TIMESTAMP_NANOS || kind == TableType.Kind.TIMESTAMP_TZ_NANOS
                 ? Expressions.predicate(operation, column.name(), Expressions.nanos((Long) value))
                 : Expressions.predicate(operation, column.name(), List.of(value));
+        if (transforms.isTruncated(column.id(), type)) {
+            // This selects the same rows, and names the partition that is out of order.
+            Number smallest = TransformRanges.smallest(type);
+            compared = comparison == Comparison.LESS || comparison == Comparison.AT_MOST
+                    ? or(compared, Expressions.equal(column.name(), smallest))
+                    : and(compared, Expressions.notEqual(column.name(), smallest));
+        }
         return and(Expressions.notNull(column.name()), compared);
     }
 }

@@ -115,7 +115,7 @@ final class IcebergSnapshot implements TableSnapshot {
         Snapshot snapshot = scan.snapshot();
         boolean isCurrent = snapshot == null || snapshot.equals(table.currentSnapshot());
         Schema then = isCurrent ? scan.schema() : SnapshotUtil.schemaFor(table, snapshot.snapshotId());
-        return new IcebergPushdown(schema, List.of(then, table.schema(), scan.schema()));
+        return new IcebergPushdown(schema, List.of(then, table.schema(), scan.schema()), table.specs().values());
     }
 
     /**
@@ -135,15 +135,12 @@ final class IcebergSnapshot implements TableSnapshot {
                             task,
                             new TableFile(
                                     file.location(),
-                                    0,
                                     file.fileSizeInBytes(),
                                     constants(task),
                                     deletes.of(task.deletes()),
                                     matchesAll));
                 }
                 return true;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
             }
         });
     }

@@ -79,7 +79,7 @@ final class RowDeletion {
         return positions(
                         keys,
                         files.stream()
-                                .map(file -> new TableFile(file.location(), 0, file.size(), Map.of(), null, true))
+                                .map(file -> new TableFile(file.location(), file.size(), Map.of(), null, true))
                                 .toList())
                 .mapToPair(row -> Pair.of(row.key(), 1L));
     }

@@ -1,5 +1,7 @@
 package io.evenkeel.iceberg;
 
+import java.util.Map;
+import java.util.function.Predicate;
 import io.evenkeel.internal.exec.operator.SourcePosition;
 import io.evenkeel.internal.parquet.TableRun;
 import org.apache.iceberg.HasTableOperations;
@@ -24,6 +26,9 @@ final class RunGuard implements TableOperations {
     /** In the summary of the snapshot. */
     private static final String RUN_ID = "evenkeel.run-id";
 
+    /** In the summary of the snapshot, followed by the run of a source. A later run replaces only the property. */
+    private static final String SOURCE_RUN = "evenkeel.source-run.";
+
     /** A table property, followed by the name of a source: its last run, which outlives the snapshot. */
     private static final String LAST_RUN = "evenkeel.last-run.";
 
@@ -42,11 +47,22 @@ final class RunGuard implements TableOperations {
     }
 
     private boolean hasRunId(TableMetadata metadata) {
-        if (run.runId().isPresent() && metadata.currentSnapshot() != null) {
+        return run.runId()
+                .filter(id -> hasSummary(metadata, summary -> id.equals(summary.get(RUN_ID))))
+                .isPresent();
+    }
+
+    private static boolean hasRun(TableMetadata metadata, SourcePosition position) {
+        return position.run().equals(metadata.properties().get(LAST_RUN + position.name()))
+                || hasSummary(metadata, summary -> summary.containsKey(SOURCE_RUN + position.run()));
+    }
+
+    /** Returns whether the current snapshot or one of its ancestors has such a summary. */
+    private static boolean hasSummary(TableMetadata metadata, Predicate<Map<String, String>> test) {
+        if (metadata.currentSnapshot() != null) {
             for (Snapshot snapshot :
                     SnapshotUtil.ancestorsOf(metadata.currentSnapshot().snapshotId(), metadata::snapshot)) {
-                if (snapshot.summary() != null
-                        && run.runId().get().equals(snapshot.summary().get(RUN_ID))) {
+                if (snapshot.summary() != null && test.test(snapshot.summary())) {
                     return true;
                 }
             }
@@ -54,13 +70,10 @@ final class RunGuard implements TableOperations {
         return false;
     }
 
-    private static boolean hasRun(TableMetadata metadata, SourcePosition position) {
-        return position.run().equals(metadata.properties().get(LAST_RUN + position.name()));
-    }
-
     /** Adds a change and the record of its run to a transaction. */
     static void stage(TableRun run, SnapshotUpdate<?> change, Transaction transaction) {
         run.runId().ifPresent(id -> change.set(RUN_ID, id));
+        run.positions().forEach(position -> change.set(SOURCE_RUN + position.run(), position.name()));
         change.commit();
         if (!run.positions().isEmpty()) {
             UpdateProperties properties = transaction.updateProperties();

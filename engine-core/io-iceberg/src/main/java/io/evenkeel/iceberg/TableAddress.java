@@ -1,5 +1,6 @@
 package io.evenkeel.iceberg;
 
+import io.evenkeel.internal.parquet.LibraryCalls;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.error.Thrown;
@@ -18,15 +19,7 @@ record TableAddress(String name, Supplier<TableHome> connection) {
         return "Iceberg table " + name;
     }
 
-    /** Runs calls of the library, and gives their failures a code and the table's name. */
-    <T> T translated(ErrorCode code, Supplier<T> calls) {
-        try {
-            return calls.get();
-        } catch (EngineException e) {
-            throw e;
-        } catch (RuntimeException e) {
-            String reason = e.getMessage() == null ? Thrown.textOf(e) : e.getMessage();
-            throw new EngineException(code, title() + ": " + reason, e);
-        }
+    <T> T translated(ErrorCode code, LibraryCalls<T> calls) {
+        return LibraryCalls.translated(title(), code, calls);
     }
 }

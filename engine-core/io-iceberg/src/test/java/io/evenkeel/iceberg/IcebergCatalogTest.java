@@ -1,5 +1,14 @@
 package io.evenkeel.iceberg;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Driver;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Properties;
+import java.net.URL;
+import java.net.URLClassLoader;
+import org.sqlite.JDBC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -59,6 +68,40 @@ class IcebergCatalogTest extends TableFixture {
         assertThatThrownBy(() ->
                         IcebergTables.read(session, root + "/jdbc/shop/sales").rows())
                 .hasMessageContaining("belongs to a catalog");
+    }
+
+    /** The launcher loads a program's jars apart from the engine's. */
+    @Test
+    void jdbcWithADriverThatOnlyTheProgramHas() throws IOException {
+        Path program = Files.createDirectories(root.resolve("program/META-INF/services"));
+        Files.writeString(program.resolve(Driver.class.getName()), ProgramDriver.class.getName());
+        Map<String, String> properties = new HashMap<>(jdbc("own"));
+        properties.put("uri", "jdbc:program:" + root.resolve("own.db") + "?password=secret");
+        IcebergCatalog catalog = IcebergCatalog.of("lake", properties);
+        assertThatThrownBy(() -> IcebergTables.read(session, catalog, "shop.sales").rows())
+                .hasMessageContaining("No suitable driver")
+                .hasMessageNotContaining("secret");
+
+        ClassLoader engine = Thread.currentThread().getContextClassLoader();
+        try (URLClassLoader loader = new URLClassLoader(new URL[] {root.resolve("program").toUri().toURL()}, engine)) {
+            Thread.currentThread().setContextClassLoader(loader);
+            createsUpsertsAndReads(catalog);
+        } finally {
+            Thread.currentThread().setContextClassLoader(engine);
+        }
+    }
+
+    /** A driver that {@link java.sql.DriverManager} does not offer. */
+    public static final class ProgramDriver extends JDBC {
+        @Override
+        public boolean acceptsURL(String url) {
+            return url.startsWith("jdbc:program:");
+        }
+
+        @Override
+        public Connection connect(String url, Properties options) throws SQLException {
+            return super.connect(url.replace(":program:", ":sqlite:").replace("?password=secret", ""), options);
+        }
     }
 
     @Test

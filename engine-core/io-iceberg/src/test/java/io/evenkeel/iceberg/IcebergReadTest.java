@@ -301,7 +301,7 @@ class IcebergReadTest extends TableFixture {
                 IcebergDeletes small =
                         new IcebergDeletes(List.of(), List.of(new EqualityDeletes(all.keys(), all.locations(), 700)));
                 try (PositionedRows scan =
-                        TableFiles.scan(rows, new TableFile(file.location(), 0, file.end(), Map.of(), small, false))) {
+                        TableFiles.scan(rows, new TableFile(file.location(), file.end(), Map.of(), small, false))) {
                     for (List<@Nullable Object> row = scan.next(); row != null; row = scan.next()) {
                         left.add(row.get(0));
                     }
@@ -337,6 +337,25 @@ class IcebergReadTest extends TableFixture {
                         .rows()
                         .collect())
                 .containsExactly(List.of(3L));
+    }
+
+    /** The plain writer records the scale that the values had, which a table does not have. */
+    @Test
+    void anUpsertFindsTheDecimalKeysOfAnImportedFile() throws IOException {
+        record Price(BigDecimal amount) {}
+        Dataset<Price> prices = session.range(0, 4).map(id -> new Price(BigDecimal.valueOf(id, 2)));
+        String table = newLocation();
+        String plain = newLocation();
+        IcebergTables.write(session.of(List.<Price>of()), table).saveRecords(Price.class);
+        ParquetFiles.write(prices.coalesce(1), plain).saveRecords(Price.class);
+        Path file = parquetFiles(plain).get(0);
+        Table library = load(table);
+        library.updateProperties()
+                .set(TableProperties.DEFAULT_NAME_MAPPING, NameMappingParser.toJson(MappingUtil.create(library.schema())))
+                .commit();
+        library.newAppend().appendFile(dataFile(file.toString(), Files.size(file))).commit();
+        IcebergTables.write(prices, table).upsertBy("amount").saveRecords(Price.class);
+        assertThat(IcebergTables.read(session, table).rows().count()).isEqualTo(4);
     }
 
     private static DataFile dataFile(String location, long size) {

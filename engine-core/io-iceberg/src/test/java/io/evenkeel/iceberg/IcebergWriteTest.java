@@ -194,7 +194,7 @@ class IcebergWriteTest extends TableFixture {
     void theRunOfASourceIsCommittedWithItsRows() {
         String table = table();
         List<String> calls = new ArrayList<>();
-        Dataset<Sale> rows = session.read(new Resumable(calls));
+        Dataset<Sale> rows = session.read(new Resumable("run", calls));
         assertThat(IcebergTables.write(rows, table).mode(SaveMode.APPEND).saveRecords(Sale.class))
                 .isTrue();
         assertThat(calls).containsExactly("commitWith", "moveOn");
@@ -212,8 +212,35 @@ class IcebergWriteTest extends TableFixture {
                 .hasMessageContaining("earlier runs");
     }
 
+    @Test
+    void aRunOfASourceThatALaterRunHasOvertakenIsNotCommittedAgain() {
+        String table = table();
+        for (String run : List.of("first", "second", "first")) {
+            IcebergTables.write(session.read(new Resumable(run, new ArrayList<>())), table)
+                    .mode(SaveMode.APPEND)
+                    .saveRecords(Sale.class);
+        }
+        assertThat(read(table)).filteredOn(sale(9, "message")::equals).hasSize(2);
+    }
+
+    @Test
+    void theSmallestKeyOfATruncatedColumnIsFoundAndReplaced() {
+        record Entry(long id) {}
+        String table = newLocation();
+        Dataset<Entry> rows = session.of(List.of(new Entry(Long.MIN_VALUE), new Entry(5)));
+        for (int i = 0; i < 2; i++) {
+            IcebergTables.write(rows, table).partitionBy("truncate(10, id)").upsertBy("id").saveRecords(Entry.class);
+        }
+        IcebergInput input = IcebergTables.read(session, table);
+        assertThat(input.where(column("id").atLeast(Long.MIN_VALUE)).rows().count()).isEqualTo(2);
+        assertThat(input.where(column("id").lessThan(0)).records(Entry.class).collect())
+                .containsExactly(new Entry(Long.MIN_VALUE));
+        assertThat(input.where(column("id").atLeast(0)).records(Entry.class).collect())
+                .containsExactly(new Entry(5));
+    }
+
     /** A source whose pending run has one row. */
-    private record Resumable(List<String> calls) implements RowSource<Sale>, SourcePosition {
+    private record Resumable(String run, List<String> calls) implements RowSource<Sale>, SourcePosition {
         @Override
         public String describe() {
             return name();
@@ -242,11 +269,6 @@ class IcebergWriteTest extends TableFixture {
         @Override
         public String name() {
             return "topic";
-        }
-
-        @Override
-        public String run() {
-            return "run-1";
         }
 
         @Override

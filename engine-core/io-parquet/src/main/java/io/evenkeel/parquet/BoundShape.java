@@ -9,6 +9,6 @@ record BoundShape<R>(GroupReading bound) implements RowShape<R> {
 
     @Override
     public GroupReading reading(MessageType columns, List<PathColumn> path, FileMetadata metadata) {
-        return metadata.applyTo(bound);
+        return metadata.withoutDecimalScales().applyTo(bound);
     }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.parquet;
 
+import java.util.HashMap;
 import io.evenkeel.internal.format.scan.WordParser;
 import io.evenkeel.internal.format.table.LegacyCalendar;
 import java.math.BigDecimal;
@@ -27,6 +28,13 @@ record FileMetadata(Map<String, String> entries) {
      * calendar.
      */
     static final Map<String, String> PROLEPTIC_CALENDAR = Map.of(SPARK_VERSION, "3.1.0");
+
+    /** Returns the metadata for a file of a table, whose decimals have the scale of their column in every file. */
+    FileMetadata withoutDecimalScales() {
+        Map<String, String> others = new HashMap<>(entries);
+        others.keySet().removeIf(key -> key.startsWith(DECIMAL_SCALE));
+        return new FileMetadata(others);
+    }
 
     /** Adjusts the values of all columns below a reading. */
     GroupReading applyTo(GroupReading group) {

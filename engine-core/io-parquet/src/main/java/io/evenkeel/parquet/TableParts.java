@@ -92,9 +92,7 @@ final class TableParts implements Iterator<RowGroups> {
         BitSet deleted = new BitSet();
         for (int i = 0; i < footer.rowGroups().size(); i++) {
             BlockMetaData group = footer.rowGroups().get(i);
-            boolean isInRange = group.getRowCount() > 0
-                    && group.getStartingPos() >= file.start()
-                    && group.getStartingPos() < file.end();
+            boolean isInRange = group.getRowCount() > 0 && file.contains(group.getStartingPos());
             if (isInRange
                     && (!(shape instanceof FilteredShape<?> filtered)
                             || InputRows.mayBeWanted(filtered, footer, group))) {

@@ -49,9 +49,7 @@ import scala.jdk.javaapi.CollectionConverters;
  * Random histories that Spark and the engine write in turn. Each snapshot must read in the engine as it did in Spark, and
  * Spark must see exactly the change that the engine made. {@code -Devenkeel.test.histories=N} runs N of each kind.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@SuppressWarnings("NullAway.Init") // set before the tests
-class SparkPeerTest {
+class SparkPeerTest extends SparkPeer {
 
     private static final int HISTORIES = Integer.getInteger("evenkeel.test.histories", 1);
 
@@ -74,48 +72,7 @@ class SparkPeerTest {
             List<Place> places,
             Map<String, Long> counts) {}
 
-    private SparkSession spark;
-    private EngineSession session;
-    private Path root;
     private int tables;
-
-    @BeforeAll
-    void start(@TempDir Path directory) {
-        root = directory;
-        session = EngineSession.builder().master("local[2]").build();
-        spark = SparkSession.builder()
-                .master("local[2]")
-                .config("spark.driver.host", "127.0.0.1")
-                .config("spark.driver.bindAddress", "127.0.0.1")
-                .config("spark.ui.enabled", "false")
-                .config("spark.sql.shuffle.partitions", "2")
-                .config("spark.sql.codegen.wholeStage", "false")
-                .config("spark.sql.session.timeZone", "Asia/Tokyo")
-                .config("spark.sql.datetime.java8API.enabled", "true")
-                .config("spark.sql.warehouse.dir", root + "/warehouse")
-                .config("spark.databricks.delta.snapshotPartitions", "1")
-                .config(
-                        "spark.sql.extensions",
-                        "org.apache.iceberg.spark.extensions.IcebergSparkSessionExtensions,"
-                                + "io.delta.sql.DeltaSparkSessionExtension")
-                .config("spark.sql.catalog.spark_catalog", "org.apache.spark.sql.delta.catalog.DeltaCatalog")
-                .config("spark.sql.catalog.lake", "org.apache.iceberg.spark.SparkCatalog")
-                .config("spark.sql.catalog.lake.type", "hadoop")
-                .config("spark.sql.catalog.lake.cache-enabled", "false")
-                .config("spark.sql.catalog.lake.warehouse", root + "/lake")
-                // For tables that are loaded by path. The default needs Hive, which a distribution of Spark has.
-                .config("spark.sql.catalog.default_iceberg", "org.apache.iceberg.spark.SparkCatalog")
-                .config("spark.sql.catalog.default_iceberg.type", "hadoop")
-                .config("spark.sql.catalog.default_iceberg.warehouse", root + "/lake")
-                .getOrCreate();
-        spark.sparkContext().setLogLevel("ERROR");
-    }
-
-    @AfterAll
-    void stop() {
-        session.close();
-        spark.stop();
-    }
 
     @Test
     void icebergHistories() {
@@ -162,13 +119,9 @@ class SparkPeerTest {
                     + (isMapped ? seed % 2 == 0 ? "name" : "id" : "none") + "')");
             List<Runnable> steps = history.steps(isMapped);
             steps.add(() -> history.sql("OPTIMIZE %s"));
-            if (!isMapped) {
-                steps.add(() -> history.write(
-                        false,
-                        rows -> DeltaTables.write(rows, location)
-                                .mode(SaveMode.APPEND)
-                                .saveRecords(Slim.class)));
-            }
+            steps.add(() -> history.write(
+                    false,
+                    rows -> DeltaTables.write(rows, location).mode(SaveMode.APPEND).saveRecords(Slim.class)));
             Map<Long, List<String>> versions = new LinkedHashMap<>();
             history.run(
                     steps,
@@ -182,15 +135,9 @@ class SparkPeerTest {
                             .maps()))
                     .isEqualTo(history.selected());
 
-            DeltaOutput<Slim> overwrite =
-                    DeltaTables.write(session.of(history.slim(0)), location).mode(SaveMode.OVERWRITE);
-            if (isMapped) {
-                assertThatThrownBy(() -> overwrite.saveRecords(Slim.class)).hasMessageContaining("olumn mapping");
-            } else {
-                overwrite.saveRecords(Slim.class);
-                assertThat(rows("SELECT id, region, at, day FROM " + history.table))
-                        .isEqualTo(rows(session.of(history.slim(0)).toRows()));
-            }
+            DeltaTables.write(session.of(history.slim(0)), location).mode(SaveMode.OVERWRITE).saveRecords(Slim.class);
+            assertThat(rows("SELECT id, region, at, day FROM " + history.table))
+                    .isEqualTo(rows(session.of(history.slim(0)).toRows()));
         });
     }
 
@@ -266,10 +213,7 @@ class SparkPeerTest {
                 "a > 6 AND q = 1", column("a").greaterThan(6).and(column("q").equalTo(1)));
         conditions.put("f > 0.1D", column("f").greaterThan(0.1));
         conditions.put("m <= 1.5", column("m").atMost(new BigDecimal("1.5")));
-        conditions.forEach((sql, condition) -> assertThat(rows(engine.apply(condition)))
-                .as(sql)
-                .isNotEmpty()
-                .isEqualTo(rows("SELECT * FROM " + table + " WHERE " + sql)));
+        assertSelectsAsSpark(table, engine.apply(column("id").isNotNull()), conditions, engine);
     }
 
     @Test
@@ -293,11 +237,11 @@ class SparkPeerTest {
                 "m TYPE DECIMAL(20, 3)");
         assertSelectsAsSpark(
                 table, where -> DeltaTables.read(session, location).where(where).records());
-        assertThatThrownBy(() -> DeltaTables.write(
-                                DeltaTables.read(session, location).records(), location)
-                        .mode(SaveMode.OVERWRITE)
-                        .saveRecords())
-                .hasMessageContaining("column mapping");
+        List<String> before = rows("SELECT * FROM " + table);
+        DeltaTables.write(DeltaTables.read(session, location).records(), location)
+                .mode(SaveMode.OVERWRITE)
+                .saveRecords();
+        assertThat(rows("SELECT * FROM " + table)).isEqualTo(before);
     }
 
     @Test
@@ -408,37 +352,5 @@ class SparkPeerTest {
         List<String> selected() {
             return rows("SELECT * FROM " + table + " WHERE region != 'eu' AND at >= timestamp_seconds(0) OR n < 9");
         }
-    }
-
-    private List<String> rows(String query) {
-        return spark.sql(query).collectAsList().stream()
-                .map(SparkPeerTest::text)
-                .sorted()
-                .toList();
-    }
-
-    private static List<String> rows(Dataset<?> rows) {
-        return rows.collect().stream().map(SparkPeerTest::text).sorted().toList();
-    }
-
-    /** Returns the same text for a value of either engine. */
-    private static String text(@Nullable Object value) {
-        Map<String, String> entries = new TreeMap<>();
-        if (value instanceof Row row) {
-            IntStream.range(0, row.size()).forEach(i -> entries.put(row.schema().fieldNames()[i], text(row.get(i))));
-        } else if (value instanceof io.evenkeel.record.Row row) {
-            row.schema().names().forEach(name -> entries.put(name, text(row.get(name))));
-        } else if (value instanceof scala.collection.Map<?, ?> map) {
-            return text(CollectionConverters.asJava(map));
-        } else if (value instanceof scala.collection.Seq<?> list) {
-            return text(CollectionConverters.asJava(list));
-        } else if (value instanceof Map<?, ?> map) {
-            map.forEach((key, each) -> entries.put(text(key), text(each)));
-        } else {
-            return value instanceof List<?> list
-                    ? list.stream().map(SparkPeerTest::text).toList().toString()
-                    : String.valueOf(value);
-        }
-        return entries.toString();
     }
 }

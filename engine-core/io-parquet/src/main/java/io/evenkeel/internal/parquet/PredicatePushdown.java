@@ -48,6 +48,12 @@ public abstract class PredicatePushdown<E> {
         return true;
     }
 
+    /** Returns the translation of a test that the library cannot be given. */
+    protected final E unknown() {
+        isExact = false;
+        return constant(true);
+    }
+
     /** Translates the {@linkplain TableRows#where predicate of a scan}. */
     public final E translate(@Nullable ConditionNode condition) {
         return condition == null ? constant(true) : translate(condition, false, Object.class);
@@ -68,8 +74,7 @@ public abstract class PredicatePushdown<E> {
         } else if (node instanceof ConditionNode.AnyOf any) {
             return combine(any.conditions(), isNegated, isNegated, readAs);
         } else if (!isPushable(schema.column(Outcomes.columns(node).iterator().next()))) {
-            isExact = false;
-            return constant(true);
+            return unknown();
         } else if (node instanceof ConditionNode.Missing missing) {
             return nullTest(schema.column(missing.column()), !isNegated);
         }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The row groups of a data file that start in a range of bytes. Immutable.
  *
+ * @param size the size of the file according to the table
  * @param constants the stored values of the partition columns by field id, which may be null
  * @param matchesAll whether all its rows are known to satisfy the predicate of the scan
  */
@@ -18,6 +19,7 @@ public record TableFile(
         String location,
         long start,
         long end,
+        long size,
         Map<Integer, @Nullable Object> constants,
         @Nullable Deletes deletes,
         boolean matchesAll)
@@ -34,14 +36,29 @@ public record TableFile(
         void mark(TableFile file, BitSet deleted, Map<Object, Object> cache) throws IOException;
     }
 
+    /** Takes a whole file. */
+    public TableFile(
+            String location,
+            long size,
+            Map<Integer, @Nullable Object> constants,
+            @Nullable Deletes deletes,
+            boolean matchesAll) {
+        this(location, 0, size, size, constants, deletes, matchesAll);
+    }
+
+    /** Returns whether a row group belongs to the range. The last range is open, in case the table's size is wrong. */
+    public boolean contains(long rowGroupStart) {
+        return rowGroupStart >= start && (rowGroupStart < end || end == size);
+    }
+
     /** Returns a whole file without partition values and deletes. */
     public static TableFile of(String location) {
-        return new TableFile(location, 0, Long.MAX_VALUE, Map.of(), null, false);
+        return new TableFile(location, Long.MAX_VALUE, Map.of(), null, false);
     }
 
     /** Returns the same range including its deleted rows. */
     public TableFile withoutDeletes() {
-        return new TableFile(location, start, end, constants, null, matchesAll);
+        return new TableFile(location, start, end, size, constants, null, matchesAll);
     }
 
     /** Splits the range into equal parts of at most so many bytes. */
@@ -50,10 +67,10 @@ public record TableFile(
         if (count <= 1) {
             return List.of(this);
         }
-        long size = (end - start + count - 1) / count;
+        long length = (end - start + count - 1) / count;
         List<TableFile> parts = new ArrayList<>();
-        for (long from = start; from < end; from += size) {
-            parts.add(new TableFile(location, from, Math.min(end, from + size), constants, deletes, matchesAll));
+        for (long from = start; from < end; from += length) {
+            parts.add(new TableFile(location, from, Math.min(end, from + length), size, constants, deletes, matchesAll));
         }
         return parts;
     }

@@ -120,15 +120,19 @@ public final class TableStorage {
         }
     }
 
-    /** Creates or replaces a small file, atomically on the local disk and in object stores. */
+    /**
+     * Creates or replaces a small file, atomically on the local disk and in object stores. Deletes the checksum that
+     * Hadoop may have written for the old content.
+     */
     public static void replace(String location, byte[] content) throws IOException {
         if (path(location) instanceof LocalPath local) {
             Files.move(stage(local.path(), content), local.path(), StandardCopyOption.ATOMIC_MOVE);
-            return;
+        } else {
+            try (OutputStream out = create(location)) {
+                out.write(content);
+            }
         }
-        try (OutputStream out = create(location)) {
-            out.write(content);
-        }
+        delete(location.replaceFirst("([^/]*)$", ".$1.crc"));
     }
 
     private static Path stage(Path target, byte[] content) throws IOException {

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.regex.Pattern;
 
 /** What a failed call of a database means. Stateless. */
-final class JdbcFailures {
+public final class JdbcFailures {
 
     /** A JDBC URL that may contain a password. {@link java.sql.DriverManager} quotes the whole URL if it finds no driver. */
     private static final Pattern SECRET_URL = Pattern.compile("(?i)(jdbc:\\w+:).*(?:@|password|pwd|secret|token).*");
@@ -15,7 +15,7 @@ final class JdbcFailures {
     private JdbcFailures() {}
 
     /** A failure that names what was done; another attempt may end better. */
-    static EngineException of(String what, SQLException cause) {
+    public static EngineException of(String what, SQLException cause) {
         String message = what + " failed: " + reason(cause);
         boolean hasSecret = Thrown.causes(cause).stream()
                 .anyMatch(each -> SECRET_URL.matcher(Thrown.textOf(each)).find());

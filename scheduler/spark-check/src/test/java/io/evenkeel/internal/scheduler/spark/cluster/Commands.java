@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Runs external commands. Stateless. */
-final class Commands {
+public final class Commands {
 
     private static final long TIMEOUT_MINUTES = 60;
 
     private Commands() {}
 
     /** Returns the beginning of a command line for a JVM that only coordinates. */
-    static List<String> smallJava(String classPath) {
+    public static List<String> smallJava(String classPath) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(SparkJvm.opened());
@@ -31,7 +31,7 @@ final class Commands {
     }
 
     /** Starts a command whose output goes to a file. */
-    static Process start(List<String> command, Path log) throws IOException {
+    public static Process start(List<String> command, Path log) throws IOException {
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
@@ -39,7 +39,7 @@ final class Commands {
     }
 
     /** Runs a command that must succeed, and returns its output. */
-    static String run(List<String> command, Path log) throws IOException, InterruptedException {
+    public static String run(List<String> command, Path log) throws IOException, InterruptedException {
         Process process = start(command, log);
         try {
             assertThat(process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES))
@@ -52,13 +52,13 @@ final class Commands {
         return read(log);
     }
 
-    static void kill(Process process) throws InterruptedException {
+    public static void kill(Process process) throws InterruptedException {
         List<ProcessHandle> children = process.descendants().toList();
         process.destroyForcibly().waitFor();
         children.forEach(ProcessHandle::destroyForcibly);
     }
 
-    static String read(Path log) {
+    public static String read(Path log) {
         try {
             return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -67,14 +67,14 @@ final class Commands {
     }
 
     /** Returns the name and the end of a log, for a failure message. */
-    static String tail(Path log) {
+    public static String tail(Path log) {
         String text = read(log);
         String problems = text.lines().filter(line -> !line.contains(" INFO ")).collect(Collectors.joining("\n"));
         return log + ":\n" + problems.substring(Math.max(0, problems.length() - 6_000));
     }
 
     /** Polls a condition that another process makes true. */
-    static void await(String what, Callable<Boolean> condition) throws Exception {
+    public static void await(String what, Callable<Boolean> condition) throws Exception {
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(TIMEOUT_MINUTES / 10);
         while (!condition.call()) {
             assertThat(System.nanoTime()).as("timed out waiting for %s", what).isLessThan(deadline);

@@ -16,12 +16,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Packages test classes as the jar of an application. Stateless. */
-final class ProgramJar {
+public final class ProgramJar {
 
     private ProgramJar() {}
 
     /** Writes a jar with all classes of the directories or jars that the given classes come from. */
-    static Path write(Path jar, Class<?>... samples) throws IOException {
+    public static Path write(Path jar, Class<?>... samples) throws IOException {
         Set<String> written = new HashSet<>();
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
             out.setLevel(0);
@@ -51,13 +51,13 @@ final class ProgramJar {
         }
     }
 
-    static Path locationOf(Class<?> type) {
+    public static Path locationOf(Class<?> type) {
         return Path.of(URI.create(
                 type.getProtectionDomain().getCodeSource().getLocation().toString()));
     }
 
     /** Returns the class path that {@code bin/evenkeel} makes of a {@code lib} directory. */
-    static String classPathOf(Path library) throws IOException {
+    public static String classPathOf(Path library) throws IOException {
         try (Stream<Path> files = Files.walk(library, 2)) {
             return files.filter(file -> file.toString().endsWith(".jar"))
                     .sorted(Comparator.comparingInt(Path::getNameCount).thenComparing(Comparator.naturalOrder()))

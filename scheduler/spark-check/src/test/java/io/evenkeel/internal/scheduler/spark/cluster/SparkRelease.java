@@ -5,27 +5,38 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** A release of Spark, as jars from Maven Central. Immutable. */
-record SparkRelease(String version, String scala) {
+public record SparkRelease(String version, String scala) {
 
-    static final SparkRelease OLDEST = new SparkRelease("3.4.4", "2.12");
-    static final SparkRelease NEWEST = new SparkRelease("4.3.0", "2.13");
+    public static final SparkRelease OLDEST = new SparkRelease("3.4.4", "2.12");
+    public static final SparkRelease NEWEST = new SparkRelease("4.3.0", "2.13");
 
-    /** Returns a directory with {@code jars}, downloading them on first use. */
-    Path home() throws IOException, InterruptedException {
-        Path home = Files.createDirectories(Path.of("target", "spark", version + "-" + scala))
+    /**
+     * Returns a directory with {@code jars}, downloading them on first use.
+     *
+     * @param libraries what else the cluster has installed, as group:artifact:version
+     */
+    public Path home(String... libraries) throws IOException, InterruptedException {
+        List<String> artifacts = new ArrayList<>(List.of("org.apache.spark:spark-sql_" + scala + ":" + version));
+        artifacts.addAll(List.of(libraries));
+        String suffix = libraries.length == 0 ? "" : "-" + Integer.toHexString(artifacts.hashCode());
+        Path home = Files.createDirectories(Path.of("target", "spark", version + "-" + scala + suffix))
                 .toAbsolutePath();
         if (!Files.exists(home.resolve("jars"))) {
+            String dependencies = artifacts.stream()
+                    .map(artifact -> artifact.replaceFirst(
+                            "(.+):(.+):(.+)",
+                            "<dependency><groupId>$1</groupId><artifactId>$2</artifactId><version>$3</version></dependency>"))
+                    .collect(Collectors.joining());
             Path pom = Files.writeString(home.resolve("pom.xml"), """
                 <project>
                   <modelVersion>4.0.0</modelVersion>
                   <groupId>io.evenkeel.test</groupId><artifactId>spark</artifactId><version>1</version>
-                  <dependencies><dependency>
-                    <groupId>org.apache.spark</groupId><artifactId>spark-sql_%s</artifactId><version>%s</version>
-                  </dependency></dependencies>
+                  <dependencies>%s</dependencies>
                 </project>
-                """.formatted(scala, version));
+                """.formatted(dependencies));
             List<String> maven = new ArrayList<>(List.of("mvn", "-B", "-q", "-f", pom.toString()));
             if (System.getProperty("localRepository") != null) {
                 maven.add("-Dmaven.repo.local=" + System.getProperty("localRepository"));

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Gives Delta Kernel access to files through the engine's stores. Confined to one thread. */
-final class StoreFileIO implements FileIO {
+final class KernelFileIO implements FileIO {
 
     /**
      * The checkpoint that is being written. Kernel also closes it after a failure, so it is published only when Kernel
@@ -101,7 +101,6 @@ final class StoreFileIO implements FileIO {
     private static void write(String path, byte[] content, boolean overwrite) throws IOException {
         if (overwrite) {
             TableStorage.replace(path, content);
-            TableStorage.delete(path.replaceFirst("([^/]*)$", ".$1.crc")); // Hadoop's checksum of the old content
         } else {
             TableStorage.createIfAbsent(path, content);
         }

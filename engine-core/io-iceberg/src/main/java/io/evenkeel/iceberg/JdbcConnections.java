@@ -1,0 +1,47 @@
+package io.evenkeel.iceberg;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.format.jdbc.JdbcFailures;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Properties;
+import java.util.ServiceLoader;
+import org.apache.iceberg.CatalogProperties;
+import org.apache.iceberg.jdbc.JdbcCatalog;
+import org.apache.iceberg.jdbc.JdbcClientPool;
+import org.apache.iceberg.util.PropertyUtil;
+
+/**
+ * The connections of a JDBC catalog. The library's own pool asks {@link DriverManager}, which hides from it a driver in
+ * the jars of a submitted program. Thread-safe.
+ */
+final class JdbcConnections extends JdbcClientPool {
+
+    private final String uri;
+    private final Properties options = new Properties();
+    private final ClassLoader program = Thread.currentThread().getContextClassLoader();
+
+    JdbcConnections(Map<String, String> properties) {
+        super(properties.get(CatalogProperties.URI), properties);
+        this.uri = properties.getOrDefault(CatalogProperties.URI, "");
+        options.putAll(PropertyUtil.propertiesWithPrefix(properties, JdbcCatalog.PROPERTY_PREFIX));
+    }
+
+    @Override
+    protected Connection newClient() {
+        try {
+            for (Driver driver : ServiceLoader.load(Driver.class, program)) {
+                if (driver.acceptsURL(uri)) {
+                    return driver.connect(uri, options);
+                }
+            }
+            return DriverManager.getConnection(uri, options);
+        } catch (SQLException e) {
+            throw JdbcFailures.of("connecting to the database of the Iceberg catalog", e);
+        }
+    }
+}
