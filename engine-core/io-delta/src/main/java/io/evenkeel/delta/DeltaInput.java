@@ -5,15 +5,12 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.Condition;
 import io.evenkeel.internal.format.predicate.ConditionNode;
-import io.evenkeel.internal.format.text.TimeSettings;
 import io.evenkeel.internal.parquet.TableScan;
 import io.evenkeel.internal.record.DataFormat;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,6 +107,7 @@ public final class DeltaInput {
     }
 
     private DeltaSnapshot open() {
-        return DeltaSnapshot.open(location, version, time, PartitionValues.zoneOf(scan.session().configuration()));
+        return DeltaSnapshot.open(
+                location, version, time, PartitionValues.zoneOf(scan.session().configuration()));
     }
 }

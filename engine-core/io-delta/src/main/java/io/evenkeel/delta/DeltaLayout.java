@@ -1,6 +1,5 @@
 package io.evenkeel.delta;
 
-import java.util.function.Function;
 import io.delta.kernel.expressions.Literal;
 import io.delta.kernel.internal.util.PartitionUtils;
 import io.evenkeel.error.EngineException;
@@ -10,6 +9,7 @@ import io.evenkeel.internal.parquet.TableLayout;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The partition columns and directories of a table. Immutable. */
@@ -48,7 +48,8 @@ record DeltaLayout(String table, List<TableField> columns) implements TableLayou
         Map<String, Literal> literals = new HashMap<>();
         for (int i = 0; i < columns.size(); i++) {
             literals.put(
-                    name.apply(columns.get(i)), DeltaTypes.literal(columns.get(i).type(), partition.get(i)));
+                    name.apply(columns.get(i)),
+                    DeltaTypes.literal(columns.get(i).type(), partition.get(i)));
         }
         return literals;
     }

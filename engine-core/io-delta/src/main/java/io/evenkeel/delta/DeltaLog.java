@@ -1,6 +1,5 @@
 package io.evenkeel.delta;
 
-import io.evenkeel.internal.parquet.LibraryCalls;
 import io.delta.kernel.Snapshot;
 import io.delta.kernel.SnapshotBuilder;
 import io.delta.kernel.TableManager;
@@ -9,8 +8,7 @@ import io.delta.kernel.engine.Engine;
 import io.delta.kernel.exceptions.TableNotFoundException;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
-import io.evenkeel.internal.error.Thrown;
-import java.io.IOException;
+import io.evenkeel.internal.parquet.LibraryCalls;
 import java.time.Instant;
 import java.util.Optional;
 

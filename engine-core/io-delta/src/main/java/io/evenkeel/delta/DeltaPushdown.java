@@ -1,12 +1,12 @@
 package io.evenkeel.delta;
 
-import io.delta.kernel.internal.util.ColumnMapping;
 import io.delta.kernel.expressions.AlwaysFalse;
 import io.delta.kernel.expressions.AlwaysTrue;
 import io.delta.kernel.expressions.And;
 import io.delta.kernel.expressions.Column;
 import io.delta.kernel.expressions.Or;
 import io.delta.kernel.expressions.Predicate;
+import io.delta.kernel.internal.util.ColumnMapping;
 import io.delta.kernel.types.StructField;
 import io.delta.kernel.types.StructType;
 import io.evenkeel.internal.format.predicate.ConditionNode.Comparison;

@@ -1,19 +1,16 @@
 package io.evenkeel.delta;
 
-import java.io.IOException;
-import java.util.function.Consumer;
-import io.delta.kernel.internal.util.Utils;
-import io.delta.kernel.internal.actions.AddFile;
-import io.delta.kernel.internal.actions.SingleAction;
 import io.delta.kernel.ScanBuilder;
 import io.delta.kernel.Snapshot;
-import io.delta.kernel.data.FilteredColumnarBatch;
 import io.delta.kernel.data.Row;
 import io.delta.kernel.expressions.AlwaysFalse;
 import io.delta.kernel.expressions.AlwaysTrue;
 import io.delta.kernel.expressions.Predicate;
 import io.delta.kernel.internal.InternalScanFileUtils;
+import io.delta.kernel.internal.actions.AddFile;
 import io.delta.kernel.internal.actions.DeletionVectorDescriptor;
+import io.delta.kernel.internal.actions.SingleAction;
+import io.delta.kernel.internal.util.Utils;
 import io.delta.kernel.utils.CloseableIterator;
 import io.delta.kernel.utils.FileStatus;
 import io.evenkeel.error.ErrorCode;
@@ -26,6 +23,7 @@ import io.evenkeel.internal.parquet.TableFile;
 import io.evenkeel.internal.parquet.TableRows;
 import io.evenkeel.internal.parquet.TableSchema;
 import io.evenkeel.internal.parquet.TableSnapshot;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -35,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Plans scans of one version with Delta Kernel. Confined to one thread. */
@@ -98,7 +97,8 @@ final class DeltaSnapshot implements TableSnapshot {
     List<Row> removals(java.util.function.Predicate<List<@Nullable Object>> isReplaced) throws IOException {
         List<Row> actions = new ArrayList<>();
         scan(AlwaysTrue.ALWAYS_TRUE, entry -> {
-            Map<Integer, @Nullable Object> constants = file(entry, null).orElseThrow().constants();
+            Map<Integer, @Nullable Object> constants =
+                    file(entry, null).orElseThrow().constants();
             List<@Nullable Object> partition = new ArrayList<>();
             for (TableField column : partitionColumns) {
                 Object value = constants.get(column.id());

@@ -1,29 +1,24 @@
 package io.evenkeel.delta;
 
-import io.evenkeel.config.Configuration;
-import io.delta.kernel.data.Row;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import io.delta.kernel.internal.util.Utils;
-import io.evenkeel.internal.format.table.TableValues;
 import io.delta.kernel.Operation;
 import io.delta.kernel.Snapshot;
 import io.delta.kernel.TableManager;
 import io.delta.kernel.Transaction;
 import io.delta.kernel.TransactionCommitResult;
+import io.delta.kernel.data.Row;
 import io.delta.kernel.exceptions.ConcurrentWriteException;
 import io.delta.kernel.exceptions.MaxCommitRetryLimitReachedException;
 import io.delta.kernel.exceptions.TableAlreadyExistsException;
 import io.delta.kernel.expressions.Column;
 import io.delta.kernel.hook.PostCommitHook;
-import io.delta.kernel.internal.SnapshotImpl;
 import io.delta.kernel.internal.data.TransactionStateRow;
+import io.delta.kernel.internal.util.Utils;
 import io.delta.kernel.transaction.CreateTableTransactionBuilder;
 import io.delta.kernel.transaction.DataLayoutSpec;
-import io.delta.kernel.transaction.ReplaceTableTransactionBuilder;
 import io.delta.kernel.transaction.UpdateTableTransactionBuilder;
 import io.delta.kernel.types.StructType;
 import io.delta.kernel.utils.CloseableIterable;
+import io.evenkeel.config.Configuration;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
@@ -33,6 +28,7 @@ import io.evenkeel.internal.format.file.OutputSettings;
 import io.evenkeel.internal.format.table.RowSchemas;
 import io.evenkeel.internal.format.table.TableField;
 import io.evenkeel.internal.format.table.TableType;
+import io.evenkeel.internal.format.table.TableValues;
 import io.evenkeel.internal.parquet.DataFileFormat;
 import io.evenkeel.internal.parquet.DataFileJob;
 import io.evenkeel.internal.parquet.TableRun;
@@ -42,10 +38,12 @@ import io.evenkeel.internal.parquet.WrittenFile;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.parquet.ParquetCompression;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -127,7 +125,8 @@ final class DeltaWrite<R> {
             run.requireNoPositions("an overwrite");
         }
         if (options.mode() == SaveMode.OVERWRITE_PARTITIONS && !isPartitioned) {
-            throw invalid("a dynamic partition overwrite needs a partitioned table; use OVERWRITE to replace all of it");
+            throw invalid(
+                    "a dynamic partition overwrite needs a partitioned table; use OVERWRITE to replace all of it");
         } else if (runName.isPresent() && options.mode() == SaveMode.ERROR_IF_EXISTS) {
             throw invalid("a run id, and rows that are read since the last run, need a mode() such as SaveMode.APPEND");
         } else if (run.positions().size() > 1) {
@@ -254,7 +253,9 @@ final class DeltaWrite<R> {
             actions.addAll(files.of(log.engine(), transaction));
             try {
                 mayBeCommitted = true;
-                runHooks(transaction.commit(log.engine(), CloseableIterable.inMemoryIterable(Utils.toCloseableIterator(actions.iterator()))));
+                runHooks(transaction.commit(
+                        log.engine(),
+                        CloseableIterable.inMemoryIterable(Utils.toCloseableIterator(actions.iterator()))));
                 return true;
             } catch (ConcurrentWriteException | MaxCommitRetryLimitReachedException e) {
                 mayBeCommitted = false;

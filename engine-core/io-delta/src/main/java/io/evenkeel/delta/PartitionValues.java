@@ -1,17 +1,17 @@
 package io.evenkeel.delta;
 
-import io.evenkeel.config.Configuration;
-import io.evenkeel.internal.format.text.TimeSettings;
-import java.time.ZoneOffset;
 import io.delta.kernel.internal.util.PartitionUtils;
+import io.evenkeel.config.Configuration;
 import io.evenkeel.internal.format.table.TableType;
 import io.evenkeel.internal.format.table.TableType.Kind;
 import io.evenkeel.internal.format.table.TableValues;
+import io.evenkeel.internal.format.text.TimeSettings;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.ResolverStyle;

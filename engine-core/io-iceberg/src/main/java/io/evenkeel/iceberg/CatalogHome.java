@@ -1,6 +1,5 @@
 package io.evenkeel.iceberg;
 
-import org.apache.iceberg.jdbc.JdbcCatalog;
 import io.evenkeel.internal.iceberg.StoreFileIO;
 import io.evenkeel.internal.parquet.TableStorage;
 import java.io.Closeable;
@@ -19,6 +18,7 @@ import org.apache.iceberg.catalog.SupportsNamespaces;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.NoSuchNamespaceException;
 import org.apache.iceberg.exceptions.NoSuchTableException;
+import org.apache.iceberg.jdbc.JdbcCatalog;
 import org.slf4j.LoggerFactory;
 
 /** A table in a catalog of the Iceberg library. Confined to one thread. */

@@ -1,10 +1,10 @@
 package io.evenkeel.iceberg;
 
-import org.apache.iceberg.CatalogUtil;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import java.util.Arrays;
 import java.util.Map;
+import org.apache.iceberg.CatalogUtil;
 
 /** The name and properties of an Iceberg catalog. Each read or write opens its own connection. Immutable. */
 public final class IcebergCatalog {

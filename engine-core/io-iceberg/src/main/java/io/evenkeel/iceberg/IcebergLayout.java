@@ -1,10 +1,10 @@
 package io.evenkeel.iceberg;
 
-import java.util.BitSet;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.parquet.TableLayout;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.iceberg.PartitionData;
@@ -34,7 +34,9 @@ final class IcebergLayout implements TableLayout {
             if (transform instanceof UnknownTransform) {
                 throw new IllegalArgumentException("the partition transform " + transform + " is not supported");
             }
-            hours.set(transforms.size(), TransformRanges.isHour(field, table.schema().findType(field.sourceId())));
+            hours.set(
+                    transforms.size(),
+                    TransformRanges.isHour(field, table.schema().findType(field.sourceId())));
             transforms.add(
                     transform.isVoid() ? null : transform.bind(table.schema().findType(field.sourceId())));
         }

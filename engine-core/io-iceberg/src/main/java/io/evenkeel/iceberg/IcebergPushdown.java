@@ -1,13 +1,13 @@
 package io.evenkeel.iceberg;
 
-import java.util.Collection;
-import org.apache.iceberg.PartitionSpec;
 import io.evenkeel.internal.format.predicate.ConditionNode.Comparison;
 import io.evenkeel.internal.format.table.TableField;
 import io.evenkeel.internal.format.table.TableType;
 import io.evenkeel.internal.parquet.PredicatePushdown;
 import io.evenkeel.internal.parquet.TableSchema;
+import java.util.Collection;
 import java.util.List;
+import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.expressions.Expressions;

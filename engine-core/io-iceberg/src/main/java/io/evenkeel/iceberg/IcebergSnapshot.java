@@ -6,8 +6,6 @@ import io.evenkeel.internal.parquet.TableFile;
 import io.evenkeel.internal.parquet.TableRows;
 import io.evenkeel.internal.parquet.TableSchema;
 import io.evenkeel.internal.parquet.TableSnapshot;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -115,7 +113,10 @@ final class IcebergSnapshot implements TableSnapshot {
         Snapshot snapshot = scan.snapshot();
         boolean isCurrent = snapshot == null || snapshot.equals(table.currentSnapshot());
         Schema then = isCurrent ? scan.schema() : SnapshotUtil.schemaFor(table, snapshot.snapshotId());
-        return new IcebergPushdown(schema, List.of(then, table.schema(), scan.schema()), table.specs().values());
+        return new IcebergPushdown(
+                schema,
+                List.of(then, table.schema(), scan.schema()),
+                table.specs().values());
     }
 
     /**

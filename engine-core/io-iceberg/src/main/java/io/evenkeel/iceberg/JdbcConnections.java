@@ -1,24 +1,17 @@
 package io.evenkeel.iceberg;
 
-import io.evenkeel.error.EngineException;
-import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.dataset.JdbcDrivers;
 import io.evenkeel.internal.format.jdbc.JdbcFailures;
 import java.sql.Connection;
-import java.sql.Driver;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Properties;
-import java.util.ServiceLoader;
 import org.apache.iceberg.CatalogProperties;
 import org.apache.iceberg.jdbc.JdbcCatalog;
 import org.apache.iceberg.jdbc.JdbcClientPool;
 import org.apache.iceberg.util.PropertyUtil;
 
-/**
- * The connections of a JDBC catalog. The library's own pool asks {@link DriverManager}, which hides from it a driver in
- * the jars of a submitted program. Thread-safe.
- */
+/** The connections of a JDBC catalog, whose driver may be in the jars of a submitted program. Thread-safe. */
 final class JdbcConnections extends JdbcClientPool {
 
     private final String uri;
@@ -34,12 +27,7 @@ final class JdbcConnections extends JdbcClientPool {
     @Override
     protected Connection newClient() {
         try {
-            for (Driver driver : ServiceLoader.load(Driver.class, program)) {
-                if (driver.acceptsURL(uri)) {
-                    return driver.connect(uri, options);
-                }
-            }
-            return DriverManager.getConnection(uri, options);
+            return JdbcDrivers.connect(uri, options, program);
         } catch (SQLException e) {
             throw JdbcFailures.of("connecting to the database of the Iceberg catalog", e);
         }

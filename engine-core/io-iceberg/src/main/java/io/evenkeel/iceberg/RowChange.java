@@ -176,7 +176,8 @@ final class RowChange {
     }
 
     private IcebergPushdown pushdown(Table table) {
-        return new IcebergPushdown(schema, List.of(written, table.schema()), table.specs().values());
+        return new IcebergPushdown(
+                schema, List.of(written, table.schema()), table.specs().values());
     }
 
     private List<RowDeletion.Candidate> candidates(Table table, Expression filter, boolean isExact) {

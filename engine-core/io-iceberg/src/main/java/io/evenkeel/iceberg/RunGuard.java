@@ -1,9 +1,9 @@
 package io.evenkeel.iceberg;
 
-import java.util.Map;
-import java.util.function.Predicate;
 import io.evenkeel.internal.exec.operator.SourcePosition;
 import io.evenkeel.internal.parquet.TableRun;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotUpdate;

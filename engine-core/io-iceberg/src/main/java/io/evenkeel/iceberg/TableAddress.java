@@ -1,9 +1,7 @@
 package io.evenkeel.iceberg;
 
-import io.evenkeel.internal.parquet.LibraryCalls;
-import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
-import io.evenkeel.internal.error.Thrown;
+import io.evenkeel.internal.parquet.LibraryCalls;
 import io.evenkeel.internal.parquet.TableStorage;
 import java.util.function.Supplier;
 

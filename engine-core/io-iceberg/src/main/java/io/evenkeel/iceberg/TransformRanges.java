@@ -19,8 +19,10 @@ record TransformRanges(List<PartitionField> fields) {
     private static final long MAX_HOUR_MICROS = TimeUnit.HOURS.toMicros(Integer.MAX_VALUE - 1);
 
     static TransformRanges of(Collection<PartitionSpec> specs) {
-        return new TransformRanges(
-                specs.stream().flatMap(spec -> spec.fields().stream()).distinct().toList());
+        return new TransformRanges(specs.stream()
+                .flatMap(spec -> spec.fields().stream())
+                .distinct()
+                .toList());
     }
 
     /** Returns whether a transform of a column may overflow for a stored value, or for the one before or after it. */
@@ -29,7 +31,8 @@ record TransformRanges(List<PartitionField> fields) {
                 .filter(field -> field.sourceId() == column)
                 .anyMatch(field -> (isHour(field, type) && isBeyondHours((Long) value))
                         || (isTruncated(column, type)
-                                && ((Number) value).longValue() <= smallest(type).longValue() + width(field)));
+                                && ((Number) value).longValue()
+                                        <= smallest(type).longValue() + width(field)));
     }
 
     /** Returns whether a field has the hours of a timestamp in microseconds. */

@@ -1,24 +1,24 @@
 package io.evenkeel.iceberg;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.sql.Driver;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.util.Properties;
-import java.net.URL;
-import java.net.URLClassLoader;
-import org.sqlite.JDBC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.internal.iceberg.StoreFileIO;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.apache.iceberg.CatalogUtil;
 import org.junit.jupiter.api.Test;
+import org.sqlite.JDBC;
 
 /** Tables in Hadoop, JDBC and REST catalogs. */
 class IcebergCatalogTest extends TableFixture {
@@ -78,12 +78,14 @@ class IcebergCatalogTest extends TableFixture {
         Map<String, String> properties = new HashMap<>(jdbc("own"));
         properties.put("uri", "jdbc:program:" + root.resolve("own.db") + "?password=secret");
         IcebergCatalog catalog = IcebergCatalog.of("lake", properties);
-        assertThatThrownBy(() -> IcebergTables.read(session, catalog, "shop.sales").rows())
+        assertThatThrownBy(
+                        () -> IcebergTables.read(session, catalog, "shop.sales").rows())
                 .hasMessageContaining("No suitable driver")
                 .hasMessageNotContaining("secret");
 
         ClassLoader engine = Thread.currentThread().getContextClassLoader();
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {root.resolve("program").toUri().toURL()}, engine)) {
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {root.resolve("program").toUri().toURL()}, engine)) {
             Thread.currentThread().setContextClassLoader(loader);
             createsUpsertsAndReads(catalog);
         } finally {

@@ -351,9 +351,13 @@ class IcebergReadTest extends TableFixture {
         Path file = parquetFiles(plain).get(0);
         Table library = load(table);
         library.updateProperties()
-                .set(TableProperties.DEFAULT_NAME_MAPPING, NameMappingParser.toJson(MappingUtil.create(library.schema())))
+                .set(
+                        TableProperties.DEFAULT_NAME_MAPPING,
+                        NameMappingParser.toJson(MappingUtil.create(library.schema())))
                 .commit();
-        library.newAppend().appendFile(dataFile(file.toString(), Files.size(file))).commit();
+        library.newAppend()
+                .appendFile(dataFile(file.toString(), Files.size(file)))
+                .commit();
         IcebergTables.write(prices, table).upsertBy("amount").saveRecords(Price.class);
         assertThat(IcebergTables.read(session, table).rows().count()).isEqualTo(4);
     }

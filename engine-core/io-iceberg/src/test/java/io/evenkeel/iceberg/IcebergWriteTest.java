@@ -229,10 +229,14 @@ class IcebergWriteTest extends TableFixture {
         String table = newLocation();
         Dataset<Entry> rows = session.of(List.of(new Entry(Long.MIN_VALUE), new Entry(5)));
         for (int i = 0; i < 2; i++) {
-            IcebergTables.write(rows, table).partitionBy("truncate(10, id)").upsertBy("id").saveRecords(Entry.class);
+            IcebergTables.write(rows, table)
+                    .partitionBy("truncate(10, id)")
+                    .upsertBy("id")
+                    .saveRecords(Entry.class);
         }
         IcebergInput input = IcebergTables.read(session, table);
-        assertThat(input.where(column("id").atLeast(Long.MIN_VALUE)).rows().count()).isEqualTo(2);
+        assertThat(input.where(column("id").atLeast(Long.MIN_VALUE)).rows().count())
+                .isEqualTo(2);
         assertThat(input.where(column("id").lessThan(0)).records(Entry.class).collect())
                 .containsExactly(new Entry(Long.MIN_VALUE));
         assertThat(input.where(column("id").atLeast(0)).records(Entry.class).collect())

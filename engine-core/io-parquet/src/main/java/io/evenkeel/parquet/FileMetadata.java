@@ -1,10 +1,10 @@
 package io.evenkeel.parquet;
 
-import java.util.HashMap;
 import io.evenkeel.internal.format.scan.WordParser;
 import io.evenkeel.internal.format.table.LegacyCalendar;
 import java.math.BigDecimal;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;

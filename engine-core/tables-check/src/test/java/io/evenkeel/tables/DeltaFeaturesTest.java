@@ -52,7 +52,7 @@ class DeltaFeaturesTest extends SparkPeer {
                 table("wide"),
                 "CREATE TABLE %s (d DATE, i INT, m BIGINT, b TINYINT, l ARRAY<INT>, pd DATE, pi INT, pf FLOAT) USING delta"
                         + " PARTITIONED BY (pd, pi, pf) TBLPROPERTIES ('delta.enableTypeWidening'='true',"
- + " 'delta.feature.timestampNtz'='supported')",
+                        + " 'delta.feature.timestampNtz'='supported')",
                 "INSERT INTO %s SELECT date_from_unix_date(n), n, n, n, array(n), date_from_unix_date(n % 2), n % 2,"
                         + " 0.1 FROM (SELECT CAST(id AS INT) n FROM range(0, 6, 1, 1))",
                 "ALTER TABLE %s ALTER COLUMN d TYPE TIMESTAMP_NTZ, i TYPE DOUBLE, m TYPE DECIMAL(22, 2), b TYPE BIGINT,"

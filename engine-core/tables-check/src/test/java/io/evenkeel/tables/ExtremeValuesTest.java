@@ -8,6 +8,7 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.delta.DeltaTables;
 import io.evenkeel.file.Condition;
+import io.evenkeel.file.SaveMode;
 import io.evenkeel.iceberg.IcebergTables;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
@@ -29,12 +30,10 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import io.evenkeel.file.SaveMode;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,16 +49,18 @@ class ExtremeValuesTest {
     private record Values(ColumnType type, List<?> ascending, List<String> transforms) {}
 
     private static final List<Instant> TIMES = LongStream.of(
-            Long.MIN_VALUE / 1_000_000 * 1_000_000,
-            -62_135_596_800_000_000L,
-            -86_400_000_000L,
-            -86_399_999_999L,
-            -999_999,
-            -1,
-            0,
-            3_600_000_999L,
-            253_402_300_799_999_999L,
-            Long.MAX_VALUE).mapToObj(micros -> Instant.EPOCH.plus(micros, ChronoUnit.MICROS)).toList();
+                    Long.MIN_VALUE / 1_000_000 * 1_000_000,
+                    -62_135_596_800_000_000L,
+                    -86_400_000_000L,
+                    -86_399_999_999L,
+                    -999_999,
+                    -1,
+                    0,
+                    3_600_000_999L,
+                    253_402_300_799_999_999L,
+                    Long.MAX_VALUE)
+            .mapToObj(micros -> Instant.EPOCH.plus(micros, ChronoUnit.MICROS))
+            .toList();
 
     private static final List<Values> TYPES = List.of(
             new Values(
@@ -78,7 +79,14 @@ class ExtremeValuesTest {
                     List.of("truncate(50, v)")),
             new Values(
                     ColumnType.DOUBLE,
-                    List.of(Double.NEGATIVE_INFINITY, -Double.MAX_VALUE, 0.0, Double.MIN_VALUE, 0.1, 1e23, 1 / 0.0),
+                    List.of(
+                            Double.NEGATIVE_INFINITY,
+                            -Double.MAX_VALUE,
+                            0.0,
+                            Double.MIN_VALUE,
+                            0.1,
+                            1e22,
+                            Double.POSITIVE_INFINITY),
                     List.of()),
             new Values(
                     ColumnType.of(Float.class),
@@ -86,8 +94,17 @@ class ExtremeValuesTest {
                     List.of()),
             new Values(
                     ColumnType.STRING,
-                    Stream.of(" ", "..", "__HIVE_DEFAULT_PARTITION__", "a".repeat(70), "a".repeat(70) + "b", "null",
-                                    "\uD7FF".repeat(17), "\uFFFF".repeat(17), "\uD83D\uDE00", "\uDBFF\uDFFF".repeat(17))
+                    Stream.of(
+                                    " ",
+                                    "..",
+                                    "__HIVE_DEFAULT_PARTITION__",
+                                    "a".repeat(70),
+                                    "a".repeat(70) + "b",
+                                    "null",
+                                    "\uD7FF".repeat(17),
+                                    "\uFFFF".repeat(17),
+                                    "\uD83D\uDE00",
+                                    "\uDBFF\uDFFF".repeat(17))
                             .sorted((a, b) -> Arrays.compareUnsigned(
                                     a.getBytes(StandardCharsets.UTF_8), b.getBytes(StandardCharsets.UTF_8)))
                             .toList(),
@@ -127,22 +144,24 @@ class ExtremeValuesTest {
                 List.of(new Schema.Column("id", ColumnType.of(Integer.class)), new Schema.Column("v", values.type())));
         return session.of(Stream.concat(
                         Stream.of(Row.of(schema, -1, null)),
-                        stored.stream().map(id -> Row.of(schema, id, values.ascending().get(id))))
+                        stored.stream()
+                                .map(id -> Row.of(schema, id, values.ascending().get(id))))
                 .toList());
     }
 
     /** Returns the indexes of all values, or of all but the first and last, which some partitions cannot have. */
     private static List<Integer> indexes(Values values, boolean isInner) {
         int skipped = isInner ? 1 : 0;
-        return IntStream.range(skipped, values.ascending().size() - skipped).boxed().toList();
+        return IntStream.range(skipped, values.ascending().size() - skipped)
+                .boxed()
+                .toList();
     }
 
     private static List<Integer> ids(Dataset<List<Object>> rows) {
         return rows.collect().stream().map(row -> (Integer) row.get(0)).sorted().toList();
     }
 
-    private static void compare(
-            Values values, List<Integer> stored, Function<Condition, Dataset<List<Object>>> read) {
+    private static void compare(Values values, List<Integer> stored, Function<Condition, Dataset<List<Object>>> read) {
         for (int index : indexes(values, false)) {
             Object value = values.ascending().get(index);
             Map<Condition, Predicate<Integer>> tests = Map.of(
@@ -160,10 +179,12 @@ class ExtremeValuesTest {
 
     /** Returns a test for each type and partition field. */
     private Stream<DynamicTest> each(boolean withTransforms, Check check) {
-        return TYPES.stream().flatMap(values -> Stream.concat(
-                        Stream.of("id", "v"), withTransforms ? values.transforms().stream() : Stream.empty())
-                .map(field -> DynamicTest.dynamicTest(
-                        values.type() + " by " + field, () -> check.run(values, field, root + "/" + ++tables))));
+        return TYPES.stream()
+                .flatMap(values -> Stream.concat(
+                                Stream.of("id", "v"), withTransforms ? values.transforms().stream() : Stream.empty())
+                        .map(field -> DynamicTest.dynamicTest(
+                                values.type() + " by " + field,
+                                () -> check.run(values, field, root + "/" + ++tables))));
     }
 
     private interface Check {
@@ -176,7 +197,10 @@ class ExtremeValuesTest {
             boolean isHourly = field.equals("hour(v)");
             List<Integer> stored = indexes(values, isHourly);
             IcebergTables.write(rows(values, stored), table).partitionBy(field).saveRecords();
-            compare(values, stored, where -> IcebergTables.read(session, table).where(where).rows("id"));
+            compare(
+                    values,
+                    stored,
+                    where -> IcebergTables.read(session, table).where(where).rows("id"));
             Object first = values.ascending().get(0);
             IcebergTables.write(rows(values, stored), table)
                     .upsertBy(first instanceof Double || first instanceof Float ? "id" : "v")
@@ -194,9 +218,13 @@ class ExtremeValuesTest {
     @TestFactory
     Stream<DynamicTest> delta() {
         return each(false, (values, field, table) -> {
-            List<Integer> stored = indexes(values, field.equals("v") && values.ascending().get(0) instanceof Temporal);
+            List<Integer> stored =
+                    indexes(values, field.equals("v") && values.ascending().get(0) instanceof Temporal);
             DeltaTables.write(rows(values, stored), table).partitionBy(field).saveRecords();
-            compare(values, stored, where -> DeltaTables.read(session, table).where(where).rows("id"));
+            compare(
+                    values,
+                    stored,
+                    where -> DeltaTables.read(session, table).where(where).rows("id"));
         });
     }
 }

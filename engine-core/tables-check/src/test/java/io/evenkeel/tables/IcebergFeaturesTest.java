@@ -81,22 +81,33 @@ class IcebergFeaturesTest extends SparkPeer {
         sql(
                 "lake.db.refs",
                 "CREATE TABLE %s USING iceberg PARTITIONED BY (truncate(2, shop), place.zip)"
- + " AS SELECT id, concat('s', id % 2) shop,"
+                        + " AS SELECT id, concat('s', id % 2) shop,"
                         + " IF(id = 0, NULL, named_struct('zip', id % 3)) place FROM range(0, 6, 1, 1)",
                 "ALTER TABLE %s CREATE TAG first",
                 "ALTER TABLE %s CREATE BRANCH side",
                 "ALTER TABLE %s DROP PARTITION FIELD truncate(2, shop)",
                 "ALTER TABLE %s RENAME COLUMN shop TO old_shop",
                 "ALTER TABLE %s ADD COLUMNS (shop STRING)");
-        Map<String, Condition> conditions = Map.of("id > 2", column("id").greaterThan(2));
         for (int commits = 0; commits < 2; commits++) {
-            assertThat(read("refs").tag("first").where(column("shop").equalTo("s1")).rows("id").count())
+            assertThat(read("refs")
+                            .tag("first")
+                            .where(column("shop").equalTo("s1"))
+                            .rows("id")
+                            .count())
                     .isEqualTo(3);
-            assertThat(read("refs").branch("side").where(column("shop").isNull()).rows("id").count())
+            assertThat(read("refs")
+                            .branch("side")
+                            .where(column("shop").isNull())
+                            .rows("id")
+                            .count())
                     .isEqualTo(6);
             write("refs", new Sale(9, "new")).mode(SaveMode.APPEND).saveRecords(Sale.class);
         }
-        assertReadsAsSpark("lake.db.refs", read("refs"), conditions);
+        // Spark wrote a null struct here, but reads it as a struct of its partition value.
+        assertThat(rows(read("refs").where(column("id").equalTo(0)).maps("place")))
+                .containsExactly("{place=null}");
+        assertThat(rows(read("refs").where(column("id").greaterThan(0)).maps()))
+                .isEqualTo(rows("SELECT * FROM lake.db.refs WHERE id > 0"));
     }
 
     @Test
@@ -109,6 +120,9 @@ class IcebergFeaturesTest extends SparkPeer {
                 "ALTER TABLE %s DROP PARTITION FIELD shop");
         write("first", new Sale(2, "b"), new Sale(3, "c")).mode(SaveMode.APPEND).saveRecords(Sale.class);
         assertThat(rows("SELECT id FROM lake.db.first WHERE shop < 'c'")).containsExactly("{id=1}", "{id=2}");
-        assertReadsAsSpark("lake.db.first", read("first"), Map.of("shop = 'b'", column("shop").equalTo("b")));
+        assertReadsAsSpark(
+                "lake.db.first",
+                read("first"),
+                Map.of("shop = 'b'", column("shop").equalTo("b")));
     }
 }

@@ -1,38 +1,15 @@
 package io.evenkeel.tables;
 
-import static io.evenkeel.file.Condition.column;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
-import io.evenkeel.avro.AvroFiles;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
-import io.evenkeel.delta.DeltaOutput;
-import io.evenkeel.delta.DeltaTables;
-import io.evenkeel.examples.IcebergUpsert;
 import io.evenkeel.file.Condition;
-import io.evenkeel.file.SaveMode;
-import io.evenkeel.iceberg.IcebergInput;
-import io.evenkeel.iceberg.IcebergTables;
-import io.evenkeel.testing.Seeds;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.spark.sql.Row;
@@ -40,7 +17,6 @@ import org.apache.spark.sql.SparkSession;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import scala.jdk.javaapi.CollectionConverters;
@@ -94,7 +70,8 @@ abstract class SparkPeer {
 
     /** Runs statements in which {@code %s} stands for a table. */
     void sql(String table, String... statements) {
-        Stream.of(statements).forEach(statement -> spark.sql(statement.replace("%s", table)).collectAsList());
+        Stream.of(statements)
+                .forEach(statement -> spark.sql(statement.replace("%s", table)).collectAsList());
     }
 
     /** Compares all rows, and those that each predicate selects, which is given in SQL and for the engine. */

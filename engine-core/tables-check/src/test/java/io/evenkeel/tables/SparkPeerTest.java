@@ -2,12 +2,9 @@ package io.evenkeel.tables;
 
 import static io.evenkeel.file.Condition.column;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.avro.AvroFiles;
 import io.evenkeel.dataset.Dataset;
-import io.evenkeel.dataset.EngineSession;
-import io.evenkeel.delta.DeltaOutput;
 import io.evenkeel.delta.DeltaTables;
 import io.evenkeel.examples.IcebergUpsert;
 import io.evenkeel.file.Condition;
@@ -35,15 +32,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.spark.sql.Row;
-import org.apache.spark.sql.SparkSession;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
-import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Random histories that Spark and the engine write in turn. Each snapshot must read in the engine as it did in Spark, and
@@ -121,7 +111,9 @@ class SparkPeerTest extends SparkPeer {
             steps.add(() -> history.sql("OPTIMIZE %s"));
             steps.add(() -> history.write(
                     false,
-                    rows -> DeltaTables.write(rows, location).mode(SaveMode.APPEND).saveRecords(Slim.class)));
+                    rows -> DeltaTables.write(rows, location)
+                            .mode(SaveMode.APPEND)
+                            .saveRecords(Slim.class)));
             Map<Long, List<String>> versions = new LinkedHashMap<>();
             history.run(
                     steps,
@@ -135,7 +127,9 @@ class SparkPeerTest extends SparkPeer {
                             .maps()))
                     .isEqualTo(history.selected());
 
-            DeltaTables.write(session.of(history.slim(0)), location).mode(SaveMode.OVERWRITE).saveRecords(Slim.class);
+            DeltaTables.write(session.of(history.slim(0)), location)
+                    .mode(SaveMode.OVERWRITE)
+                    .saveRecords(Slim.class);
             assertThat(rows("SELECT id, region, at, day FROM " + history.table))
                     .isEqualTo(rows(session.of(history.slim(0)).toRows()));
         });

@@ -1,22 +1,19 @@
 package io.evenkeel.tables;
 
 import io.evenkeel.config.ByteSize;
-import java.util.Arrays;
-import java.nio.ByteBuffer;
-import org.apache.iceberg.Metrics;
-import io.evenkeel.file.SaveMode;
-import com.sun.management.OperatingSystemMXBean;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.delta.DeltaTables;
+import io.evenkeel.file.SaveMode;
 import io.evenkeel.iceberg.IcebergTables;
 import io.evenkeel.parquet.ParquetFiles;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,6 +22,7 @@ import java.util.function.Supplier;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.iceberg.AppendFiles;
 import org.apache.iceberg.DataFiles;
+import org.apache.iceberg.Metrics;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.hadoop.HadoopTables;
@@ -62,12 +60,15 @@ final class TableSpeed {
     private static void scans(EngineSession session, String root, ByteSize fileSize) {
         Dataset<Event> events = session.range(0, ROWS).map(id -> new Event(id * id, "page" + id % 1000, id * 0.37));
         if (!Files.exists(Path.of(root))) {
-            IcebergTables.write(events, root + "/iceberg").targetFileSize(fileSize).saveRecords(Event.class);
+            IcebergTables.write(events, root + "/iceberg")
+                    .targetFileSize(fileSize)
+                    .saveRecords(Event.class);
             DeltaTables.write(events, root + "/delta").targetFileSize(fileSize).saveRecords(Event.class);
         }
         compare(
                 () -> IcebergTables.read(session, root + "/iceberg").records(Event.class),
-                () -> ParquetFiles.read(session, root + "/iceberg/data/*.parquet").records(Event.class));
+                () -> ParquetFiles.read(session, root + "/iceberg/data/*.parquet")
+                        .records(Event.class));
         compare(
                 () -> DeltaTables.read(session, root + "/delta").records(Event.class),
                 () -> ParquetFiles.read(session, root + "/delta/*.parquet").records(Event.class));
@@ -83,7 +84,11 @@ final class TableSpeed {
         }
         Arrays.sort(tableNanos);
         Arrays.sort(fileNanos);
-        table.get().explain().lines().filter(line -> line.contains("data files")).forEach(System.out::println);
+        table.get()
+                .explain()
+                .lines()
+                .filter(line -> line.contains("data files"))
+                .forEach(System.out::println);
         System.out.printf(
                 Locale.ROOT,
                 "table %.0f ms, files %.0f ms, ratio %.2f%n",
@@ -95,7 +100,9 @@ final class TableSpeed {
     /** Returns the time of planning and of a job that uses every column. */
     private static long scan(Supplier<Dataset<Event>> reader) {
         long start = System.nanoTime();
-        reader.get().map(event -> event.id() + event.page().length() + (long) event.price()).fold(0L, Long::sum);
+        reader.get()
+                .map(event -> event.id() + event.page().length() + (long) event.price())
+                .fold(0L, Long::sum);
         return System.nanoTime() - start;
     }
 
@@ -103,7 +110,9 @@ final class TableSpeed {
     private static void planning(EngineSession session, String root) throws IOException {
         IcebergTables.write(session.of(List.<Event>of()), root + "/many-iceberg")
                 .saveRecords(Event.class);
-        DeltaTables.write(session.of(List.<Event>of()), root + "/many-delta").tableProperty("delta.checkpointInterval", String.valueOf(COMMITS + 1)).saveRecords(Event.class);
+        DeltaTables.write(session.of(List.<Event>of()), root + "/many-delta")
+                .tableProperty("delta.checkpointInterval", String.valueOf(COMMITS + 1))
+                .saveRecords(Event.class);
         Table table = new HadoopTables(new Configuration()).load(root + "/many-iceberg");
         for (int commit = 1; commit <= COMMITS; commit++) {
             AppendFiles append = table.newFastAppend();
@@ -117,7 +126,7 @@ final class TableSpeed {
                         .build());
                 actions.add("{\"add\":{\"path\":\"" + name
                         + "\",\"partitionValues\":{},\"size\":8388608,\"modificationTime\":0,\"dataChange\":true,"
- + "\"stats\":\"" + STATISTICS + "\"}}");
+                        + "\"stats\":\"" + STATISTICS + "\"}}");
             }
             append.commit();
             Files.write(
@@ -127,8 +136,12 @@ final class TableSpeed {
                 "Iceberg",
                 () -> IcebergTables.read(session, root + "/many-iceberg").records(Event.class));
         plan("Delta", () -> DeltaTables.read(session, root + "/many-delta").records(Event.class));
-        DeltaTables.write(session.of(List.<Event>of()), root + "/many-delta").mode(SaveMode.APPEND).saveRecords(Event.class);
-        plan("Delta, from a checkpoint,", () -> DeltaTables.read(session, root + "/many-delta").records(Event.class));
+        DeltaTables.write(session.of(List.<Event>of()), root + "/many-delta")
+                .mode(SaveMode.APPEND)
+                .saveRecords(Event.class);
+        plan(
+                "Delta, from a checkpoint,",
+                () -> DeltaTables.read(session, root + "/many-delta").records(Event.class));
     }
 
     private static void plan(String name, Supplier<Dataset<Event>> reader) {

@@ -29,8 +29,7 @@ class TablesOnSparkTest {
     void oldestSparkWithOlderIcebergDeltaAndAvro(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path root)
             throws Exception {
         Path home = SparkRelease.OLDEST.home(
-                "org.apache.iceberg:iceberg-spark-runtime-3.5_2.12:1.7.1",
-                "io.delta:delta-kernel-defaults:3.3.1");
+                "org.apache.iceberg:iceberg-spark-runtime-3.5_2.12:1.7.1", "io.delta:delta-kernel-defaults:3.3.1");
         assertThat(home.resolve("jars"))
                 .isDirectoryContaining("glob:**/iceberg-spark-runtime-*-1.7.1.jar")
                 .isDirectoryContaining("glob:**/delta-kernel-api-3.3.1.jar")
@@ -65,9 +64,9 @@ class TablesOnSparkTest {
                     root.resolve("worker.log"),
                     "worker.Worker",
                     "--cores",
-"2",
+                    "2",
                     "--work-dir",
-root + "/work",
+                    root + "/work",
                     master.group()));
 
             List<String> command = new ArrayList<>(environment);

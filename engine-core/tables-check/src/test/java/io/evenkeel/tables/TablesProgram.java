@@ -1,8 +1,5 @@
 package io.evenkeel.tables;
 
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import static io.evenkeel.file.Condition.column;
 
 import com.sun.net.httpserver.HttpServer;
@@ -27,6 +24,9 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.roaringbitmap.RoaringBitmap;
@@ -57,7 +57,8 @@ public final class TablesProgram {
         String root = Files.createDirectories(Path.of(arguments[0])).toString();
         Set<String> callers = ConcurrentHashMap.newKeySet();
         try (EngineSession session = EngineSession.builder().build()) {
-            session.addListener(event -> SOURCE_FILE.matcher(event.toString()).results().forEach(file -> callers.add(file.group())));
+            session.addListener(event ->
+                    SOURCE_FILE.matcher(event.toString()).results().forEach(file -> callers.add(file.group())));
             TablesProgram program = new TablesProgram(session);
             String database = "jdbc:sqlite:" + root + "/catalog.db";
             program.iceberg(Map.of("type", "jdbc", "uri", database, "warehouse", root + "/jdbc"), 2);
@@ -125,7 +126,10 @@ public final class TablesProgram {
             String uri = "http://localhost:" + server.getAddress().getPort();
             check(
                     "the table in a REST catalog",
-                    IcebergTables.read(session, IcebergCatalog.of("rest", Map.of("type", "rest", "uri", uri)), "shop.orders")
+                    IcebergTables.read(
+                                    session,
+                                    IcebergCatalog.of("rest", Map.of("type", "rest", "uri", uri)),
+                                    "shop.orders")
                             .where(column("id").atLeast(10))
                             .records(Order.class),
                     expected(10, ROWS, "placed"));
@@ -157,25 +161,25 @@ public final class TablesProgram {
                 .tableProperty("delta.enableDeletionVectors", "true")
                 .saveRecords(Order.class);
         RoaringBitmap rows = RoaringBitmap.bitmapOf(0, 1);
-        ByteBuffer bytes = ByteBuffer.allocate(16 + rows.serializedSizeInBytes()).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer bytes =
+                ByteBuffer.allocate(16 + rows.serializedSizeInBytes()).order(ByteOrder.LITTLE_ENDIAN);
         rows.serialize(bytes.putInt(PORTABLE_BITMAP_MAGIC).putLong(1).putInt(0));
-        String vector = "\"deletionVector\":{\"storageType\":\"i\",\"cardinality\":2,\"sizeInBytes\":" + bytes.capacity()
-                + ",\"pathOrInlineDv\":\"" + Base85Codec.encodeBytes(bytes.array()) + "\"},";
+        String vector = "\"deletionVector\":{\"storageType\":\"i\",\"cardinality\":2,\"sizeInBytes\":"
+                + bytes.capacity() + ",\"pathOrInlineDv\":\"" + Base85Codec.encodeBytes(bytes.array()) + "\"},";
         Path commit = Path.of(table, "_delta_log/00000000000000000000.json");
         Files.writeString(commit, Files.readString(commit).replace("{\"add\":{", "{\"add\":{" + vector));
         check("the deletion vector", DeltaTables.read(session, table).records(Order.class), expected(2, 10, "placed"));
     }
 
     private void avro(String directory) {
+        long written = 0;
         for (AvroCompression codec : AvroCompression.values()) {
-            AvroFiles.write(orders(10L * codec.ordinal(), 10L * codec.ordinal() + 10, "placed"), directory)
+            AvroFiles.write(orders(written, written + 10, "placed"), directory)
                     .mode(SaveMode.APPEND)
                     .compression(codec)
                     .saveRecords(Order.class);
+            written += 10;
         }
-        check(
-                "Avro",
-                AvroFiles.read(session, directory).records(Order.class),
-                expected(0, 10L * AvroCompression.values().length, "placed"));
+        check("Avro", AvroFiles.read(session, directory).records(Order.class), expected(0, written, "placed"));
     }
 }

@@ -70,7 +70,8 @@ public record TableFile(
         long length = (end - start + count - 1) / count;
         List<TableFile> parts = new ArrayList<>();
         for (long from = start; from < end; from += length) {
-            parts.add(new TableFile(location, from, Math.min(end, from + length), size, constants, deletes, matchesAll));
+            parts.add(
+                    new TableFile(location, from, Math.min(end, from + length), size, constants, deletes, matchesAll));
         }
         return parts;
     }

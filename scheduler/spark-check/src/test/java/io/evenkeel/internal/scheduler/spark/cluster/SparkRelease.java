@@ -26,9 +26,10 @@ public record SparkRelease(String version, String scala) {
                 .toAbsolutePath();
         if (!Files.exists(home.resolve("jars"))) {
             String dependencies = artifacts.stream()
-                    .map(artifact -> artifact.replaceFirst(
-                            "(.+):(.+):(.+)",
-                            "<dependency><groupId>$1</groupId><artifactId>$2</artifactId><version>$3</version></dependency>"))
+                    .map(
+                            artifact -> artifact.replaceFirst(
+                                    "(.+):(.+):(.+)",
+                                    "<dependency><groupId>$1</groupId><artifactId>$2</artifactId><version>$3</version></dependency>"))
                     .collect(Collectors.joining());
             Path pom = Files.writeString(home.resolve("pom.xml"), """
                 <project>
