@@ -31,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.JoinCondition;
+import io.evenkeel.event.EngineEvent;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.parquet.ParquetFiles;
 import io.evenkeel.record.ColumnType;
@@ -45,6 +46,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -61,6 +63,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class SqlSemanticsTest {
 
     private static final int ROWS = Integer.getInteger("evenkeel.test.rows", 2_500);
+
+    private static final boolean IS_LARGE = ROWS > 10_000;
+    private static final LongAdder SPILLS = new LongAdder();
 
     @TempDir
     private static Path directory;
@@ -84,8 +89,13 @@ final class SqlSemanticsTest {
     static void start() throws SQLException {
         session = EngineSession.builder()
                 .master("local[4]")
+                .listener(event -> {
+                    if (event instanceof EngineEvent.TaskEnded ended) {
+                        SPILLS.add(ended.metrics().spills());
+                    }
+                })
                 .config("evenkeel.adaptive.split.minRecords", "100")
-                .config("evenkeel.memory.fraction", ROWS > 10_000 ? "0.05" : "0.6")
+                .config("evenkeel.memory.fraction", IS_LARGE ? "0.05" : "0.6")
                 .build();
         duckDb = new DuckDbRows();
         duckDb.execute("CREATE MACRO draw(i, c, m) AS CASE WHEN hash(i, c) % 9 > 0 THEN (hash(c, i, 1) % m)::INT END");
@@ -111,6 +121,7 @@ final class SqlSemanticsTest {
     static void stop() throws SQLException {
         session.close();
         duckDb.close();
+        assertThat(SPILLS.sum()).isGreaterThanOrEqualTo(IS_LARGE ? 10 : 0);
     }
 
     @AfterEach
