@@ -13,7 +13,7 @@ import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionState;
 
 /**
- * Shows other runs of the same name that the writer of an open transaction is alive, so that they abort only transactions of dead
+ * Shows other attempts, and other runs of the same name, that the writer of an open transaction is alive, so that they abort only transactions of dead
  * programs. A beat increments the producer epoch of a second transactional id. Correctness does not depend on it: a writer that is
  * mistaken for dead is fenced and writes nothing. Thread-safe.
  */
@@ -76,7 +76,7 @@ final class Heartbeat implements AutoCloseable {
     }
 
     /** Empty if the id is unknown, this user may not see it, or the brokers are older than 3.0. */
-    private static Optional<TransactionDescription> describe(Admin admin, String id) {
+    static Optional<TransactionDescription> describe(Admin admin, String id) {
         return KafkaFailures.ifAvailable(
                 "describing the transaction " + id,
                 admin.describeTransactions(List.of(id)).description(id));

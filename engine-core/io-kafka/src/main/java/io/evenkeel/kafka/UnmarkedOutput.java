@@ -20,7 +20,10 @@ record UnmarkedOutput(ClientSettings settings, String topic, Duration timeout, S
     @Override
     public Long run(Records<OutgoingMessage> rows, TaskContext context) throws Exception {
         try (Admin admin = settings.admin()) {
-            WriteAttempt attempt = Interrupts.aside(() -> new WriteAttempt(admin, output, timeout));
+            WriteAttempt attempt = Interrupts.aside(() -> {
+                WriteAttempt.awaitLiveAttempt(admin, output, context::checkCancelled);
+                return new WriteAttempt(admin, output, timeout);
+            });
             Optional<String> committed = Interrupts.aside(
                     () -> attempt.endEarlierAttempts(id -> open(admin, id).close(), context::checkCancelled));
             long written = committed.isPresent() ? rows.skip(Long.MAX_VALUE) : write(admin, attempt, rows, context);
@@ -31,9 +34,11 @@ record UnmarkedOutput(ClientSettings settings, String topic, Duration timeout, S
         }
     }
 
+    @SuppressWarnings("try") // the heartbeat only has to be open
     private long write(Admin admin, WriteAttempt attempt, Records<OutgoingMessage> rows, TaskContext context)
             throws Exception {
-        try (KafkaTransaction transaction = Interrupts.aside(() -> open(admin, attempt.transactionalId()))) {
+        try (KafkaTransaction transaction = Interrupts.aside(() -> open(admin, attempt.transactionalId()));
+                Heartbeat heartbeat = new Heartbeat(admin, attempt.transactionalId())) {
             transaction.begin();
             SentMessages sent = SentMessages.send(rows, message -> transaction.send(message.record(topic)), context);
             transaction.flush();

@@ -58,6 +58,24 @@ final class WriteAttempt {
         this.number = drawNumber();
     }
 
+    /**
+     * Waits while the latest attempt is alive and sending. A speculative attempt would otherwise abort it, be slow in turn, and
+     * be aborted by the next one.
+     *
+     * @param checkCancelled called while waiting
+     */
+    static void awaitLiveAttempt(Admin admin, String output, Runnable checkCancelled) {
+        while (Heartbeat.describe(admin, counterOf(output))
+                .filter(counter -> Heartbeat.isWriting(admin, output + "/" + counter.producerEpoch()))
+                .isPresent()) {
+            checkCancelled.run();
+        }
+    }
+
+    private static String counterOf(String output) {
+        return output + "/attempts";
+    }
+
     /** The output that a transactional id belongs to. */
     static String outputOf(String transactionalId) {
         int slash = transactionalId.indexOf('/');
@@ -73,7 +91,7 @@ final class WriteAttempt {
     }
 
     private int drawNumber() {
-        String counter = output + "/attempts";
+        String counter = counterOf(output);
         FenceProducersOptions options = new FenceProducersOptions().timeoutMs(Math.toIntExact(timeout.toMillis()));
         return KafkaFailures.get(
                 "registering an attempt of the transaction " + output,

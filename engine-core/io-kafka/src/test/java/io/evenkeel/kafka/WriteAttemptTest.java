@@ -8,13 +8,17 @@ import io.evenkeel.internal.exec.operator.RecordedTask;
 import io.evenkeel.internal.record.IteratorRecords;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -91,6 +95,33 @@ class WriteAttemptTest {
                 assertThat(aborted).doesNotContain(first.transactionalId());
             }
         }
+    }
+
+    @Test
+    void aSpeculativeAttemptLetsALiveOneFinish() throws Exception {
+        OutgoingMessage message = new OutgoingMessage(null, new byte[] {'1'}, null, List.of());
+        AtomicBoolean hasWaited = new AtomicBoolean();
+        try (Admin admin = broker.admin()) {
+            Iterator<OutgoingMessage> slowRows = IntStream.range(0, 2)
+                    .mapToObj(row -> {
+                        if (row == 1) {
+                            Awaitility.await().atMost(TIMEOUT).until(() -> Heartbeat.isWriting(admin, output + "/0"));
+                            assertThatThrownBy(() -> WriteAttempt.awaitLiveAttempt(admin, output, () -> {
+                                        hasWaited.set(true);
+                                        throw new CancellationException();
+                                    }))
+                                    .isInstanceOf(CancellationException.class);
+                        }
+                        return message;
+                    })
+                    .iterator();
+            assertThat(new UnmarkedOutput(broker.settings(), topic, TIMEOUT, output)
+                            .run(new IteratorRecords<>(slowRows), new RecordedTask(0, 0)))
+                    .isEqualTo(2);
+        }
+        assertThat(hasWaited).isTrue();
+        assertThat(runTask()).isEqualTo(2);
+        assertThat(broker.committed(topic)).hasSize(2);
     }
 
     @Test
