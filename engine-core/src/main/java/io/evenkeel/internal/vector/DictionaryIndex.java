@@ -32,6 +32,9 @@ final class DictionaryIndex {
     /** A smaller array stays in the CPU cache. */
     private static final int MIN_PREFETCHED_WORDS = 1 << 15;
 
+    /** From this length on, allocating and collecting a larger array costs more than a few more collisions. */
+    private static final int MIN_DENSE_WORDS = 1 << 20;
+
     private final Dictionary dictionary;
     private long[] slots = new long[2 * 8];
 
@@ -72,9 +75,9 @@ final class DictionaryIndex {
             int size = Math.min(CHUNK, count - first);
             reserve(adds ? size : 0);
             boolean hasLongEntries = loadKeys(from, ids, first, size);
-            findHomes(size);
-            if (slots.length >= MIN_PREFETCHED_WORDS) {
-                touched = prefetchSlots(size) + (hasLongEntries ? prefetchEntries(size) : 0);
+            touched = findHomes(size);
+            if (hasLongEntries && slots.length >= MIN_PREFETCHED_WORDS) {
+                touched = prefetchEntries(size);
             }
             for (int start = 0; start < size; start += Long.SIZE) {
                 long pending = matchAtHomes(ids, first, start, Math.min(size, start + Long.SIZE), into);
@@ -151,16 +154,14 @@ final class DictionaryIndex {
         return (int) (mixed >>> (Integer.SIZE + 1 + Integer.numberOfLeadingZeros(table.length))) & ~1;
     }
 
-    private void findHomes(int size) {
-        for (int i = 0; i < size; i++) {
-            homes[i] = home(slots, keys[2 * i], keys[2 * i + 1]);
-        }
-    }
-
-    private long prefetchSlots(int size) {
+    /** Computes the first slot of each entry, and prefetches it. The result is meaningless. */
+    private long findHomes(int size) {
+        long[] table = slots;
         long all = 0;
         for (int i = 0; i < size; i++) {
-            all += slots[homes[i]] + slots[homes[i] + 1]; // a slot can span two cache lines
+            int home = home(table, keys[2 * i], keys[2 * i + 1]);
+            homes[i] = home;
+            all += table[home] + table[home + 1]; // a slot can span two cache lines
         }
         return all;
     }
@@ -230,9 +231,9 @@ final class DictionaryIndex {
         return id;
     }
 
-    /** Keeps at least half of the slots empty after adding more entries. The array size limit keeps ids within their bits. */
+    /** Keeps the load at 1/2, or 5/8 in a large table, after adding more entries. The array size limit keeps ids within their bits. */
     private void reserve(int more) {
-        if (dictionary.size() - 1 + more > slots.length / 4) {
+        if (dictionary.size() - 1 + more > slots.length / 16 * (slots.length < MIN_DENSE_WORDS ? 4 : 5)) {
             grow(Math.multiplyExact(4, HashSlots.roundedUp(dictionary.size() + more)));
         }
     }
