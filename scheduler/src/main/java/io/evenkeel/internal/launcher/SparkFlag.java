@@ -32,7 +32,7 @@ enum SparkFlag {
             "--extra-properties-file",
             "FILE",
             "put its lines into the file of --properties-file, or give them with --conf"),
-    USAGE_ERROR("--usage-error", "", "see --help");
+    USAGE_ERROR("--usage-error", "", "--help lists the supported flags");
 
     private final String flag;
     private final boolean takesValue;
