@@ -612,13 +612,6 @@
       </modules>
     </profile>
     <profile>
-      <!-- Packs what users install, target/evenkeel-VERSION.tar.gz and .zip: mvn -Pquick,archive package -->
-      <id>archive</id>
-      <modules>
-        <module>examples/archive</module>
-      </modules>
-    </profile>
-    <profile>
       <!-- Builds the workloads on other engines, for bin/evenkeel perf compare: mvn -Pquick,peers -pl perf/peers -am package -->
       <id>peers</id>
       <modules>
@@ -668,6 +661,17 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Packs what users install, target/evenkeel-VERSION.tar.gz and .zip: mvn -Pquick,archive package -->
+      <id>archive</id>
+      <!-- Declared after quick, so that it overrides this property. -->
+      <properties>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+      </properties>
+      <modules>
+        <module>examples/archive</module>
+      </modules>
     </profile>
   </profiles>
 </project>

@@ -51,6 +51,7 @@
       <includes>
         <include>**/*.jar</include>
         <include>**/*.pom</include>
+        <include>**/*.sha1</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
@@ -89,12 +90,6 @@
       <source>${project.build.directory}/evenkeel.completion</source>
       <outputDirectory>share/bash-completion/completions</outputDirectory>
       <destName>evenkeel</destName>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>../../scheduler/bom/pom.xml</source>
-      <outputDirectory>repository/io/evenkeel/evenkeel-bom/${project.version}</outputDirectory>
-      <destName>evenkeel-bom-${project.version}.pom</destName>
       <fileMode>0644</fileMode>
     </file>
     <file>

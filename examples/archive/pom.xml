@@ -234,6 +234,35 @@
             </configuration>
           </execution>
           <execution>
+            <!-- Adds the BOM, the source and Javadoc jars, and the checksums that Maven verifies. -->
+            <id>complete-repository</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="group" location="${project.build.directory}/repository/io/evenkeel"/>
+                <property name="built" location="${project.build.directory}" relative="true" basedir="${project.basedir}"/>
+                <copy file="${project.basedir}/../../scheduler/bom/pom.xml" overwrite="true"
+                      tofile="${group}/evenkeel-bom/${project.version}/evenkeel-bom-${project.version}.pom"/>
+                <copy todir="${group}" overwrite="true">
+                  <fileset dir="${project.basedir}/../.." includes="*/${built}/*.jar,*/*/${built}/*.jar">
+                    <present targetdir="${group}">
+                      <regexpmapper from="([^/]+)-\Q${project.version}\E-(sources|javadoc)\.jar" handledirsep="true"
+                                    to="\1/${project.version}/\1-${project.version}.jar"/>
+                    </present>
+                  </fileset>
+                  <regexpmapper from="([^/]+)-\Q${project.version}\E-(sources|javadoc)\.jar" handledirsep="true"
+                                to="\1/${project.version}/\0"/>
+                </copy>
+                <checksum algorithm="SHA-1" fileext=".sha1" forceoverwrite="true">
+                  <fileset dir="${group}" includes="**/*.jar,**/*.pom"/>
+                </checksum>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <!-- sha256sum -c target/evenkeel-VERSION.tar.gz.sha256 -->
             <id>checksums</id>
             <phase>package</phase>

@@ -15,6 +15,8 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -98,10 +100,39 @@ class ArchiveTest {
         StartedProcess.run(directory, evenkeel, "new", "my-report").output();
         Path project = directory.resolve("my-report");
         String local = LocalRepository.withoutEngine(directory).option();
-        StartedProcess.run(project, "mvn", "-B", "-q", local, "package").output();
+        StartedProcess.run(project, "mvn", "-B", "-q", "--strict-checksums", local, "package")
+                .output();
         assertThat(StartedProcess.run(project, evenkeel, "submit", "target/my-report.jar")
                         .lines())
                 .hasSizeBetween(3, 5);
+    }
+
+    @Test
+    void eachArtifactHasItsChecksum() throws Exception {
+        Path repository = home.resolve("repository");
+        assertThat(hashes(repository, ".*\\.(jar|pom)").keySet())
+                .anyMatch(path -> path.contains("evenkeel-bom"))
+                .allSatisfy(path -> assertThat(repository.resolve(path))
+                        .hasDigest("SHA-1", Files.readString(repository.resolve(path + ".sha1")).strip()));
+    }
+
+    @Test
+    void theRepositoryHasSourcesAndJavadoc() throws Exception {
+        String version = NAME.substring("evenkeel-".length());
+        for (String module : List.of("engine-core", "io-parquet", "io-kafka", "io-iceberg", "io-delta", "io-avro")) {
+            String artifact = "evenkeel-" + module;
+            String base = "repository/io/evenkeel/" + artifact + "/" + version + "/" + artifact + "-" + version;
+            assertThat(entries(base + "-sources.jar")).anyMatch(name -> name.endsWith(".java"));
+            assertThat(entries(base + "-javadoc.jar"))
+                    .contains("index.html")
+                    .noneMatch(name -> name.startsWith("io/evenkeel/internal/"));
+        }
+    }
+
+    private static List<String> entries(String jar) throws IOException {
+        try (ZipFile file = new ZipFile(home.resolve(jar).toString())) {
+            return file.stream().map(ZipEntry::getName).toList();
+        }
     }
 
     @Test
