@@ -113,7 +113,10 @@ class ArchiveTest {
         assertThat(hashes(repository, ".*\\.(jar|pom)").keySet())
                 .anyMatch(path -> path.contains("evenkeel-bom"))
                 .allSatisfy(path -> assertThat(repository.resolve(path))
-                        .hasDigest("SHA-1", Files.readString(repository.resolve(path + ".sha1")).strip()));
+                        .hasDigest(
+                                "SHA-1",
+                                Files.readString(repository.resolve(path + ".sha1"))
+                                        .strip()));
     }
 
     @Test

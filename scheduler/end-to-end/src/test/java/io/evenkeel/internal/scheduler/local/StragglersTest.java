@@ -113,7 +113,7 @@ class StragglersTest {
             Dataset<Long> rows = cluster.session().range(0, 20_000).map(n -> n / (n - 15_000));
             assertThatThrownBy(rows::count)
                     .hasMessageContaining("/ by zero")
-                    .hasMessageContaining("record at hand: 15000");
+                    .hasMessageContaining("current record: 15000");
         }
     }
 
