@@ -11,6 +11,8 @@
   <logger name="org.apache.hadoop.util.NativeCodeLoader" level="ERROR"/>
   <!-- Files of Maven repositories that have no checksums. -->
   <logger name="org.eclipse.aether" level="ERROR"/>
+  <!-- That a Delta table has no checkpoint yet. -->
+  <logger name="io.delta.kernel.internal.snapshot.SnapshotManager" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="stderr"/>
   </root>

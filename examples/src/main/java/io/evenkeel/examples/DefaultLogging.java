@@ -47,5 +47,6 @@ public final class DefaultLogging extends ContextAwareBase implements Configurat
         root.addAppender(appender);
         loggers.getLogger("org.apache.hadoop.util.NativeCodeLoader").setLevel(Level.ERROR);
         loggers.getLogger("org.eclipse.aether").setLevel(Level.ERROR);
+        loggers.getLogger("io.delta.kernel.internal.snapshot.SnapshotManager").setLevel(Level.ERROR);
     }
 }
