@@ -57,12 +57,7 @@ final class PublicPackages {
             "EngineSession.read",
             "IcebergFormat.read",
             "LongAccumulator.<init>",
-            "ParquetColumnFormat.read",
             "SessionBuilder.runners",
-            "TableFiles.check",
-            "TableFiles.create",
-            "TableFiles.open",
-            "TableFiles.scan",
             "TaskContext.codecs");
 
     private PublicPackages() {}

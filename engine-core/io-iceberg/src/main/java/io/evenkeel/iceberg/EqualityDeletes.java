@@ -7,7 +7,7 @@ import io.evenkeel.internal.parquet.PositionedRows;
 import io.evenkeel.internal.parquet.TableFile;
 import io.evenkeel.internal.parquet.TableRows;
 import io.evenkeel.internal.parquet.TableSchema;
-import io.evenkeel.parquet.TableFiles;
+import io.evenkeel.internal.parquet.TableFiles;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import io.evenkeel.internal.parquet.TableRows;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
-import io.evenkeel.parquet.TableFiles;
+import io.evenkeel.internal.parquet.TableFiles;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.HashMap;

@@ -13,7 +13,7 @@ import io.evenkeel.internal.parquet.TableStorage;
 import io.evenkeel.internal.parquet.WrittenFile;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.parquet.ParquetCompression;
-import io.evenkeel.parquet.TableFiles;
+import io.evenkeel.internal.parquet.TableFiles;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.ByteBuffer;

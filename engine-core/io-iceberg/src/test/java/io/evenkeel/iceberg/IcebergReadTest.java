@@ -11,7 +11,7 @@ import io.evenkeel.internal.parquet.PositionedRows;
 import io.evenkeel.internal.parquet.TableFile;
 import io.evenkeel.internal.parquet.TableRows;
 import io.evenkeel.parquet.ParquetFiles;
-import io.evenkeel.parquet.TableFiles;
+import io.evenkeel.internal.parquet.TableFiles;
 import io.evenkeel.record.Decimal;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -6,7 +6,7 @@ import io.evenkeel.internal.parquet.DataFileWriter;
 import io.evenkeel.internal.parquet.WrittenFile;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.parquet.ParquetCompression;
-import io.evenkeel.parquet.TableFiles;
+import io.evenkeel.internal.parquet.TableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,13 @@
 package io.evenkeel.parquet;
 
+import io.evenkeel.internal.parquet.SchemaChecks;
+import io.evenkeel.internal.parquet.RowShape;
+import io.evenkeel.internal.parquet.Footer;
+import io.evenkeel.internal.parquet.ChosenColumns;
+import io.evenkeel.internal.parquet.Footers;
+import io.evenkeel.internal.parquet.ParquetSource;
+import io.evenkeel.internal.parquet.StoredSchema;
+import io.evenkeel.internal.parquet.SparkSettingChecks;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.error.EngineException;

@@ -8,7 +8,6 @@ import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
-import io.evenkeel.parquet.TableFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;

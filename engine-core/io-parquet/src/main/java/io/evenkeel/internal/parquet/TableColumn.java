@@ -5,7 +5,6 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.file.ColumnPath;
 import io.evenkeel.internal.format.file.ColumnSink;
 import io.evenkeel.internal.format.file.FileFailures;
-import io.evenkeel.parquet.TableFiles;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,6 @@ import io.evenkeel.internal.format.text.TextSettings;
 import io.evenkeel.internal.format.text.TimeFormats;
 import io.evenkeel.internal.record.DecimalTypes;
 import io.evenkeel.internal.record.RowClass;
-import io.evenkeel.parquet.TableFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -7,7 +7,6 @@ import io.evenkeel.internal.record.DecimalTypes;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
-import io.evenkeel.parquet.TableFiles;
 import io.evenkeel.record.Schema;
 import java.io.Serializable;
 import java.util.Arrays;

@@ -1,0 +1,152 @@
+package io.evenkeel.internal.parquet;
+
+import java.io.IOException;
+import java.util.function.Predicate;
+import java.util.zip.CRC32;
+import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
+import org.apache.parquet.hadoop.metadata.CompressionCodecName;
+import org.apache.parquet.io.SeekableInputStream;
+
+/**
+ * Reads, verifies and decompresses the pages of a column chunk in sequence. A page is valid until the next is read,
+ * because the buffers are reused, also across row groups. Confined to one thread.
+ */
+final class ChunkPages {
+
+    /** Page types. */
+    static final int DATA = 0;
+
+    static final int DICTIONARY = 2;
+    static final int DATA_V2 = 3;
+
+    /** Fields of the page header. The type-specific header is in the field {@code OF_KIND + kind}. */
+    private static final int KIND = 1;
+
+    private static final int PLAIN_BYTES = 2;
+    private static final int PACKED_BYTES = 3;
+    private static final int CHECKSUM = 4;
+    private static final int OF_KIND = 5;
+
+    private static final int USUAL_HEADER_BYTES = 1 << 8;
+
+    /** Early writers omitted the dictionary page header from the size of a column chunk. */
+    private static final int MOST_UNCOUNTED_BYTES = 100;
+
+    private final SeekableInputStream file;
+    private final int aheadBytes;
+    private final CRC32 checksum = new CRC32();
+
+    private CompressionCodecName codec = CompressionCodecName.UNCOMPRESSED;
+
+    /** The file offsets of the first unread byte and of the end of the column chunk. */
+    private long position;
+
+    private long end;
+    private PageBytes read = PageBytes.empty();
+    private byte[] plain = {};
+
+    /**
+     * A page as stored.
+     *
+     * @param header the type-specific header
+     */
+    record Page(int kind, ThriftStruct header, PageBytes packed, int plainBytes) {}
+
+    /**
+     * @param aheadBytes the number of bytes to read ahead
+     */
+    ChunkPages(SeekableInputStream file, int aheadBytes) {
+        this.file = file;
+        this.aheadBytes = aheadBytes;
+    }
+
+    void begin(ColumnChunkMetaData chunk) {
+        codec = chunk.getCodec();
+        position = chunk.getStartingPos();
+        end = position + chunk.getTotalSize();
+        read.take(read.remaining());
+    }
+
+    /** Returns the next page of a known type. */
+    Page next() throws IOException {
+        return next(page -> false);
+    }
+
+    /** Returns the next page. If its header shows that it is skipped, its content is not read, and is empty. */
+    Page next(Predicate<Page> isSkipped) throws IOException {
+        while (true) {
+            ThriftStruct header = header();
+            int kind = header.count(KIND);
+            int length = header.count(PACKED_BYTES);
+            if (kind == DATA || kind == DATA_V2) {
+                Page unread = new Page(kind, header.struct(OF_KIND + kind), PageBytes.empty(), 0);
+                if (isSkipped.test(unread) && length - read.remaining() <= end - position) {
+                    int buffered = Math.min(length, read.remaining());
+                    read.take(buffered);
+                    position += length - buffered;
+                    return unread;
+                }
+            }
+            require(length);
+            PageBytes packed = read.part(length);
+            if (kind == DATA || kind == DICTIONARY || kind == DATA_V2) {
+                verify(header, packed);
+                return new Page(kind, header.struct(OF_KIND + kind), packed, header.count(PLAIN_BYTES));
+            }
+        }
+    }
+
+    private ThriftStruct header() throws IOException {
+        require((int) Math.min(USUAL_HEADER_BYTES, read.remaining() + end - position));
+        while (true) {
+            PageBytes rest = new PageBytes(read.array(), read.position(), read.remaining());
+            try {
+                ThriftStruct header = ThriftStruct.read(rest);
+                read = rest;
+                return header;
+            } catch (PageBytes.EndedException e) {
+                long more = Math.max(1, Math.min(read.remaining(), end - position));
+                require(Math.toIntExact(read.remaining() + more)); // nothing says how long a header is
+            }
+        }
+    }
+
+    private void require(int length) throws IOException {
+        int kept = read.remaining();
+        if (length <= kept) {
+            return;
+        }
+        long missing = (long) length - kept;
+        if (missing > end + MOST_UNCOUNTED_BYTES - position) {
+            throw new IOException("a page extends past the end of its column");
+        }
+        int more = Math.toIntExact(Math.max(missing, Math.min(missing + aheadBytes, end - position)));
+        byte[] buffer = PageBytes.room(read.array(), (long) kept + more);
+        System.arraycopy(read.array(), read.position(), buffer, 0, kept);
+        file.seek(position);
+        file.readFully(buffer, kept, more);
+        position += more;
+        read = new PageBytes(buffer, 0, kept + more);
+    }
+
+    private void verify(ThriftStruct header, PageBytes packed) throws IOException {
+        if (header.has(CHECKSUM)) {
+            checksum.reset();
+            checksum.update(packed.array(), packed.position(), packed.remaining());
+            if ((int) checksum.getValue() != (int) header.number(CHECKSUM)) {
+                throw new IOException("could not verify " + (header.count(KIND) == DICTIONARY ? "dictionary " : "")
+                        + "page integrity, CRC checksum verification failed");
+            }
+        }
+    }
+
+    /** Decompresses the rest of a page to {@code plainBytes} bytes. */
+    PageBytes unpack(PageBytes packed, int plainBytes) throws IOException {
+        if (codec == CompressionCodecName.UNCOMPRESSED) {
+            return packed;
+        }
+        plain = PageBytes.room(plain, plainBytes);
+        PageCodecs.unpack(codec, packed.array(), packed.position(), packed.remaining(), plain, plainBytes);
+        return new PageBytes(plain, 0, plainBytes);
+    }
+}

@@ -1,0 +1,109 @@
+package io.evenkeel.internal.parquet;
+
+import io.evenkeel.internal.codec.ByteWriter;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.parquet.bytes.BytesInput;
+import org.apache.parquet.column.ColumnDescriptor;
+import org.apache.parquet.column.Encoding;
+import org.apache.parquet.column.page.DictionaryPage;
+import org.apache.parquet.column.statistics.Statistics;
+import org.apache.parquet.hadoop.ParquetFileWriter;
+
+/** Collects the compressed pages of one column until its row group is complete. Confined to one thread. */
+final class ChunkWriter {
+    /** The limits of a page, which are those of Parquet's own writer. */
+    static final int PAGE_ROWS = 20_000;
+
+    static final int PAGE_BYTES = 1 << 20;
+
+    private final ValueEncoder values;
+    private final List<Page> pages = new ArrayList<>();
+    private long finishedBytes;
+
+    /** For each value or null of the open page: its repetition level in the high half, and its definition level. */
+    private int[] levels = {};
+
+    private int count;
+
+    private record Page(
+            BytesInput compressed, int length, int values, int rows, Statistics<?> statistics, Encoding encoding) {}
+
+    ChunkWriter(ValueEncoder values) {
+        this.values = values;
+    }
+
+    /** Adds a null, or the levels of the value that the encoder got last. */
+    void addLevels(int repetition, int definition) {
+        if (count == levels.length) {
+            levels = Arrays.copyOf(levels, Math.max(Short.SIZE, 2 * count));
+        }
+        levels[count++] = repetition << Short.SIZE | definition;
+    }
+
+    /** Returns the estimated length of the open page. */
+    long pageBytes() {
+        return values.plainBytes() + count - values.count();
+    }
+
+    /** Returns the estimated length of the chunk before compression. */
+    long bytes() {
+        return finishedBytes + values.dictionaryBytes() + pageBytes();
+    }
+
+    /** Ends the open page, unless it is empty. Pages end only between rows. */
+    void finishPage(ColumnDescriptor column, PageCompressor compressor) throws IOException {
+        if (count == 0) {
+            return;
+        }
+        ByteWriter out = compressor.startPage();
+        int rows = count;
+        if (column.getMaxRepetitionLevel() > 0) {
+            int[] repetitions = new int[count];
+            for (int i = 0; i < count; i++) {
+                repetitions[i] = levels[i] >>> Short.SIZE;
+                levels[i] = (char) levels[i];
+                rows -= Integer.signum(repetitions[i]);
+            }
+            RleEncoder.encodeLevels(repetitions, count, column.getMaxRepetitionLevel(), out);
+        }
+        if (column.getMaxDefinitionLevel() > 0) {
+            RleEncoder.encodeLevels(levels, count, column.getMaxDefinitionLevel(), out);
+        }
+        Statistics<?> statistics = Statistics.createStats(column.getPrimitiveType());
+        statistics.incrementNumNulls((long) count - values.count());
+        Encoding encoding = values.finishPage(out, statistics);
+        pages.add(new Page(
+                compressor.compress(out.array(), out.position()), out.position(), count, rows, statistics, encoding));
+        finishedBytes += out.position();
+        count = 0;
+    }
+
+    /** Writes the chunk, and starts the next one. */
+    void writeTo(ParquetFileWriter file, ColumnDescriptor column, PageCompressor compressor) throws IOException {
+        finishPage(column, compressor);
+        file.startColumn(column, pages.stream().mapToLong(Page::values).sum(), compressor.codec());
+        if (values.dictionaryEntries() > 0) {
+            BytesInput entries = compressor.compress(values.dictionary.array(), values.dictionaryBytes());
+            file.writeDictionaryPage(new DictionaryPage(
+                    entries, values.dictionaryBytes(), values.dictionaryEntries(), ValueEncoder.DICTIONARY));
+        }
+        for (Page page : pages) {
+            file.writeDataPage(
+                    page.values,
+                    page.length,
+                    page.compressed,
+                    page.statistics,
+                    page.rows,
+                    Encoding.RLE,
+                    Encoding.RLE,
+                    page.encoding);
+        }
+        file.endColumn();
+        pages.clear();
+        finishedBytes = 0;
+        values.reset();
+    }
+}

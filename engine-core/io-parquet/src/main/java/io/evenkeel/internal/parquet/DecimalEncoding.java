@@ -1,0 +1,94 @@
+package io.evenkeel.internal.parquet;
+
+import io.evenkeel.internal.codec.LogicalType;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.function.IntConsumer;
+import java.util.stream.LongStream;
+import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
+
+/** Rescales decimals to the type of a column, and adds them to its encoder. Nothing is rounded. Confined to one thread. */
+final class DecimalEncoding {
+    private static final int INT_DIGITS = 9;
+    private static final int LONG_DIGITS = 18;
+    private static final long[] POWERS =
+            LongStream.iterate(1, power -> 10 * power).limit(LONG_DIGITS + 1).toArray();
+    private static final LogicalType WORDS = LogicalType.of(BigDecimal.class).orElseThrow();
+
+    private final int precision;
+    private final int scale;
+    private final IntConsumer scales;
+    private final ValueEncoder encoder;
+    private long lastScale = Long.MAX_VALUE;
+
+    /** @param scales is told the scale of each value that has another one than the value before it */
+    DecimalEncoding(int precision, int scale, IntConsumer scales) {
+        this.precision = precision;
+        this.scale = scale;
+        this.scales = scales;
+        this.encoder =
+                precision <= LONG_DIGITS ? new NumberEncoder(physical()) : new BinaryEncoder(2 * Long.BYTES, true);
+    }
+
+    PrimitiveTypeName physical() {
+        return precision <= INT_DIGITS
+                ? PrimitiveTypeName.INT32
+                : precision <= LONG_DIGITS ? PrimitiveTypeName.INT64 : PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY;
+    }
+
+    ValueEncoder encoder() {
+        return encoder;
+    }
+
+    /** @throws IllegalArgumentException if the value does not fit */
+    void add(BigDecimal value) {
+        if (!WORDS.fits(value) || !add(WORDS.first(value), value.scale())) {
+            BigInteger unscaled = unscaled(value);
+            store(unscaled.shiftRight(Long.SIZE).longValue(), unscaled.longValue(), value.scale());
+        }
+    }
+
+    /** Adds a value if appending up to 18 zeros gives it the column's scale, and it then fits. Returns whether it did. */
+    boolean add(long unscaled, int valueScale) {
+        long zeros = (long) scale - valueScale;
+        if (zeros < 0 || zeros > Math.min(precision, LONG_DIGITS)) {
+            return false;
+        }
+        long limit = POWERS[Math.min(precision - (int) zeros, LONG_DIGITS)];
+        if (unscaled >= limit || unscaled <= -limit) {
+            return false;
+        }
+        long factor = POWERS[(int) zeros];
+        store(Math.multiplyHigh(unscaled, factor), unscaled * factor, valueScale);
+        return true;
+    }
+
+    private void store(long high, long low, int valueScale) {
+        if (encoder instanceof NumberEncoder numbers) {
+            numbers.add(low);
+        } else {
+            ((BinaryEncoder) encoder).add(high, low);
+        }
+        if (valueScale != lastScale) {
+            lastScale = valueScale;
+            scales.accept(valueScale);
+        }
+    }
+
+    private BigInteger unscaled(BigDecimal decimal) {
+        BigDecimal scaled;
+        try {
+            scaled = decimal.setScale(scale);
+        } catch (ArithmeticException e) {
+            throw new IllegalArgumentException(
+                    "it has more than " + scale
+                            + " digits after the decimal point; round it, or declare another type with @Decimal",
+                    e);
+        }
+        if (scaled.precision() > precision) {
+            throw new IllegalArgumentException("it has more than " + (precision - scale)
+                    + " digits before the decimal point; declare another type with @Decimal");
+        }
+        return scaled.unscaledValue();
+    }
+}

@@ -1,0 +1,163 @@
+package io.evenkeel.internal.parquet;
+
+import io.evenkeel.internal.format.file.FilePiece;
+import io.evenkeel.internal.format.scan.Slices;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.parquet.format.CompressionCodec;
+import org.apache.parquet.hadoop.metadata.BlockMetaData;
+import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
+import org.apache.parquet.hadoop.metadata.ColumnPath;
+import org.apache.parquet.hadoop.metadata.CompressionCodecName;
+import org.apache.parquet.io.SeekableInputStream;
+import org.apache.parquet.schema.MessageType;
+import org.apache.parquet.schema.PrimitiveType;
+
+/**
+ * Parses the common kind of footer, with a flat schema and no encryption, because the library's reader loads a thousand
+ * classes on first use. Unusual or corrupt footers and min/max statistics are left to the library. Stateless.
+ *
+ * <pre>
+ * file:  ..., footer, its length in 4 bytes, "PAR1"
+ * </pre>
+ */
+final class FlatFooter {
+
+    private static final int TAIL_BYTES = 8;
+    private static final int MAGIC = 'P' | 'A' << 8 | 'R' << 16 | '1' << 24;
+
+    /** Fields of FileMetaData in parquet.thrift. */
+    private static final int SCHEMA = 2;
+
+    private static final int ROW_GROUPS = 4;
+    private static final int METADATA = 5;
+    private static final int CREATED_BY = 6;
+    private static final int ENCRYPTION = 8;
+
+    /** Fields of KeyValue. */
+    private static final int KEY = 1;
+
+    private static final int VALUE = 2;
+
+    /** Fields of RowGroup. */
+    private static final int CHUNKS = 1;
+
+    private static final int ROWS = 3;
+
+    /** Fields of ColumnChunk. */
+    private static final int OTHER_FILE = 1;
+
+    private static final int DETAILS = 3;
+
+    /** Fields of ColumnMetaData. */
+    private static final int PATH = 3;
+
+    private static final int CODEC = 4;
+    private static final int VALUES = 5;
+    private static final int PLAIN_BYTES = 6;
+    private static final int PACKED_BYTES = 7;
+    private static final int FIRST_PAGE = 9;
+    private static final int DICTIONARY_PAGE = 11;
+    private static final int STATISTICS = 12;
+
+    /** Fields of Statistics. */
+    private static final int NULLS = 3;
+
+    private FlatFooter() {}
+
+    /** Returns the footer without statistics, or empty if the library must read it. */
+    static Optional<Footer> read(FilePiece file, SeekableInputStream in) {
+        try {
+            return Optional.of(footer(file, struct(file, in)));
+        } catch (IOException | RuntimeException e) {
+            return Optional.empty(); // the library reads it, or says why it can't
+        }
+    }
+
+    /** Reads the FileMetaData of a file of any schema. Throws an unchecked exception if it is unusual. */
+    static ThriftStruct struct(FilePiece file, SeekableInputStream in) throws IOException {
+        PageBytes tail = bytes(in, file.size() - TAIL_BYTES, TAIL_BYTES);
+        int length = tail.readInt(Integer.BYTES);
+        FlatSchema.requireUsual(tail.readInt(Integer.BYTES) == MAGIC);
+        ThriftStruct footer = ThriftStruct.read(bytes(in, file.size() - TAIL_BYTES - length, length));
+        FlatSchema.requireUsual(!footer.has(ENCRYPTION));
+        return footer;
+    }
+
+    static PageBytes bytes(SeekableInputStream in, long start, int length) throws IOException {
+        FlatSchema.requireUsual(start >= Integer.BYTES && length > 0);
+        byte[] bytes = new byte[length + Slices.SLACK];
+        in.seek(start);
+        in.readFully(bytes, 0, length);
+        return new PageBytes(bytes, 0, length);
+    }
+
+    private static Footer footer(FilePiece file, ThriftStruct footer) {
+        MessageType columns = FlatSchema.of(footer, SCHEMA);
+        List<BlockMetaData> groups = new ArrayList<>();
+        Set<ColumnChunkMetaData> withoutNulls = new HashSet<>();
+        for (int i = 0; i < footer.size(ROW_GROUPS); i++) {
+            ThriftStruct group = footer.structAt(ROW_GROUPS, i);
+            FlatSchema.requireUsual(group.size(CHUNKS) == columns.getFieldCount());
+            BlockMetaData block = new BlockMetaData();
+            block.setRowCount(group.number(ROWS));
+            for (int column = 0; column < columns.getFieldCount(); column++) {
+                ThriftStruct written = group.structAt(CHUNKS, column);
+                ColumnChunkMetaData chunk =
+                        chunk(written, columns.getType(column).asPrimitiveType());
+                block.addColumn(chunk);
+                if (hasNoNulls(written.struct(DETAILS))) {
+                    withoutNulls.add(chunk);
+                }
+            }
+            groups.add(block);
+        }
+        return new Footer(
+                file,
+                columns,
+                List.copyOf(groups),
+                Set.copyOf(withoutNulls),
+                footer.has(CREATED_BY) ? footer.text(CREATED_BY) : "",
+                metadata(footer));
+    }
+
+    private static FileMetadata metadata(ThriftStruct footer) {
+        Map<String, String> entries = new HashMap<>();
+        for (int i = 0; footer.has(METADATA) && i < footer.size(METADATA); i++) {
+            ThriftStruct entry = footer.structAt(METADATA, i);
+            entries.put(entry.text(KEY), entry.has(VALUE) ? entry.text(VALUE) : "");
+        }
+        return new FileMetadata(entries);
+    }
+
+    private static boolean hasNoNulls(ThriftStruct details) {
+        return details.has(STATISTICS)
+                && details.struct(STATISTICS).has(NULLS)
+                && details.struct(STATISTICS).number(NULLS) == 0;
+    }
+
+    private static ColumnChunkMetaData chunk(ThriftStruct chunk, PrimitiveType column) {
+        ThriftStruct details = chunk.struct(DETAILS);
+        FlatSchema.requireUsual(!chunk.has(OTHER_FILE)
+                && details.size(PATH) == 1
+                && details.textAt(PATH, 0).equals(column.getName()));
+        return ColumnChunkMetaData.get(
+                ColumnPath.get(column.getName()),
+                column,
+                CompressionCodecName.fromParquet(CompressionCodec.findByValue(details.count(CODEC))),
+                null,
+                Set.of(),
+                null,
+                details.number(FIRST_PAGE),
+                details.has(DICTIONARY_PAGE) ? details.number(DICTIONARY_PAGE) : 0,
+                details.number(VALUES),
+                details.number(PACKED_BYTES),
+                details.number(PLAIN_BYTES));
+    }
+}

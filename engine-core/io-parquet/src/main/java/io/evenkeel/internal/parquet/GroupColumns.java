@@ -1,0 +1,317 @@
+package io.evenkeel.internal.parquet;
+
+import io.evenkeel.error.Closing;
+import io.evenkeel.internal.format.scan.ComponentWriter;
+import io.evenkeel.internal.format.scan.ScanBatch;
+import io.evenkeel.internal.format.scan.ScanFilter;
+import io.evenkeel.internal.format.scan.Slices;
+import io.evenkeel.internal.record.Property;
+import io.evenkeel.internal.record.RowClass;
+import io.evenkeel.internal.vector.Batch;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.Serializable;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.apache.parquet.hadoop.metadata.BlockMetaData;
+import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
+import org.apache.parquet.io.SeekableInputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads adjacent row groups of one file into the vectors of a batch. Unused columns are not read. If pure filters follow the scan, it
+ * skips row groups and pages by their statistics, decodes the filters' columns first, and the others only for the rows that pass.
+ * Confined to one thread; the caller that opens it closes it.
+ */
+final class GroupColumns implements Closeable {
+    /** The read-ahead per column: small for local files to stay in the CPU cache, and large for slow remote requests. */
+    private static final int AHEAD_BYTES = 1 << 15;
+
+    private static final int REMOTE_AHEAD_BYTES = 1 << 24;
+
+    private final RowGroups part;
+    private final PieceInput input;
+    private final SeekableInputStream file;
+    private final Footer footer;
+    private final ScanBatch into;
+    private final ScanStatistics statistics;
+
+    /** The readers by component, without those that are {@link #assembled}. */
+    private final Map<Integer, ColumnNode> columns = new LinkedHashMap<>();
+
+    private final AssembledColumns assembled;
+    private final int[] selected = new int[Batch.MAX_ROWS];
+    private int group;
+
+    /** The number of rows before the current row group and in it, and the index of the next one. */
+    private long before;
+
+    private long rows;
+
+    private long next;
+    private long rowsRead;
+
+    /** The rows of the part after the current row group. */
+    private long later;
+
+    /** The only rows that are read, of a part with one row group; null for all. */
+    private @Nullable RowRange range;
+
+    /** Consecutive rows of a row group. */
+    record RowRange(RowGroups group, long from, long to) implements Serializable {}
+
+    /** The ranges of the current row group by their first row, and whether they may pass the filter; null if not known yet. */
+    private @Nullable NavigableMap<Long, Boolean> admitted;
+
+    /** The error found after the rows that were read. It is thrown next. */
+    private @Nullable RuntimeException failure;
+
+    private GroupColumns(
+            RowGroups part, PieceInput input, SeekableInputStream file, RowShape.OfRecords<?> shape, ScanBatch into) {
+        this.part = part;
+        this.input = input;
+        this.file = file;
+        this.into = into;
+        this.footer = Footer.read(part.file(), file);
+        this.statistics = new ScanStatistics(footer, file);
+        this.group = part.first() - 1;
+        GroupReading reading =
+                ParquetSource.reading(part.file(), footer.columns(), footer.metadata(), part.shapeOr(shape));
+        RowClass rowClass = shape.rows();
+        List<Property> properties = rowClass.properties();
+        for (int i = 0; i < properties.size(); i++) {
+            if (ColumnNode.supports(reading.parts().get(i), properties.get(i), into.column(i))) {
+                columns.put(i, new ColumnNode(reading.parts().get(i), properties.get(i)));
+            }
+        }
+        this.assembled = new AssembledColumns(
+                part,
+                reading,
+                rowClass,
+                IntStream.range(0, properties.size())
+                        .filter(i -> !columns.containsKey(i))
+                        .toArray());
+    }
+
+    static GroupColumns open(RowGroups part, RowShape.OfRecords<?> shape, ScanBatch into) {
+        part.file().requireUnchanged();
+        PieceInput input = new PieceInput(part.file());
+        try {
+            SeekableInputStream file = input.newStream();
+            try {
+                return new GroupColumns(part, input, file, shape, into);
+            } catch (RuntimeException | Error e) {
+                Closing.after(e, file);
+                throw e;
+            }
+        } catch (IOException e) {
+            throw OpenFile.failed(part.file(), "row group " + part.first(), e);
+        }
+    }
+
+    /** Reads or skips some rows; the batch must have room. Returns false at the end of the input. */
+    boolean advance() {
+        if (failure != null) {
+            throw failure;
+        }
+        try {
+            while (next == rows) {
+                if (++group >= part.end()) {
+                    return false;
+                }
+                begin();
+            }
+            ScanFilter filter = into.filter();
+            skipDeleted();
+            long available = filter == null || next == rows ? rows - next : skipRejected(filter);
+            int count = (int) Math.min(Math.min(available, beforeDeleted()), into.room());
+            if (count > 0 && filter != null && hasLazyColumns(filter) && filter.selectsNext()) {
+                readSelected(filter, count);
+            } else if (count > 0) {
+                RowSpan span = new RowSpan(next, null, count, into.size());
+                read(into, span, component -> true);
+                assembled.read(into, group, span);
+                added(span);
+            }
+            next += count;
+            rowsRead += count;
+            return true;
+        } catch (IOException | RuntimeException e) {
+            throw OpenFile.failed(part.file(), "row group " + group, e);
+        }
+    }
+
+    private void begin() {
+        BlockMetaData block = footer.rowGroups().get(group);
+        before = footer.rowGroups().stream()
+                .limit(group)
+                .mapToLong(BlockMetaData::getRowCount)
+                .sum();
+        later = footer.rowGroups().subList(group + 1, part.end()).stream()
+                .mapToLong(BlockMetaData::getRowCount)
+                .sum();
+        next = range == null ? 0 : range.from();
+        rows = range == null ? block.getRowCount() : range.to();
+        admitted = null;
+        if (rows < 0) {
+            throw new IllegalArgumentException("it has " + rows + " rows");
+        } else if (rows > 0) {
+            Map<List<String>, ColumnChunkMetaData> chunks = new HashMap<>();
+            block.getColumns()
+                    .forEach(chunk -> chunks.put(List.of(chunk.getPath().toArray()), chunk));
+            columns.values().forEach(column -> column.begin(chunks, footer));
+        }
+    }
+
+    /** Restricts a reader that has read nothing to a range of its only row group. */
+    void restrictTo(RowRange only) {
+        range = only;
+    }
+
+    /**
+     * Returns the number of unread rows, or -1 if other readers cannot start in their middle cheaply: they would fetch remote
+     * pages to skip them, or load whole column chunks to assemble rows.
+     */
+    long detachableRows() {
+        boolean isCheap = failure == null && isLocal() && assembled.components().noneMatch(into::isWanted);
+        return isCheap ? rows - next + later : -1;
+    }
+
+    /** Removes up to so many of the next rows; null at the end. */
+    @Nullable
+    RowRange detach(long count) {
+        while (next == rows) {
+            if (group + 1 >= part.end()) {
+                return null;
+            }
+            group++;
+            begin();
+        }
+        long from = next;
+        next = Math.min(rows, from + count);
+        return new RowRange(
+                new RowGroups(part.file(), group, group + 1, next - from, part.shape(), part.deleted()), from, next);
+    }
+
+    private boolean isLocal() {
+        return "file".equals(part.file().file().stored().place().getScheme());
+    }
+
+    private void skipDeleted() {
+        if (!part.deleted().isEmpty()) {
+            next = Math.min(rows, part.deleted().nextClearBit(Math.toIntExact(before + next)) - before);
+        }
+    }
+
+    /** Returns the number of rows before the next deleted one. */
+    private long beforeDeleted() {
+        int deleted = part.deleted().isEmpty() ? -1 : part.deleted().nextSetBit(Math.toIntExact(before + next));
+        return deleted < 0 ? Long.MAX_VALUE : deleted - before - next;
+    }
+
+    /** Skips rows that the statistics rule out, and returns the number of the following ones that they do not. */
+    private long skipRejected(ScanFilter filter) {
+        if (admitted == null) {
+            Map<ComponentWriter, ColumnNode> tested = new HashMap<>();
+            columns.forEach((component, column) -> column.forEachLeaf(into.column(component), (leaf, writer) -> {
+                if (filter.tests(writer)) {
+                    tested.put(writer, leaf);
+                }
+            }));
+            boolean mayPrune = !tested.isEmpty() && columns.values().stream().noneMatch(ColumnNode::mayBeRefused);
+            admitted = mayPrune ? statistics.admitted(group, filter, tested) : new TreeMap<>(Map.of(0L, true));
+        }
+        long end = Math.min(rows, Objects.requireNonNullElse(admitted.higherKey(next), rows));
+        next = admitted.floorEntry(next).getValue() ? next : end;
+        return end - next;
+    }
+
+    /** Returns whether a wanted component can be decoded after the filter. */
+    private boolean hasLazyColumns(ScanFilter filter) {
+        return assembled.components().noneMatch(filter::reads)
+                && (assembled.components().anyMatch(into::isWanted)
+                        || columns.keySet().stream()
+                                .anyMatch(component -> into.isWanted(component) && !isEager(filter, component)));
+    }
+
+    private boolean isEager(ScanFilter filter, int component) {
+        return filter.reads(component)
+                || Objects.requireNonNull(columns.get(component)).mayBeRefused();
+    }
+
+    private void readSelected(ScanFilter filter, int count) throws IOException {
+        RowSpan all = new RowSpan(next, null, count, 0);
+        read(filter.begin(), all, component -> isEager(filter, component));
+        noteFailure(all);
+        RowSpan span =
+                new RowSpan(next, selected, all.size() == 0 ? 0 : filter.select(all.size(), selected), into.size());
+        for (int component : columns.keySet()) {
+            if (isEager(filter, component)) {
+                filter.copy(component, selected, span.size());
+            }
+        }
+        read(into, span, component -> !isEager(filter, component));
+        assembled.read(into, group, span);
+        added(span);
+        if (into.room() < Slices.MAX_ROWS && into.size() >= Slices.MAX_ROWS) {
+            into.end(); // or each read would be shorter than the last
+        }
+    }
+
+    private void read(ScanBatch batch, RowSpan span, IntPredicate isIncluded) {
+        columns.forEach((component, column) -> {
+            if (span.size() > 0 && isIncluded.test(component) && column.isRead(batch.column(component))) {
+                column.read(batch.column(component), span, List.of(), this::newPages);
+            }
+        });
+    }
+
+    private ChunkPages newPages() {
+        return new ChunkPages(file, isLocal() ? AHEAD_BYTES : REMOTE_AHEAD_BYTES);
+    }
+
+    private void added(RowSpan span) {
+        into.added(span.size());
+        noteFailure(span);
+    }
+
+    private void noteFailure(RowSpan span) {
+        Exception cause = span.failure();
+        if (cause != null) {
+            long row = before + span.failedRow();
+            failure = OpenFile.failed(
+                    part.file(), cause instanceof IOException ? "row group " + group : "row " + row, cause);
+        }
+    }
+
+    /** Returns the number of rows that were examined since the last call. */
+    long takeRowsRead() {
+        long taken = rowsRead;
+        rowsRead = 0;
+        return taken;
+    }
+
+    /** Returns the number of bytes read since the last call. */
+    long takeBytesRead() {
+        return input.takeBytesRead() + assembled.takeBytesRead();
+    }
+
+    /** Returns the current position, for messages. */
+    String where() {
+        return "row group " + group + " of " + part.file().path();
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (assembled) {
+            file.close();
+        }
+    }
+}

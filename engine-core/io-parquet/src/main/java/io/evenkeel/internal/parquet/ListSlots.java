@@ -1,0 +1,111 @@
+package io.evenkeel.internal.parquet;
+
+import io.evenkeel.internal.format.scan.Slices;
+import io.evenkeel.internal.vector.Batch;
+import java.io.IOException;
+import java.util.Arrays;
+import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
+
+/**
+ * Finds the lists of rows from the levels of one column in them. A <em>slot</em> is a pair of levels: an element, or a list that is
+ * null or empty. All columns of a list without inner lists have the same slots. Confined to one thread.
+ */
+final class ListSlots {
+    private final PageValues pages;
+    private final int maxLevel;
+
+    /** The definition level from which a slot is an element. */
+    private final int elementLevel;
+
+    /** The levels of some slots, and the range of them that is not consumed yet. */
+    private final int[] repetitions = new int[Slices.MAX_ROWS];
+
+    private final int[] levels = new int[Slices.MAX_ROWS];
+    private int next;
+    private int end;
+
+    /** The indexes in the chunk of the next slot and the next row. */
+    private long slot;
+
+    private long row;
+
+    /** The results: the distances of the elements from a slot, and for each row its first level and the end of its elements. */
+    private int[] elements = new int[Slices.MAX_ROWS];
+
+    private long firstSlot;
+    private int count;
+    private final int[] firstLevels = new int[Batch.MAX_ROWS];
+    private final int[] ends = new int[Batch.MAX_ROWS];
+
+    ListSlots(PageValues pages, int maxLevel, int elementLevel) {
+        this.pages = pages;
+        this.maxLevel = maxLevel;
+        this.elementLevel = elementLevel;
+    }
+
+    void begin(ColumnChunkMetaData chunk) {
+        pages.begin(chunk);
+        next = 0;
+        end = 0;
+        slot = 0;
+        row = 0;
+    }
+
+    /** Finds the elements of some rows, which must come after those that were read, and returns them for a position in the child. */
+    RowSpan read(RowSpan rows, int at) {
+        count = 0;
+        for (int index = 0; index < rows.size(); index++) {
+            try {
+                while (row < rows.row(index)) {
+                    readRow(false);
+                }
+                firstLevels[index] = readRow(true);
+                ends[index] = count;
+            } catch (IOException | RuntimeException e) {
+                rows.fail(index, e);
+            }
+        }
+        return new RowSpan(firstSlot, elements, rows.size() == 0 ? 0 : ends[rows.size() - 1], at);
+    }
+
+    /** Consumes the slots of a row, and returns the level of the first. */
+    private int readRow(boolean keepsElements) throws IOException {
+        if (!hasSlot() || repetitions[next] != 0) {
+            throw pages.damaged("has lists that do not match the rows");
+        }
+        int first = levels[next];
+        do {
+            if (keepsElements && levels[next] >= elementLevel) {
+                firstSlot = count == 0 ? slot : firstSlot;
+                elements = count < elements.length ? elements : Arrays.copyOf(elements, 2 * count);
+                elements[count++] = Math.toIntExact(slot - firstSlot);
+            }
+            slot++;
+            next++;
+        } while (hasSlot() && repetitions[next] != 0);
+        row++;
+        return first;
+    }
+
+    private boolean hasSlot() throws IOException {
+        if (next == end && pages.hasMore()) {
+            next = 0;
+            end = pages.take(Slices.MAX_ROWS);
+            pages.repetitions(repetitions, end);
+            if (pages.present(levels, end) == end) {
+                Arrays.fill(levels, 0, end, maxLevel);
+            }
+        }
+        return next < end;
+    }
+
+    /** Returns the definition level of the first slot of a row that was read, which tells whether its list is null. */
+    int level(int index) {
+        return firstLevels[index];
+    }
+
+    /** Returns the number of elements up to and including those of a row that was read. */
+    int end(int index) {
+        return ends[index];
+    }
+}

@@ -1,0 +1,162 @@
+package io.evenkeel.internal.parquet;
+
+import io.evenkeel.internal.codec.ByteWriter;
+import java.util.Arrays;
+import org.apache.parquet.column.statistics.Statistics;
+import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
+
+/** Encodes booleans, integers and the bits of floating-point numbers. Confined to one thread. */
+final class NumberEncoder extends ValueEncoder {
+    private static final int MIN_SLOTS = 16;
+
+    private final PrimitiveTypeName type;
+    private final int width;
+    private long[] words = {};
+    private int count;
+    private int[] ids = {};
+
+    /** A hash table of the dictionary: each slot has an entry's id plus 1, or 0. */
+    private int[] slots = new int[MIN_SLOTS];
+
+    private long[] entries = new long[MIN_SLOTS / 2];
+    private int entryCount;
+
+    NumberEncoder(PrimitiveTypeName type) {
+        super(type != PrimitiveTypeName.BOOLEAN);
+        this.type = type;
+        this.width = type == PrimitiveTypeName.INT64 || type == PrimitiveTypeName.DOUBLE ? Long.BYTES : Integer.BYTES;
+    }
+
+    void add(long word) {
+        if (count == words.length) {
+            words = Arrays.copyOf(words, Math.max(MIN_SLOTS, 2 * count));
+        }
+        words[count++] = word;
+    }
+
+    @Override
+    void addPhysical(Object value) {
+        if (value instanceof Boolean truth) {
+            add(truth ? 1 : 0);
+        } else if (value instanceof Float number) {
+            add(Float.floatToIntBits(number));
+        } else {
+            add(value instanceof Double number ? Double.doubleToLongBits(number) : ((Number) value).longValue());
+        }
+    }
+
+    @Override
+    int count() {
+        return count;
+    }
+
+    @Override
+    long plainBytes() {
+        return (long) width * count;
+    }
+
+    @Override
+    int entries() {
+        return entryCount;
+    }
+
+    @Override
+    int[] ids() {
+        ids = ids.length < count ? new int[count] : ids;
+        for (int i = 0; i < count; i++) {
+            int slot = find(words[i]);
+            ids[i] = slots[slot] == 0 ? addEntry(slot, words[i]) : slots[slot] - 1;
+        }
+        return ids;
+    }
+
+    private int find(long word) {
+        int mask = slots.length - 1;
+        int slot = (int) ((word * HASH_MULTIPLIER) >>> Long.numberOfLeadingZeros(mask));
+        while (slots[slot] != 0 && entries[slots[slot] - 1] != word) {
+            slot = (slot + 1) & mask;
+        }
+        return slot;
+    }
+
+    private int addEntry(int slot, long word) {
+        entries[entryCount] = word;
+        slots[slot] = ++entryCount;
+        write(entries, entryCount - 1, entryCount, dictionary);
+        if (entryCount == entries.length) {
+            entries = Arrays.copyOf(entries, 2 * entryCount);
+            slots = new int[2 * entries.length];
+            for (int id = 0; id < entryCount; id++) {
+                slots[find(entries[id])] = id + 1;
+            }
+        }
+        return entryCount - 1;
+    }
+
+    @Override
+    void writePlain(ByteWriter out) {
+        if (type != PrimitiveTypeName.BOOLEAN) {
+            write(words, 0, count, out);
+            return;
+        }
+        for (int start = 0; start < count; start += Byte.SIZE) {
+            int bits = 0;
+            for (int i = start; i < Math.min(count, start + Byte.SIZE); i++) {
+                bits |= (int) words[i] << (i - start);
+            }
+            out.writeByte(bits);
+        }
+    }
+
+    private void write(long[] values, int from, int to, ByteWriter out) {
+        int at = out.skip(width * (to - from));
+        byte[] bytes = out.array();
+        for (int i = from; i < to; i++, at += width) {
+            if (width == Long.BYTES) {
+                LONG.set(bytes, at, values[i]);
+            } else {
+                INT.set(bytes, at, (int) values[i]);
+            }
+        }
+    }
+
+    @Override
+    void addBounds(Statistics<?> statistics) {
+        if (type == PrimitiveTypeName.FLOAT || type == PrimitiveTypeName.DOUBLE) {
+            for (int i = 0; i < count; i++) {
+                update(statistics, words[i]); // the library knows the rules for NaN and zeros
+            }
+            return;
+        }
+        long min = words[0];
+        long max = words[0];
+        for (int i = 1; i < count; i++) {
+            min = Math.min(min, words[i]);
+            max = Math.max(max, words[i]);
+        }
+        update(statistics, min);
+        update(statistics, max);
+    }
+
+    private void update(Statistics<?> statistics, long word) {
+        switch (type) {
+            case BOOLEAN -> statistics.updateStats(word != 0);
+            case INT32 -> statistics.updateStats((int) word);
+            case INT64 -> statistics.updateStats(word);
+            case FLOAT -> statistics.updateStats(Float.intBitsToFloat((int) word));
+            case DOUBLE -> statistics.updateStats(Double.longBitsToDouble(word));
+            case BINARY, INT96, FIXED_LEN_BYTE_ARRAY -> throw new IllegalStateException(type + " is not a number");
+        }
+    }
+
+    @Override
+    void clearPage() {
+        count = 0;
+    }
+
+    @Override
+    void clearDictionary() {
+        entryCount = 0;
+        Arrays.fill(slots, 0);
+    }
+}

@@ -1,0 +1,60 @@
+package io.evenkeel.internal.parquet;
+
+import com.github.luben.zstd.Zstd;
+import io.evenkeel.internal.codec.ByteWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.zip.GZIPOutputStream;
+import org.apache.parquet.bytes.BytesInput;
+import org.apache.parquet.hadoop.metadata.CompressionCodecName;
+import org.xerial.snappy.Snappy;
+
+/** Compresses pages, with buffers that all columns of a file share. Confined to one thread. */
+final class PageCompressor {
+    private static final int ZSTD_LEVEL = 3;
+
+    private final CompressionCodecName codec;
+    private final ByteWriter page = new ByteWriter(0);
+    private byte[] compressed = {};
+
+    PageCompressor(CompressionCodecName codec) {
+        this.codec = codec;
+    }
+
+    CompressionCodecName codec() {
+        return codec;
+    }
+
+    /** Returns an empty buffer for a page, which is valid until the next call. */
+    ByteWriter startPage() {
+        page.reset();
+        return page;
+    }
+
+    /** Returns a compressed copy of the first bytes of an array. */
+    BytesInput compress(byte[] plain, int length) throws IOException {
+        return BytesInput.from(
+                switch (codec) {
+                    case UNCOMPRESSED -> Arrays.copyOf(plain, length);
+                    case SNAPPY -> snappy(plain, length);
+                    case ZSTD -> Zstd.compress(Arrays.copyOf(plain, length), ZSTD_LEVEL);
+                    case GZIP -> gzip(plain, length);
+                    case LZO, BROTLI, LZ4, LZ4_RAW -> throw new IllegalArgumentException("cannot write " + codec);
+                });
+    }
+
+    private byte[] snappy(byte[] plain, int length) throws IOException {
+        int capacity = Snappy.maxCompressedLength(length);
+        compressed = compressed.length < capacity ? new byte[capacity] : compressed;
+        return Arrays.copyOf(compressed, Snappy.compress(plain, 0, length, compressed, 0));
+    }
+
+    private static byte[] gzip(byte[] plain, int length) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(length / 2);
+        try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
+            out.write(plain, 0, length);
+        }
+        return bytes.toByteArray();
+    }
+}

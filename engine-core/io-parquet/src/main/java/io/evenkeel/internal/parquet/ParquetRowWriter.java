@@ -1,0 +1,191 @@
+package io.evenkeel.internal.parquet;
+
+import org.apache.parquet.hadoop.metadata.CompressionCodecName;
+import io.evenkeel.parquet.ParquetCompression;
+import io.evenkeel.error.Closing;
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.codegen.FailedRowException;
+import io.evenkeel.internal.format.file.FieldValues;
+import io.evenkeel.internal.format.file.RowWriter;
+import io.evenkeel.internal.format.file.SelectedRows;
+import io.evenkeel.internal.vector.Batch;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.parquet.column.ColumnDescriptor;
+import org.apache.parquet.column.ParquetProperties;
+import org.apache.parquet.hadoop.ParquetFileWriter;
+import org.apache.parquet.schema.MessageType;
+
+/**
+ * Writes records to one Parquet file. It encodes the pages, and Parquet's library writes them with their headers, the page
+ * indexes and the footer. Confined to the task's thread.
+ */
+final class ParquetRowWriter<R> implements RowWriter<R> {
+    private static final int MAX_ROWS_BETWEEN_CHECKS = 1 << 10;
+
+    private final StreamOutput output;
+    private final ParquetFileWriter file;
+    private final RecordWriting fields;
+    private final WriteTypes types;
+    private final PageCompressor compressor;
+    private final long rowGroupBytes;
+    private final List<ColumnDescriptor> columns;
+    private final List<ChunkWriter> chunks = new ArrayList<>();
+    private final List<FieldValues> values;
+
+    private long rows;
+    private long rowGroupStart;
+
+    /** The row count at which the sizes of the pages and the row group are checked next. */
+    private long nextCheck = 1;
+
+    private ParquetRowWriter(
+            RecordWriting fields,
+            WriteTypes types,
+            ParquetCompression compression,
+            long rowGroupBytes,
+            StreamOutput output)
+            throws IOException {
+        MessageType schema =
+                new MessageType(fields.column().getName(), fields.column().getFields());
+        this.output = output;
+        this.fields = fields;
+        this.types = types;
+        this.compressor = new PageCompressor(switch (compression) {
+case NONE -> CompressionCodecName.UNCOMPRESSED;
+case SNAPPY -> CompressionCodecName.SNAPPY;
+case ZSTD -> CompressionCodecName.ZSTD;
+case GZIP -> CompressionCodecName.GZIP;
+});
+        this.rowGroupBytes = rowGroupBytes;
+        this.columns = schema.getColumns();
+        this.values = fields.properties().stream().map(FieldValues::new).toList();
+        this.file = new ParquetFileWriter(
+                output,
+                schema,
+                ParquetFileWriter.Mode.CREATE,
+                rowGroupBytes,
+                0,
+                ParquetProperties.DEFAULT_COLUMN_INDEX_TRUNCATE_LENGTH,
+                ParquetProperties.DEFAULT_STATISTICS_TRUNCATE_LENGTH,
+                ParquetProperties.DEFAULT_PAGE_WRITE_CHECKSUM_ENABLED);
+        fields.addChunks(chunks);
+        file.start();
+    }
+
+    static <R> ParquetRowWriter<R> open(
+            RecordWriting columns,
+            WriteTypes types,
+            ParquetCompression compression,
+            long rowGroupBytes,
+            OutputStream target)
+            throws IOException {
+        StreamOutput output = new StreamOutput(target);
+        try {
+            return new ParquetRowWriter<>(columns, types, compression, rowGroupBytes, output);
+        } catch (IOException | RuntimeException | Error e) {
+            Closing.after(e, output);
+            throw e;
+        }
+    }
+
+    @Override
+    public void write(R row) throws IOException {
+        if (row == null) {
+            throw refused(rows, "it is null, and a Parquet row must be a record");
+        }
+        try {
+            fields.write(row, 0, 0, 0);
+        } catch (BadValueException e) {
+            throw refused(rows, e.reason());
+        }
+        if (++rows == nextCheck) {
+            checkSizes();
+        }
+    }
+
+    @Override
+    public void writeAll(SelectedRows batch) throws IOException, FailedRowException {
+        if (!fields.properties().get(0).isOf(batch.type())) {
+            RowWriter.super.writeAll(batch);
+            return;
+        }
+        int maxRows = Batch.rowsAtATime(1 + batch.maxRowBytes());
+        for (int from = 0; from < batch.size(); ) {
+            int count = (int) Math.min(Math.min(maxRows, batch.size() - from), nextCheck - rows);
+            SelectedRows slice = batch.slice(from, from + count);
+            for (int field = 0; field < values.size(); field++) {
+                writeField(slice, fields.columns().get(field), values.get(field));
+            }
+            from += count;
+            rows += count;
+            if (rows == nextCheck || count == maxRows) {
+                checkSizes();
+            }
+        }
+    }
+
+    private void writeField(SelectedRows slice, ColumnWriting column, FieldValues field) throws FailedRowException {
+        field.load(slice);
+        int row = 0;
+        try {
+            while ((row = column.writeWords(field, row, slice.size())) < slice.size()) {
+                ColumnWriting.field(column, field.value(row), 0, 0, 0);
+                row++;
+            }
+        } catch (BadValueException e) {
+            throw slice.failed(row, refused(rows + row, e.reason()));
+        }
+    }
+
+    private static EngineException refused(long row, String reason) {
+        return new EngineException(ErrorCode.INVALID_ARGUMENT, "row " + row + " of the partition: " + reason);
+    }
+
+    /** Ends the pages and the row group that are full. The next check is halfway to the next limit, going by the rows so far. */
+    private void checkSizes() throws IOException {
+        long groupRows = rows - rowGroupStart;
+        long bytes = 0;
+        for (int i = 0; i < chunks.size(); i++) {
+            ChunkWriter chunk = chunks.get(i);
+            if (groupRows % ChunkWriter.PAGE_ROWS == 0 || chunk.pageBytes() >= ChunkWriter.PAGE_BYTES) {
+                chunk.finishPage(columns.get(i), compressor);
+            }
+            bytes += chunk.bytes();
+        }
+        long rowBytes = 1 + bytes / groupRows;
+        if (bytes >= rowGroupBytes) {
+            finishRowGroup();
+            bytes = 0;
+        }
+        long fitting = Math.min(ChunkWriter.PAGE_BYTES, rowGroupBytes - bytes) / 2 / rowBytes;
+        long leftInPage = ChunkWriter.PAGE_ROWS - (rows - rowGroupStart) % ChunkWriter.PAGE_ROWS;
+        nextCheck =
+                rows + Math.min(leftInPage, Math.max(1, Math.min(fitting, Math.min(rows, MAX_ROWS_BETWEEN_CHECKS))));
+    }
+
+    private void finishRowGroup() throws IOException {
+        file.startBlock(rows - rowGroupStart);
+        for (int i = 0; i < chunks.size(); i++) {
+            chunks.get(i).writeTo(file, columns.get(i), compressor);
+        }
+        file.endBlock();
+        rowGroupStart = rows;
+    }
+
+    @Override
+    public void finish() throws IOException {
+        if (rows > rowGroupStart) {
+            finishRowGroup();
+        }
+        file.end(types.metadata());
+    }
+
+    @Override
+    public void close() throws IOException {
+        output.close();
+    }
+}

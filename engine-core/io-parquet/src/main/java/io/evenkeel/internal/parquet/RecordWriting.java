@@ -1,0 +1,53 @@
+package io.evenkeel.internal.parquet;
+
+import io.evenkeel.internal.record.Property;
+import io.evenkeel.internal.record.RowClass;
+import java.util.List;
+import org.apache.parquet.schema.GroupType;
+import org.apache.parquet.schema.Type;
+
+/** Writes a record as a group of columns, one for each component. Confined to one thread. */
+record RecordWriting(GroupType column, List<ColumnWriting> columns, List<Property> properties)
+        implements ColumnWriting {
+
+    /** Writes all columns but those that are left out. */
+    static RecordWriting of(RowClass type, List<String> leftOut, String name, String place, WriteTypes types) {
+        List<Property> properties = type.properties().stream()
+                .filter(property -> !leftOut.contains(property.column()))
+                .toList();
+        List<ColumnWriting> columns = properties.stream()
+                .map(property -> ColumnWriting.of(
+                        property.type(),
+                        property.column(),
+                        ColumnReading.below(place, property.column()),
+                        types.of(type, property)))
+                .toList();
+        if (columns.isEmpty()) {
+            throw new BadValueException(
+                    place, type.type().getName() + " has no components, so there is nothing to write");
+        }
+        List<Type> fields = columns.stream().map(ColumnWriting::column).toList();
+        return new RecordWriting(new GroupType(Type.Repetition.OPTIONAL, name, fields), columns, properties);
+    }
+
+    @Override
+    public void write(Object value, int repetition, int definition, int depth) {
+        for (int i = 0; i < columns.size(); i++) {
+            ColumnWriting.field(columns.get(i), properties.get(i).get(value), repetition, definition, depth);
+        }
+    }
+
+    @Override
+    public void writeNull(int repetition, int definition) {
+        for (ColumnWriting field : columns) {
+            field.writeNull(repetition, definition);
+        }
+    }
+
+    @Override
+    public void addChunks(List<ChunkWriter> chunks) {
+        for (ColumnWriting field : columns) {
+            field.addChunks(chunks);
+        }
+    }
+}

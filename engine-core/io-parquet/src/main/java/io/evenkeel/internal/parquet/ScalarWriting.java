@@ -1,0 +1,60 @@
+package io.evenkeel.internal.parquet;
+
+import io.evenkeel.internal.format.file.FieldValues;
+import io.evenkeel.internal.record.ValueType;
+import java.util.List;
+import org.apache.parquet.schema.PrimitiveType;
+import org.apache.parquet.schema.Type;
+import org.apache.parquet.schema.Types;
+
+/** Writes scalar values, and rejects any that would lose information. Confined to one thread. */
+record ScalarWriting(PrimitiveType column, StoredScalar stored, ChunkWriter chunk, String place)
+        implements ColumnWriting {
+
+    static ScalarWriting of(ValueType.Scalar type, String name, String place, WriteTypes types) {
+        StoredScalar stored = StoredScalar.of(type.kind(), place, types);
+        Type.Repetition repetition =
+                type.javaClass().isPrimitive() ? Type.Repetition.REQUIRED : Type.Repetition.OPTIONAL;
+        PrimitiveType column = Types.primitive(stored.physical(), repetition)
+                .length(stored.length())
+                .as(stored.meaning())
+                .named(name);
+        return new ScalarWriting(column, stored, new ChunkWriter(stored.encoder()), place);
+    }
+
+    @Override
+    public void write(Object value, int repetition, int definition, int depth) {
+        try {
+            stored.objects().accept(value);
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw new BadValueException(place, "'" + value + "' can't be written: " + e.getMessage());
+        }
+        chunk.addLevels(repetition, definition);
+    }
+
+    @Override
+    public int writeWords(FieldValues values, int from, int to) {
+        if (values.wordType() == null) {
+            return from;
+        }
+        int defined = column.isRepetition(Type.Repetition.OPTIONAL) ? 1 : 0;
+        StoredScalar.Words words = stored.words();
+        for (int row = from; row < to; row++) {
+            if (values.isNull(row) ? defined == 0 : !words.add(values, row)) {
+                return row;
+            }
+            chunk.addLevels(0, values.isNull(row) ? 0 : defined);
+        }
+        return to;
+    }
+
+    @Override
+    public void writeNull(int repetition, int definition) {
+        chunk.addLevels(repetition, definition);
+    }
+
+    @Override
+    public void addChunks(List<ChunkWriter> chunks) {
+        chunks.add(chunk);
+    }
+}

@@ -1,0 +1,202 @@
+package io.evenkeel.internal.parquet;
+
+import io.evenkeel.internal.codec.LogicalType;
+import io.evenkeel.internal.format.scan.ComponentWriter;
+import io.evenkeel.internal.format.scan.ScanFilter;
+import io.evenkeel.internal.format.scan.ValueRange;
+import io.evenkeel.internal.format.scan.WordParser;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.parquet.io.SeekableInputStream;
+import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
+import org.apache.parquet.schema.PrimitiveType;
+import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the rows of a file that a {@link ScanFilter} rejects by the statistics of row groups and pages. It reads them as {@link
+ * FlatFooter} does, because the library's reader takes long to load. Only bounds in the order of the column's type are used, and
+ * anything unreadable rules nothing out. Confined to one thread.
+ */
+final class ScanStatistics {
+    /** Fields of FileMetaData, RowGroup, ColumnOrder and ColumnChunk in parquet.thrift. */
+    private static final int ROW_GROUPS = 4;
+
+    private static final int COLUMN_ORDERS = 7;
+    private static final int CHUNKS = 1;
+    private static final int TYPE_ORDER = 1;
+    private static final int DETAILS = 3;
+    private static final int OFFSET_INDEX = 4;
+    private static final int COLUMN_INDEX = 6;
+
+    /** Fields of ColumnMetaData and Statistics. */
+    private static final int STATISTICS = 12;
+
+    private static final int NULLS = 3;
+    private static final int MAX_VALUE = 5;
+    private static final int MIN_VALUE = 6;
+
+    /** Fields of OffsetIndex, PageLocation and ColumnIndex. */
+    private static final int LOCATIONS = 1;
+
+    private static final int FIRST_ROW = 3;
+    private static final int NULL_PAGES = 1;
+    private static final int MIN_VALUES = 2;
+    private static final int MAX_VALUES = 3;
+    private static final int NULL_COUNTS = 5;
+
+    private final Footer footer;
+    private final SeekableInputStream file;
+    private @Nullable ThriftStruct metadata;
+
+    ScanStatistics(Footer footer, SeekableInputStream file) {
+        this.footer = footer;
+        this.file = file;
+    }
+
+    /**
+     * Returns whether rows may pass, by the index of the first row of each range. The first range starts at 0.
+     *
+     * @param tested the single values and constants that the filter tests, in the current row group
+     */
+    NavigableMap<Long, Boolean> admitted(int group, ScanFilter filter, Map<ComponentWriter, ColumnNode> tested) {
+        try {
+            Map<ComponentWriter, ValueRange> ranges = new HashMap<>();
+            for (Map.Entry<ComponentWriter, ColumnNode> column : tested.entrySet()) {
+                ranges.put(column.getKey(), ofChunk(group, column.getValue()));
+            }
+            return filter.admits(ranges) ? byPages(group, filter, tested, ranges) : new TreeMap<>(Map.of(0L, false));
+        } catch (IOException | RuntimeException e) {
+            return new TreeMap<>(Map.of(0L, true));
+        }
+    }
+
+    private NavigableMap<Long, Boolean> byPages(
+            int group,
+            ScanFilter filter,
+            Map<ComponentWriter, ColumnNode> tested,
+            Map<ComponentWriter, ValueRange> ranges)
+            throws IOException {
+        NavigableMap<Long, Map<ComponentWriter, ValueRange>> changes = new TreeMap<>();
+        for (Map.Entry<ComponentWriter, ColumnNode> column : tested.entrySet()) {
+            ofPages(group, column.getValue())
+                    .forEach((first, range) -> changes.computeIfAbsent(first, row -> new HashMap<>())
+                            .put(column.getKey(), range));
+        }
+        NavigableMap<Long, Boolean> admitted = new TreeMap<>(Map.of(0L, true));
+        changes.forEach((first, changed) -> {
+            ranges.putAll(changed);
+            boolean admits = filter.admits(ranges);
+            if (admits != admitted.lastEntry().getValue()) {
+                admitted.put(first, admits);
+            }
+        });
+        return admitted;
+    }
+
+    /** Returns the ColumnChunk of a stored value whose bounds are in the order of its type, and otherwise null. */
+    private @Nullable ThriftStruct chunk(int group, ColumnNode column) throws IOException {
+        if (!(column.reading() instanceof ScalarReading scalar) || !isOrdered(scalar.projection())) {
+            return null;
+        }
+        ThriftStruct all = metadata == null ? FlatFooter.struct(footer.file(), file) : metadata;
+        metadata = all;
+        int index = footer.rowGroups().get(group).getColumns().indexOf(column.chunk());
+        return all.has(COLUMN_ORDERS)
+                        && all.size(ROW_GROUPS) == footer.rowGroups().size()
+                        && all.structAt(COLUMN_ORDERS, index).has(TYPE_ORDER)
+                ? all.structAt(ROW_GROUPS, group).structAt(CHUNKS, index)
+                : null;
+    }
+
+    /** INT96 has no order, and Arrow before version 4 compared binary decimals wrongly (PARQUET-1655). */
+    private boolean isOrdered(PrimitiveType column) {
+        return column.getPrimitiveTypeName() != PrimitiveTypeName.INT96
+                && !(column.getLogicalTypeAnnotation() instanceof DecimalLogicalTypeAnnotation
+                        && footer.createdBy().startsWith("parquet-cpp version"));
+    }
+
+    private ValueRange ofChunk(int group, ColumnNode column) throws IOException {
+        ThriftStruct chunk = chunk(group, column);
+        if (chunk == null || !chunk.struct(DETAILS).has(STATISTICS)) {
+            return column.reading() instanceof FixedReading fixed ? ValueRange.of(fixed.value()) : ValueRange.ANY;
+        }
+        ThriftStruct statistics = chunk.struct(DETAILS).struct(STATISTICS);
+        long nulls = statistics.has(NULLS) ? statistics.number(NULLS) : -1;
+        boolean hasBounds = statistics.has(MIN_VALUE) && statistics.has(MAX_VALUE);
+        return range(
+                column,
+                hasBounds ? statistics.bytes(MIN_VALUE) : null,
+                hasBounds ? statistics.bytes(MAX_VALUE) : null,
+                nulls != 0,
+                nulls != column.chunk().getValueCount());
+    }
+
+    /** Returns the range of each page by its first row; none if the chunk has no page index. */
+    private Map<Long, ValueRange> ofPages(int group, ColumnNode column) throws IOException {
+        Map<Long, ValueRange> pages = new HashMap<>();
+        ThriftStruct chunk = chunk(group, column);
+        if (chunk == null || !chunk.has(OFFSET_INDEX) || !chunk.has(COLUMN_INDEX)) {
+            return pages;
+        }
+        ThriftStruct offsets = index(chunk, OFFSET_INDEX);
+        ThriftStruct index = index(chunk, COLUMN_INDEX);
+        for (int page = 0; page < offsets.size(LOCATIONS); page++) {
+            long nulls = index.has(NULL_COUNTS) ? index.numberAt(NULL_COUNTS, page) : -1;
+            // Some writers mark a page without statistics as null, and give it no valid count.
+            ValueRange range = index.numberAt(NULL_PAGES, page) == 1
+                    ? nulls > 0 ? ValueRange.of(null) : ValueRange.ANY
+                    : range(column, index.bytesAt(MIN_VALUES, page), index.bytesAt(MAX_VALUES, page), nulls != 0, true);
+            pages.put(offsets.structAt(LOCATIONS, page).number(FIRST_ROW), range);
+        }
+        return pages;
+    }
+
+    /** Reads an index, whose length is the field after its offset. */
+    private ThriftStruct index(ThriftStruct chunk, int field) throws IOException {
+        FlatSchema.requireUsual(chunk.count(field + 1) < footer.file().size());
+        return ThriftStruct.read(FlatFooter.bytes(file, chunk.number(field), chunk.count(field + 1)));
+    }
+
+    private static ValueRange range(
+            ColumnNode column,
+            @Nullable PageBytes min,
+            @Nullable PageBytes max,
+            boolean mayBeNull,
+            boolean mayBePresent) {
+        Object least = min == null ? null : bound(column, min);
+        Object greatest = max == null ? null : bound(column, max);
+        boolean hasNaN = Stream.of(least, greatest)
+                .anyMatch(bound -> bound instanceof Number number && Double.isNaN(number.doubleValue()));
+        return new ValueRange(hasNaN ? null : least, hasNaN ? null : greatest, mayBeNull, mayBePresent);
+    }
+
+    /** Decodes a bound as the rows are decoded. Returns null unless that keeps the order. */
+    private static @Nullable Object bound(ColumnNode column, PageBytes bytes) {
+        ScalarReading reading = (ScalarReading) column.reading();
+        Class<?> type = column.property().type().javaClass();
+        Optional<LogicalType> logical = LogicalType.of(type);
+        if (logical.isPresent()) {
+            // Unlike the general decoding, this refuses the dates that a legacy calendar moves.
+            long[] first = new long[1];
+            long[] second = new long[1];
+            WordParser words = reading.words();
+            return words != null && words.parse(bytes.array(), bytes.position(), bytes.remaining(), first, second, 0)
+                    ? logical.get().make(first[0], second[0])
+                    : null;
+        }
+        try {
+            ByteBuffer plain = ByteBuffer.wrap(bytes.array(), bytes.position(), bytes.remaining())
+                    .slice();
+            return Decoding.value(reading.decoding(), ColumnBounds.physical(reading.projection(), plain));
+        } catch (RuntimeException e) {
+            return null; // such as a string that was truncated within a character
+        }
+    }
+}

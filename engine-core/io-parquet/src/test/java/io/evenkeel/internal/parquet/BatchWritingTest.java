@@ -1,0 +1,310 @@
+package io.evenkeel.internal.parquet;
+
+import io.evenkeel.parquet.ParquetCompression;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.internal.codegen.FailedRowException;
+import io.evenkeel.internal.format.csv.CsvFormat;
+import io.evenkeel.internal.format.csv.CsvWriteOptions;
+import io.evenkeel.internal.format.file.RowFormat;
+import io.evenkeel.internal.format.file.RowWriter;
+import io.evenkeel.internal.format.file.SelectedRows;
+import io.evenkeel.internal.format.json.JsonFormat;
+import io.evenkeel.internal.format.text.TimeFormats;
+import io.evenkeel.operator.TaskContext;
+import io.evenkeel.record.Decimal;
+import io.evenkeel.record.Pair;
+import io.evenkeel.testing.Seeds;
+import io.evenkeel.text.Malformed;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.math.BigDecimal;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Rows that are written from columns give the same files as rows that are written as objects. */
+class BatchWritingTest {
+    private static final List<String> TEXTS = List.of(
+            "",
+            " a",
+            "a,b",
+            "a;b",
+            "say \"hi\"",
+            "two\nlines",
+            "\\N",
+            "a\\b/c",
+            "#x",
+            "Total",
+            "=1",
+            "\uFEFFa",
+            "\t",
+            "é€😀",
+            "\u007F");
+
+    private static EngineSession session;
+
+    @TempDir
+    private Path directory;
+
+    record Mixed(
+            @Nullable String text,
+            long id,
+            @Nullable Integer few,
+            short small,
+            boolean flag,
+            double real,
+            @Nullable String code,
+            @Nullable LocalDate day,
+            @Nullable Instant time,
+            LocalDateTime local,
+            @Decimal(precision = 9, scale = 2) @Nullable BigDecimal price,
+            BigDecimal wide,
+            UUID uuid,
+            DayOfWeek weekday) {
+
+        /** The codes repeat at first and are distinct later, so that a chunk's dictionary fills up. */
+        static Mixed random(Random random, int row) {
+            return new Mixed(
+                    orNull(random, random.nextInt(3) == 0 ? TEXTS.get(random.nextInt(TEXTS.size())) : "t" + row),
+                    random.nextLong() >> random.nextInt(64),
+                    row / 700 % 2 == 0 ? null : random.nextInt(9) - 4,
+                    (short) random.nextInt(),
+                    row / 40 % 2 == 0 || random.nextBoolean(),
+                    random.nextInt(50) == 0 ? Double.NaN : random.nextInt(100) / 8.0,
+                    orNull(random, row < 21_000 ? "c" + random.nextInt(300) : "-".repeat(400) + row),
+                    orNull(random, LocalDate.ofEpochDay(random.nextInt() >> (9 + random.nextInt(20)))),
+                    orNull(
+                            random,
+                            Instant.ofEpochSecond(
+                                    random.nextLong() >> (25 + random.nextInt(30)),
+                                    random.nextInt(3) * 1_000L * (random.nextBoolean() ? 1_000 : 7))),
+                    LocalDateTime.ofEpochSecond(random.nextInt(), 1_000 * random.nextInt(9), ZoneOffset.UTC),
+                    orNull(random, BigDecimal.valueOf(random.nextInt(2_000_000) - 1_000_000, random.nextInt(3))),
+                    BigDecimal.valueOf(
+                            random.nextLong() >> (row == 900 ? 0 : 5 + random.nextInt(58)), random.nextInt(19)),
+                    new UUID(random.nextLong(), random.nextLong()),
+                    DayOfWeek.of(1 + random.nextInt(7)));
+        }
+
+        Mixed withoutScales() {
+            return new Mixed(
+                    text,
+                    id,
+                    few,
+                    small,
+                    flag,
+                    real,
+                    code,
+                    day,
+                    time,
+                    local,
+                    price == null ? null : price.stripTrailingZeros(),
+                    wide.stripTrailingZeros(),
+                    uuid,
+                    weekday);
+        }
+    }
+
+    record Timed(long id, Instant time) {}
+
+    record Shouted(long id, String text) {
+        @Override
+        public String text() {
+            return text.toUpperCase(Locale.ROOT);
+        }
+    }
+
+    /** A format that is given either only batches or only objects. */
+    private record Only<T>(RowFormat<T> format, boolean encodesColumns) implements RowFormat<T> {
+        @Override
+        public String suffix() {
+            return format.suffix();
+        }
+
+        @Override
+        public RowWriter<T> open(OutputStream target, TaskContext context) throws IOException {
+            RowWriter<T> writer = format.open(target, context);
+            return new RowWriter<>() {
+                @Override
+                public void write(T row) throws IOException {
+                    assertThat(encodesColumns).as("takes only batches").isFalse();
+                    writer.write(row);
+                }
+
+                @Override
+                public void writeAll(SelectedRows rows) throws IOException, FailedRowException {
+                    assertThat(encodesColumns).as("takes batches").isTrue();
+                    writer.writeAll(rows);
+                }
+
+                @Override
+                public void finish() throws IOException {
+                    writer.finish();
+                }
+
+                @Override
+                public void close() throws IOException {
+                    writer.close();
+                }
+            };
+        }
+    }
+
+    @BeforeAll
+    static void open() {
+        session = EngineSession.builder()
+                .master("local[1]")
+                .config("evenkeel.default.parallelism", "1")
+                .build();
+    }
+
+    @AfterAll
+    static void close() {
+        session.close();
+    }
+
+    private static <T> @Nullable T orNull(Random random, T value) {
+        return random.nextInt(8) == 0 ? null : value;
+    }
+
+    private static List<Mixed> rows(long seed, int count) {
+        Random random = new Random(seed);
+        return IntStream.range(0, count)
+                .mapToObj(row -> Mixed.random(random, row))
+                .toList();
+    }
+
+    private <T> Path save(Dataset<T> rows, RowFormat<T> format, boolean inColumns, String... partitionColumns) {
+        Path output = directory.resolve("out-" + inColumns);
+        rows.saveFiles(output.toString(), new Only<>(format, inColumns), true, List.of(partitionColumns));
+        return output;
+    }
+
+    private static Map<Path, String> files(Path output) throws IOException {
+        Map<Path, String> files = new TreeMap<>();
+        try (Stream<Path> all = Files.walk(output)) {
+            for (Path file : all.filter(path -> path.getFileName().toString().startsWith("part-"))
+                    .toList()) {
+                files.put(output.relativize(file), Files.readString(file, StandardCharsets.ISO_8859_1));
+            }
+        }
+        assertThat(files).isNotEmpty();
+        return files;
+    }
+
+    @Test
+    void parquetHasTheRowsThatPassTheFilter() {
+        Seeds.each("BatchWritingTest", 1, seed -> {
+            List<Mixed> rows = rows(seed, 27_000);
+            List<Mixed> expected = rows.stream()
+                    .filter(row -> row.small() % 50 != 0)
+                    .map(Mixed::withoutScales)
+                    .toList();
+            Dataset<Mixed> kept = session.of(rows).cache().filter(row -> row.small() % 50 != 0);
+            kept.count();
+            for (boolean inColumns : List.of(false, true)) {
+                Path output =
+                        save(kept, new ParquetFormat<>(Mixed.class, ParquetCompression.SNAPPY, 4 << 20), inColumns);
+                assertThat(GroupFile.read(output, Mixed.class).stream()
+                                .map(Mixed::withoutScales)
+                                .toList())
+                        .isEqualTo(expected);
+            }
+        });
+    }
+
+    @Test
+    void csvAndJsonHaveTheSameBytes() {
+        Seeds.each("BatchWritingTest", 1, seed -> {
+            Dataset<Mixed> rows = session.of(rows(seed, 1_500)).repartition(1);
+            for (RowFormat<Mixed> format : List.of(
+                    new JsonFormat<Mixed>(Malformed.REFUSE),
+                    csv(List.of(), ',', StandardCharsets.UTF_8, false),
+                    csv(List.of("text"), ';', StandardCharsets.ISO_8859_1, false),
+                    csv(List.of(), '-', StandardCharsets.ISO_8859_1, false),
+                    csv(List.of(), ',', StandardCharsets.UTF_8, true))) {
+                assertThat(files(save(rows, format, true))).isEqualTo(files(save(rows, format, false)));
+            }
+            RowFormat<Mixed> partitioned = csv(List.of("few", "flag"), ',', StandardCharsets.UTF_8, false);
+            assertThat(files(save(rows, partitioned, true, "few", "flag")))
+                    .hasSizeGreaterThan(10)
+                    .isEqualTo(files(save(rows, partitioned, false, "few", "flag")));
+        });
+    }
+
+    private static RowFormat<Mixed> csv(
+            List<String> leftOut, char separator, Charset charset, boolean isSpreadsheetSafe) {
+        CsvWriteOptions look = new CsvWriteOptions(
+                separator, true, charset, Malformed.REPLACE, false, isSpreadsheetSafe, TimeFormats.NONE);
+        return CsvFormat.ofRecords(Mixed.class, leftOut, look);
+    }
+
+    @Test
+    void aValueThatDoesNotFitIsReportedWithItsRow() {
+        Dataset<Timed> rows = session.range(0, 2_000)
+                .map(id -> new Timed(id, Instant.ofEpochSecond(id, id == 1_234 ? 1 : 0)))
+                .repartition(1);
+        assertThatThrownBy(() -> save(rows, new ParquetFormat<>(Timed.class, ParquetCompression.SNAPPY, 1 << 20), true))
+                .hasMessageContainingAll("row 1234 of the partition", "microseconds");
+    }
+
+    @Test
+    void anUnpairedSurrogateIsRefused() {
+        Dataset<Pair<Long, String>> rows = session.range(0, 2_000)
+                .map(id -> Pair.of(id, id == 1_234 ? "a\uD800" : "a"))
+                .repartition(1);
+        assertThatThrownBy(() -> save(rows, new JsonFormat<>(Malformed.REFUSE), true))
+                .hasMessageContaining("row 1234 of the partition");
+    }
+
+    record Note(String text) {}
+
+    @Test
+    void csvAndJsonReplaceCharactersOnlyOnRequest() throws IOException {
+        Dataset<Note> half = session.of(List.of(new Note("a\uD83D"))).repartition(1);
+        Dataset<Note> euro = session.of(List.of(new Note("5 €"))).repartition(1);
+        String output = directory.resolve("notes").toString();
+        assertThatThrownBy(() -> half.writeJson(output).overwrite(true).save()).hasMessageContaining("U+D83D");
+        assertThatThrownBy(() -> half.writeCsv(output).overwrite(true).saveRecords(Note.class))
+                .hasMessageContaining("U+D83D");
+        var latin = euro.writeCsv(output).overwrite(true).charset(StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> latin.saveRecords(Note.class)).hasMessageContaining("U+20AC");
+        latin.malformed(Malformed.REPLACE).saveRecords(Note.class);
+        assertThat(files(Path.of(output)).values()).containsExactly("text\n5 ?\n");
+    }
+
+    @Test
+    void anAccessorOfTheUserIsCalled() throws IOException {
+        Dataset<Shouted> rows =
+                session.range(0, 2_000).map(id -> new Shouted(id, "quiet")).repartition(1);
+        rows.writeJson(directory.resolve("json").toString()).save();
+        assertThat(files(directory.resolve("json")).values())
+                .singleElement()
+                .asString()
+                .contains("QUIET")
+                .doesNotContain("quiet");
+    }
+}
