@@ -1,6 +1,5 @@
 package io.evenkeel.parquet;
 
-
 /** The compression codec of Parquet pages. */
 public enum ParquetCompression {
     NONE,

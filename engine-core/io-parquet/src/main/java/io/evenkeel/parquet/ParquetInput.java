@@ -1,13 +1,5 @@
 package io.evenkeel.parquet;
 
-import io.evenkeel.internal.parquet.SchemaChecks;
-import io.evenkeel.internal.parquet.RowShape;
-import io.evenkeel.internal.parquet.Footer;
-import io.evenkeel.internal.parquet.ChosenColumns;
-import io.evenkeel.internal.parquet.Footers;
-import io.evenkeel.internal.parquet.ParquetSource;
-import io.evenkeel.internal.parquet.StoredSchema;
-import io.evenkeel.internal.parquet.SparkSettingChecks;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.error.EngineException;
@@ -18,6 +10,14 @@ import io.evenkeel.internal.format.predicate.ConditionNode;
 import io.evenkeel.internal.format.text.ConditionRewrites;
 import io.evenkeel.internal.format.text.TextSettings;
 import io.evenkeel.internal.format.text.TimeFormats;
+import io.evenkeel.internal.parquet.ChosenColumns;
+import io.evenkeel.internal.parquet.Footer;
+import io.evenkeel.internal.parquet.Footers;
+import io.evenkeel.internal.parquet.ParquetSource;
+import io.evenkeel.internal.parquet.RowShape;
+import io.evenkeel.internal.parquet.SchemaChecks;
+import io.evenkeel.internal.parquet.SparkSettingChecks;
+import io.evenkeel.internal.parquet.StoredSchema;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;

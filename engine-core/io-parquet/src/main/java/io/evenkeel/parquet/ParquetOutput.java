@@ -1,11 +1,11 @@
 package io.evenkeel.parquet;
 
-import io.evenkeel.internal.parquet.ParquetFormat;
 import io.evenkeel.config.ByteSize;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.file.SaveMode;
+import io.evenkeel.internal.parquet.ParquetFormat;
 import io.evenkeel.internal.record.DecimalTypes;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.record.Row;

@@ -2,7 +2,7 @@ package io.evenkeel.internal.lambda;
 
 import io.evenkeel.function.SerializableFunction;
 
-/** The function that gives an element of an array of doubles, or of objects: where these lie in columns, one of them. Immutable. */
+/** Returns an element of an array of doubles or objects. If the array is stored in columns, it just selects one. Immutable. */
 public record ElementAt(int place) implements SerializableFunction<Object, Object> {
     @Override
     public Object apply(Object array) {

@@ -3,7 +3,7 @@ package io.evenkeel.internal.lambda;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A map that forgets what was not used for longest. Not thread-safe. */
+/** A bounded map that evicts the least recently used entry. Not thread-safe. */
 public final class LruCache<K, V> extends LinkedHashMap<K, V> {
     private static final long serialVersionUID = 1L;
 

@@ -2,10 +2,10 @@ package io.evenkeel.internal.lambda;
 
 import io.evenkeel.function.SerializableFunction;
 
-/** The function that gives what it gets. A type of its own, so that it can be told from others. */
+/** The identity function, as a class that the engine can recognise. */
 public record SameValue() implements SerializableFunction<Object, Object> {
 
-    /** The same with the types that are wanted. */
+    /** Returns the identity function of a type. */
     @SuppressWarnings("unchecked")
     public static <T> SerializableFunction<T, T> function() {
         return (SerializableFunction<T, T>) (SerializableFunction<?, ?>) new SameValue();

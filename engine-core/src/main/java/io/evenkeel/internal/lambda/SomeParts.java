@@ -2,7 +2,7 @@ package io.evenkeel.internal.lambda;
 
 import io.evenkeel.function.SerializableFunction;
 
-/** The function that gives values as they are, for who looks at some of their parts only. Immutable. */
+/** An identity function that declares which parts of its argument the consumer reads. Immutable. */
 public record SomeParts(PartsRead read) implements SerializableFunction<Object, Object> {
 
     @Override

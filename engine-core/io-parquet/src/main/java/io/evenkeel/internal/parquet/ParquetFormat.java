@@ -1,6 +1,5 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.parquet.ParquetCompression;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.file.RowFormat;
@@ -10,6 +9,7 @@ import io.evenkeel.internal.record.DecimalTypes;
 import io.evenkeel.internal.record.NestedProperties;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.operator.TaskContext;
+import io.evenkeel.parquet.ParquetCompression;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.parquet.ParquetFiles;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.internal.format.file.FileKind;
 import io.evenkeel.internal.inspect.InputFormat;
+import io.evenkeel.parquet.ParquetFiles;
 import io.evenkeel.record.Row;
 
 /** Lets {@code evenkeel show} read Parquet files. Public only for the service loader. Stateless. */

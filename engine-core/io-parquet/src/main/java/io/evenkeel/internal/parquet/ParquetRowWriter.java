@@ -1,7 +1,5 @@
 package io.evenkeel.internal.parquet;
 
-import org.apache.parquet.hadoop.metadata.CompressionCodecName;
-import io.evenkeel.parquet.ParquetCompression;
 import io.evenkeel.error.Closing;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
@@ -10,6 +8,7 @@ import io.evenkeel.internal.format.file.FieldValues;
 import io.evenkeel.internal.format.file.RowWriter;
 import io.evenkeel.internal.format.file.SelectedRows;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.parquet.ParquetCompression;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import java.util.List;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.ParquetProperties;
 import org.apache.parquet.hadoop.ParquetFileWriter;
+import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 import org.apache.parquet.schema.MessageType;
 
 /**
@@ -54,12 +54,13 @@ final class ParquetRowWriter<R> implements RowWriter<R> {
         this.output = output;
         this.fields = fields;
         this.types = types;
-        this.compressor = new PageCompressor(switch (compression) {
-case NONE -> CompressionCodecName.UNCOMPRESSED;
-case SNAPPY -> CompressionCodecName.SNAPPY;
-case ZSTD -> CompressionCodecName.ZSTD;
-case GZIP -> CompressionCodecName.GZIP;
-});
+        this.compressor = new PageCompressor(
+                switch (compression) {
+                    case NONE -> CompressionCodecName.UNCOMPRESSED;
+                    case SNAPPY -> CompressionCodecName.SNAPPY;
+                    case ZSTD -> CompressionCodecName.ZSTD;
+                    case GZIP -> CompressionCodecName.GZIP;
+                });
         this.rowGroupBytes = rowGroupBytes;
         this.columns = schema.getColumns();
         this.values = fields.properties().stream().map(FieldValues::new).toList();

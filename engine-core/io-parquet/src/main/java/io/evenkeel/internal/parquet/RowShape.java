@@ -12,7 +12,8 @@ import java.util.List;
 import org.apache.parquet.schema.MessageType;
 
 /** The Java representation of the rows that are read. Immutable; serialized with the stage. */
-public sealed interface RowShape<R> extends Serializable permits RowShape.OfRecords, ChosenColumns, FilteredShape, BoundShape {
+public sealed interface RowShape<R> extends Serializable
+        permits RowShape.OfRecords, ChosenColumns, FilteredShape, BoundShape {
 
     /**
      * Returns how the rows of a file are read.

@@ -1,6 +1,5 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.parquet.ParquetCompression;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +14,7 @@ import io.evenkeel.internal.format.file.SelectedRows;
 import io.evenkeel.internal.format.json.JsonFormat;
 import io.evenkeel.internal.format.text.TimeFormats;
 import io.evenkeel.operator.TaskContext;
+import io.evenkeel.parquet.ParquetCompression;
 import io.evenkeel.record.Decimal;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;

@@ -1,7 +1,5 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.parquet.ParquetInput;
-import io.evenkeel.parquet.ParquetFiles;
 import static io.evenkeel.file.Condition.column;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,6 +12,8 @@ import io.evenkeel.internal.exec.operator.RecordedTask;
 import io.evenkeel.internal.format.predicate.ConditionNode;
 import io.evenkeel.internal.format.text.Outcomes;
 import io.evenkeel.internal.format.text.Values;
+import io.evenkeel.parquet.ParquetFiles;
+import io.evenkeel.parquet.ParquetInput;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Files;
 import java.nio.file.Path;

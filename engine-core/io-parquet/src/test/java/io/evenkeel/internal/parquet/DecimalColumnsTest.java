@@ -1,12 +1,12 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.parquet.ParquetFiles;
 import static io.evenkeel.file.Condition.column;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.internal.format.file.InputListing;
+import io.evenkeel.parquet.ParquetFiles;
 import io.evenkeel.record.Decimal;
 import java.math.BigDecimal;
 import java.nio.file.Path;

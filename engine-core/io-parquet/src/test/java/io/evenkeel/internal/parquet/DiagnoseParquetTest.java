@@ -1,6 +1,5 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.parquet.ParquetCompression;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.internal.codec.StructuralHash;
@@ -8,6 +7,7 @@ import io.evenkeel.internal.command.Command;
 import io.evenkeel.internal.command.CommandStreams;
 import io.evenkeel.internal.exec.operator.RecordedTask;
 import io.evenkeel.internal.format.file.RowWriter;
+import io.evenkeel.parquet.ParquetCompression;
 import io.evenkeel.testing.Json;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

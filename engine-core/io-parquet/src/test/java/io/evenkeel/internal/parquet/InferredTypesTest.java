@@ -1,13 +1,13 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.parquet.ParquetInput;
-import io.evenkeel.parquet.ParquetFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.Condition;
+import io.evenkeel.parquet.ParquetFiles;
+import io.evenkeel.parquet.ParquetInput;
 import io.evenkeel.record.Row;
 import java.io.IOException;
 import java.math.BigDecimal;

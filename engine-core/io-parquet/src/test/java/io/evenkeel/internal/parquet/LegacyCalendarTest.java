@@ -1,12 +1,12 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.parquet.ParquetInput;
-import io.evenkeel.parquet.ParquetFiles;
 import static io.evenkeel.file.Condition.column;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.internal.format.table.LegacyCalendar;
+import io.evenkeel.parquet.ParquetFiles;
+import io.evenkeel.parquet.ParquetInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

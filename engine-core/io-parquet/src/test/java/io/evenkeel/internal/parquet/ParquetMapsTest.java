@@ -1,12 +1,12 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.parquet.ParquetInput;
-import io.evenkeel.parquet.ParquetFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.error.EngineException;
+import io.evenkeel.parquet.ParquetFiles;
+import io.evenkeel.parquet.ParquetInput;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

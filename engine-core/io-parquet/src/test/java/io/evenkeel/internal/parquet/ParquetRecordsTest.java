@@ -1,10 +1,10 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.parquet.ParquetCompression;
 import io.evenkeel.internal.exec.operator.RecordedTask;
 import io.evenkeel.internal.format.file.RowWriter;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RecordsContract;
+import io.evenkeel.parquet.ParquetCompression;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

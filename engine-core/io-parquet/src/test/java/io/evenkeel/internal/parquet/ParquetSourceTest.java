@@ -1,6 +1,5 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.parquet.ParquetCompression;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.exec.operator.RecordedTask;
 import io.evenkeel.internal.format.file.RowWriter;
 import io.evenkeel.internal.record.Records;
+import io.evenkeel.parquet.ParquetCompression;
 import io.evenkeel.testing.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,7 +1,5 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.parquet.ParquetInput;
-import io.evenkeel.parquet.ParquetFiles;
 import static io.evenkeel.file.Condition.column;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.Condition;
+import io.evenkeel.parquet.ParquetFiles;
+import io.evenkeel.parquet.ParquetInput;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.evenkeel.internal.parquet;
 
-import io.evenkeel.parquet.ParquetInput;
-import io.evenkeel.parquet.ParquetFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.parquet.ParquetFiles;
+import io.evenkeel.parquet.ParquetInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
