@@ -3,7 +3,6 @@ package io.evenkeel.internal.hash;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.DistinctValues;
-import io.evenkeel.internal.vector.SingleRow;
 import io.evenkeel.internal.vector.Vector;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The table for {@link KeyKind#BINARY} and {@link KeyKind#NORMALISED} keys. It turns each key column into integers that are equal
  * exactly for equal values, and looks these up in {@link PackedKeys}. Confined to one thread.
  */
-final class BinaryKeyTable implements KeyTable {
-    private final RowType type;
+final class BinaryKeyTable extends GroupByHash {
     private final PackedKeys packed;
 
     /** Numbers the values of each encoded column; null for other columns. */
@@ -31,7 +29,6 @@ final class BinaryKeyTable implements KeyTable {
     private final Vector[] words;
     private final long[] tuple;
     private final int[] oneGroup = new int[1];
-    private @Nullable SingleRow oneKey;
 
     /** @param normalises false to compare floating-point numbers by their bits */
     BinaryKeyTable(RowType type, boolean normalises) {
@@ -53,7 +50,7 @@ final class BinaryKeyTable implements KeyTable {
     }
 
     private BinaryKeyTable(RowType type, PackedKeys packed) {
-        this.type = type;
+        super(type);
         this.packed = packed;
         Class<?> value = type.withoutNull().type();
         this.integerClass = value == int.class ? Integer.class : value == long.class ? Long.class : null;
@@ -70,14 +67,14 @@ final class BinaryKeyTable implements KeyTable {
         type.parts().forEach(part -> addLeaves(part, leaves));
     }
 
-    /** Returns an empty table that takes over the arrays of this one. */
-    BinaryKeyTable recycle(boolean normalises) {
+    @Override
+    public GroupByHash cleared() {
         packed.clear();
-        return new BinaryKeyTable(type, normalises, packed);
+        return new BinaryKeyTable(type, Arrays.stream(floating).anyMatch(Objects::nonNull), packed);
     }
 
     @Override
-    public KeyTable view() {
+    public GroupByHash view() {
         BinaryKeyTable view = new BinaryKeyTable(type, packed.view());
         for (int column = 0; column < words.length; column++) {
             DistinctValues distinct = values[column];
@@ -155,7 +152,7 @@ final class BinaryKeyTable implements KeyTable {
     }
 
     @Override
-    public void addDistinct(Batch keys) {
+    void addDistinct(Batch keys) {
         add(keys, new int[keys.size()]);
     }
 
@@ -172,7 +169,7 @@ final class BinaryKeyTable implements KeyTable {
             return packed.find(tuple);
         }
         Batch row = batchOf(key);
-        return row == null ? GroupByHash.NONE : packed.find(tuple(row, false));
+        return row == null ? NONE : packed.find(tuple(row, false));
     }
 
     /** Returns the words of a batch of one row. An absent encoded value gets -1, which no key in the table has. */
@@ -190,13 +187,6 @@ final class BinaryKeyTable implements KeyTable {
             tuple[column] = word;
         }
         return tuple;
-    }
-
-    private @Nullable Batch batchOf(@Nullable Object key) {
-        if (oneKey == null) {
-            oneKey = new SingleRow(type);
-        }
-        return oneKey.of(key);
     }
 
     private Vector[] words(Batch keys, boolean adds) {

@@ -4,7 +4,6 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.DistinctValues;
 import io.evenkeel.internal.vector.HashSlots;
-import io.evenkeel.internal.vector.SingleRow;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -13,14 +12,12 @@ import org.jspecify.annotations.Nullable;
  * The table for {@link KeyKind#BINARY} keys that are one encoded column, such as strings. Dictionary ids are already dense and in
  * order of appearance, so a group id is the key's dictionary id minus 1, and no second lookup is needed. Confined to one thread.
  */
-final class DictionaryKeyTable implements KeyTable {
+final class DictionaryKeyTable extends GroupByHash {
 
     /** An upper bound for the index slots, the offset and the hash of one entry, relative to a power of two. */
     private static final int GROUP_BYTES = 48;
 
-    private final RowType type;
     private final DistinctValues values;
-    private @Nullable SingleRow oneKey;
 
     /** Whether the last batch had a new key, so that the next one probably has one too. */
     private boolean grew;
@@ -30,12 +27,12 @@ final class DictionaryKeyTable implements KeyTable {
     }
 
     private DictionaryKeyTable(RowType type, DistinctValues values) {
-        this.type = type;
+        super(type);
         this.values = values;
     }
 
     @Override
-    public KeyTable view() {
+    public GroupByHash view() {
         return new DictionaryKeyTable(type, new DistinctValues(values));
     }
 
@@ -97,7 +94,7 @@ final class DictionaryKeyTable implements KeyTable {
     }
 
     @Override
-    public void addDistinct(Batch keys) {
+    void addDistinct(Batch keys) {
         values.ids(keys.column(0), keys.size(), true);
     }
 
@@ -105,7 +102,7 @@ final class DictionaryKeyTable implements KeyTable {
     public void find(Batch keys, int[] groups) {
         long[] ids = values.ids(keys.column(0), keys.size(), false).words(keys.size());
         for (int row = 0; row < keys.size(); row++) {
-            groups[row] = Math.max(GroupByHash.NONE, (int) ids[row] - 1);
+            groups[row] = Math.max(NONE, (int) ids[row] - 1);
         }
     }
 
@@ -113,17 +110,10 @@ final class DictionaryKeyTable implements KeyTable {
     public int find(@Nullable Object key) {
         Batch row = batchOf(key);
         if (row == null) {
-            return GroupByHash.NONE;
+            return NONE;
         }
         Vector column = row.column(0);
-        return Math.max(GroupByHash.NONE, values.find(column.dictionary(), (int) column.get(0)) - 1);
-    }
-
-    private @Nullable Batch batchOf(@Nullable Object key) {
-        if (oneKey == null) {
-            oneKey = new SingleRow(type);
-        }
-        return oneKey.of(key);
+        return Math.max(NONE, values.find(column.dictionary(), (int) column.get(0)) - 1);
     }
 
     @Override

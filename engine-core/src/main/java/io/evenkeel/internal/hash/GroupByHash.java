@@ -3,6 +3,7 @@ package io.evenkeel.internal.hash;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.SingleRow;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,37 +17,28 @@ import org.jspecify.annotations.Nullable;
  * <p>The table reserves no memory. Its owner asks {@link #bytes} before adding a batch. Confined to one thread, but see {@link
  * #view}.
  */
-public final class GroupByHash {
+public abstract sealed class GroupByHash permits BinaryKeyTable, DictionaryKeyTable, ObjectKeyTable {
     /** The group id of a key that is not in the table. */
     public static final int NONE = -1;
 
-    private final boolean comparesEncodings;
-    private RowType type;
-    private KeyTable table;
+    final RowType type;
+    private @Nullable SingleRow oneKey;
 
-    /** Creates an empty table for keys of a type. */
-    public GroupByHash(RowType type) {
-        this(type, false, newTable(type, false));
+    GroupByHash(RowType type) {
+        this.type = type;
     }
 
-    private GroupByHash(RowType type, boolean comparesEncodings, KeyTable table) {
-        this.comparesEncodings = comparesEncodings;
-        this.type = type;
-        this.table = table;
+    /** Creates an empty table for keys of a type. */
+    public static GroupByHash of(RowType type) {
+        if (KeyKind.of(type) == KeyKind.OBJECT) {
+            return new ObjectKeyTable(type);
+        }
+        return type.kind() == RowType.Kind.ENCODED ? new DictionaryKeyTable(type) : new BinaryKeyTable(type, true);
     }
 
     /** Creates a table in which values of any type are equal if their encodings are. They need no {@code equals}. */
     public static GroupByHash ofEncodings(RowType type) {
-        return new GroupByHash(type, true, newTable(type, true));
-    }
-
-    private static KeyTable newTable(RowType type, boolean comparesEncodings) {
-        if (comparesEncodings) {
-            return new BinaryKeyTable(type, false);
-        } else if (KeyKind.of(type) == KeyKind.OBJECT) {
-            return new ObjectKeyTable(type.ownCodec());
-        }
-        return type.kind() == RowType.Kind.ENCODED ? new DictionaryKeyTable(type) : new BinaryKeyTable(type, true);
+        return new BinaryKeyTable(type, false);
     }
 
     /** Returns the type that all batches of keys must have. */
@@ -54,76 +46,66 @@ public final class GroupByHash {
         return type;
     }
 
+    /** Returns the kind of the key type. */
     public KeyKind kind() {
-        return comparesEncodings ? KeyKind.BINARY : KeyKind.of(type);
+        return KeyKind.of(type);
     }
 
     /** Returns the number of groups. */
-    public int size() {
-        return table.size();
-    }
+    public abstract int size();
 
     /** Returns the number of groups that the table has room for after adding {@code more} keys. */
-    public int capacity(int more) {
-        return table.capacity(more);
-    }
+    public abstract int capacity(int more);
 
     /** Returns the memory use after adding {@code more} keys, except for the variable-width parts of those keys. */
-    public long bytes(int more) {
-        return table.bytes(more);
-    }
+    public abstract long bytes(int more);
 
     /** Returns the part of {@link #bytes} that variable-width values take. The size of decoded objects is an estimate. */
-    public long valueBytes() {
-        return table.valueBytes();
-    }
+    public abstract long valueBytes();
 
     /** Returns the number of keys that one batch may hold, given the longest key. */
-    public int rowsAtATime() {
-        return table.rowsAtATime();
-    }
+    public abstract int rowsAtATime();
 
     /** Stores the group id of each row in {@code groups}, or its complement {@code ~id} if the row has created the group. */
-    public void add(Batch keys, int[] groups) {
-        table.add(keys, groups);
-    }
+    public abstract void add(Batch keys, int[] groups);
 
     /**
      * Adds one key that the codec of the key type accepts, and returns its group id or the complement, as for a batch. The key is not
      * retained. For {@link KeyKind#OBJECT} this is faster than a batch, because only new keys are encoded; otherwise it is slower.
      */
-    public int add(@Nullable Object key) {
-        return table.add(key);
-    }
+    public abstract int add(@Nullable Object key);
 
     /** Stores the group id of each row in {@code groups}, or {@link #NONE}. */
-    public void find(Batch keys, int[] groups) {
-        table.find(keys, groups);
-    }
+    public abstract void find(Batch keys, int[] groups);
 
     /** Returns the group id of one key of any class, or {@link #NONE}. */
-    public int find(@Nullable Object key) {
-        return table.find(key);
-    }
+    public abstract int find(@Nullable Object key);
 
     /** Replaces the rows of {@code into} with the keys of the first {@code count} of these groups. */
-    public void keys(int[] groups, int count, Batch into) {
-        table.keys(groups, count, into);
-    }
+    public abstract void keys(int[] groups, int count, Batch into);
 
     /**
-     * Removes all groups from a table that has no views. It may keep its capacity, so that it need not grow again. Batches that
-     * {@link #keys} has filled stay valid.
+     * Returns an empty table that replaces this one, which must have no views. It may take over its capacity, so that it need not
+     * grow again. Batches that {@link #keys} has filled stay valid.
      */
-    public void clear() {
-        table = table instanceof BinaryKeyTable binary
-                ? binary.recycle(!comparesEncodings)
-                : newTable(type, comparesEncodings);
+    public GroupByHash cleared() {
+        return of(type);
     }
 
-    /** Changes the key type to one whose codec accepts all keys in the table. Group ids stay the same. */
-    public void widen(RowType wider) {
-        KeyTable widened = newTable(wider, comparesEncodings);
+    /** Adds keys that are known to differ from each other and from those in the table, as consecutive groups. */
+    abstract void addDistinct(Batch keys);
+
+    /** Returns a batch of one key, valid until the next call; null if the key type does not accept it. */
+    final @Nullable Batch batchOf(@Nullable Object key) {
+        if (oneKey == null) {
+            oneKey = new SingleRow(type);
+        }
+        return oneKey.of(key);
+    }
+
+    /** Returns a table as by {@link #of} with the same groups and ids, whose key type must accept all keys in this one. */
+    public GroupByHash widened(RowType wider) {
+        GroupByHash widened = of(wider);
         Batch keys = new Batch(type);
         Batch recoded = new Batch(wider);
         int[] groups = new int[Math.min(size(), rowsAtATime())];
@@ -139,17 +121,14 @@ public final class GroupByHash {
                     "distinct keys of " + type.ownCodec().descriptor() + " are equal as "
                             + wider.ownCodec().descriptor());
         }
-        type = wider;
-        table = widened;
+        return widened;
     }
 
     /**
      * Returns a table that shares these groups and has its own scratch state. Once nothing is added any more and the table is safely
      * published, any number of threads may each take a view and call {@code find} and {@code keys} on it.
      */
-    public GroupByHash view() {
-        return new GroupByHash(type, comparesEncodings, table.view());
-    }
+    public abstract GroupByHash view();
 
     /** Fills the start of an array with {@code count} consecutive integers. */
     public static void ascend(int first, int count, int[] into) {

@@ -1,10 +1,9 @@
 package io.evenkeel.internal.hash;
 
-import static io.evenkeel.internal.hash.GroupByHash.NONE;
-
 import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralEquality;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.vector.Batch;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * Confined to one thread.
  */
-final class ObjectKeyTable implements KeyTable {
+final class ObjectKeyTable extends GroupByHash {
     /** The estimated ratio of the heap size of a key to the length of its encoding. */
     private static final int OBJECT_FACTOR = 4;
 
@@ -82,18 +81,19 @@ final class ObjectKeyTable implements KeyTable {
         }
     }
 
-    ObjectKeyTable(Codec<Object> codec) {
-        this(codec, new Groups());
+    ObjectKeyTable(RowType type) {
+        this(type, new Groups());
     }
 
-    private ObjectKeyTable(Codec<Object> codec, Groups stored) {
-        this.codec = codec;
+    private ObjectKeyTable(RowType type, Groups stored) {
+        super(type);
+        this.codec = type.ownCodec();
         this.stored = stored;
     }
 
     @Override
-    public KeyTable view() {
-        return new ObjectKeyTable(codec, stored);
+    public GroupByHash view() {
+        return new ObjectKeyTable(type, stored);
     }
 
     @Override
@@ -195,7 +195,7 @@ final class ObjectKeyTable implements KeyTable {
     }
 
     @Override
-    public void addDistinct(Batch keys) {
+    void addDistinct(Batch keys) {
         for (int row = 0; row < keys.size(); row++) {
             encoded.reset();
             keys.write(row, encoded);

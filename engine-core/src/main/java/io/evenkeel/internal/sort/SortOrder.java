@@ -19,8 +19,16 @@ import org.jspecify.annotations.Nullable;
  * that, and otherwise as objects, which are decoded once.
  *
  * <p>Immutable, if the comparator is.
+ *
+ * @param isExact whether keys with equal prefixes are equal
+ * @param encoded null exactly if {@code objects} is not
  */
-public final class SortOrder {
+public record SortOrder(
+        RowType keyType,
+        boolean isExact,
+        boolean isDescending,
+        @Nullable Encoded encoded,
+        @Nullable Comparator<Object> objects) {
 
     /** An order of encoded keys. */
     interface Encoded {
@@ -29,28 +37,6 @@ public final class SortOrder {
         long prefix(byte[] bytes, int start, int end, int depth);
 
         int compare(byte[] left, int leftStart, int leftEnd, byte[] right, int rightStart, int rightEnd);
-    }
-
-    private final RowType keyType;
-    private final boolean isExact;
-    private final boolean isDescending;
-
-    /** Exactly one of these two is null. */
-    private final @Nullable Encoded encoded;
-
-    private final @Nullable Comparator<Object> objects;
-
-    private SortOrder(
-            RowType keyType,
-            boolean isExact,
-            boolean isDescending,
-            @Nullable Encoded encoded,
-            @Nullable Comparator<Object> objects) {
-        this.keyType = keyType;
-        this.isExact = isExact;
-        this.isDescending = isDescending;
-        this.encoded = encoded;
-        this.objects = objects;
     }
 
     /** Returns the natural order, in which null is the smallest key, or its reverse. */
@@ -88,15 +74,6 @@ public final class SortOrder {
         return new SortOrder(keyType, false, false, new ByContent(), null);
     }
 
-    RowType keyType() {
-        return keyType;
-    }
-
-    /** Returns whether keys with equal prefixes are equal. */
-    boolean isExact() {
-        return isExact;
-    }
-
     /** Returns the type in which a sorter stores and returns keys. An exact prefix becomes the long that has the same rank. */
     RowType storedType() {
         return isExact ? RowType.LONG : keyType;
@@ -105,20 +82,6 @@ public final class SortOrder {
     /** Returns the bits that turn an ascending prefix into that of this order. */
     long flippedBits() {
         return isDescending ? -1 : 0;
-    }
-
-    boolean isDescending() {
-        return isDescending;
-    }
-
-    @Nullable
-    Encoded encoded() {
-        return encoded;
-    }
-
-    @Nullable
-    Comparator<Object> objects() {
-        return objects;
     }
 
     /** Stores the prefixes of a batch of keys from an offset on. The order must be exact. */

@@ -7,6 +7,7 @@ import io.evenkeel.internal.codec.RowType;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -301,6 +302,18 @@ public final class Batch {
             column(i).pick(source.column(i), positions, from, to);
         }
         size = to - from;
+    }
+
+    /** Returns a new batch of the rows at the first {@code count} positions. Dictionaries are shared. */
+    public Batch picked(int[] positions, int count) {
+        Batch picked = new Batch(rowType);
+        picked.pick(this, positions, 0, count);
+        return picked;
+    }
+
+    /** Returns a range of rows: this batch if that is all of them, and otherwise a new one that shares its dictionaries. */
+    public Batch slice(int from, int to) {
+        return to - from == size ? this : picked(IntStream.range(from, to).toArray(), to - from);
     }
 
     /** Does the same as {@link #pick} into the nullable type of {@code values}. A negative position yields null. */

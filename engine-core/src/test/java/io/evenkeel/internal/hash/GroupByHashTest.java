@@ -71,7 +71,7 @@ final class GroupByHashTest {
         Seeds.each("GroupByHashTest#clear", 10, seed -> {
             Random random = new Random(seed);
             RowType type = RowType.of(codecs.forValue(new Key(0, 0, "", 0)));
-            GroupByHash table = new GroupByHash(type);
+            GroupByHash table = GroupByHash.of(type);
             Batch rows = new Batch(type);
             int[] groups = new int[Batch.MAX_ROWS];
             Supplier<Key> keys = keys(random);
@@ -93,7 +93,7 @@ final class GroupByHashTest {
                 Batch emitted = new Batch(type);
                 table.keys(new int[] {0}, 1, emitted);
                 int capacity = table.capacity(0);
-                table.clear();
+                table = table.cleared();
                 assertThat(table.size()).isZero();
                 assertThat(table.capacity(0)).isEqualTo(capacity);
                 assertThat(emitted.value(0)).isEqualTo(first);
@@ -107,7 +107,7 @@ final class GroupByHashTest {
             Random random = new Random(seed);
             LongSupplier numbers = numbers(random);
             boolean hasNull = random.nextBoolean();
-            GroupByHash table = new GroupByHash(RowType.of(codecs.widened(codecs.forValue(0L), hasNull ? null : 0L)));
+            GroupByHash table = GroupByHash.of(RowType.of(codecs.widened(codecs.forValue(0L), hasNull ? null : 0L)));
             Map<Long, Integer> expected = new LinkedHashMap<>();
             for (int row = random.nextInt(200); row > 0; row--) {
                 Long key = hasNull && random.nextInt(50) == 0 ? null : numbers.getAsLong();
@@ -129,7 +129,7 @@ final class GroupByHashTest {
             Random random = new Random(new SplittableRandom(seed).nextLong());
             Supplier<Key> keys = keys(random);
             Batch rows = new Batch(RowType.of(codecs.forValue(keys.get())));
-            GroupByHash table = new GroupByHash(rows.rowType());
+            GroupByHash table = GroupByHash.of(rows.rowType());
             Map<Key, Integer> expected = new LinkedHashMap<>();
             int[] groups = new int[Batch.MAX_ROWS];
             for (int round = 0; round < 25; round++) {

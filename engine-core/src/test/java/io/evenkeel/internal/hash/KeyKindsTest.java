@@ -187,7 +187,7 @@ final class KeyKindsTest {
             Random random = new Random(seed * 0x9E3779B97F4A7C15L);
             Keys kind = KEYS.get(Math.floorMod(seed, KEYS.size()));
             List<Object> first = some(random, kind, 1);
-            GroupByHash table = new GroupByHash(widened(null, first));
+            GroupByHash table = GroupByHash.of(widened(null, first));
             List<Object> expected = new ArrayList<>();
             add(table, first, true, expected);
             for (int round = 0; round < 6; round++) {
@@ -195,7 +195,7 @@ final class KeyKindsTest {
                 assertFinds(table, keys, expected);
                 RowType type = widened(table.rowType().ownCodec(), keys);
                 if (type.codec() != table.rowType().codec()) {
-                    table.widen(type);
+                    table = table.widened(type);
                 }
                 add(table, keys, random.nextBoolean(), expected);
                 assertKeepsFirstKeys(table, expected);
@@ -207,7 +207,7 @@ final class KeyKindsTest {
     @Test
     void aBatchThatWasLookedUpCanBeAdded() {
         Batch keys = batch(RowType.of(codecs.forValue("")), List.of("a", "b", "a"));
-        GroupByHash table = new GroupByHash(keys.rowType());
+        GroupByHash table = GroupByHash.of(keys.rowType());
         int[] groups = new int[3];
         table.find(keys, groups);
         assertThat(groups).containsOnly(GroupByHash.NONE);
@@ -219,7 +219,7 @@ final class KeyKindsTest {
     void threadsProbeViewsOfOneTable() {
         for (Keys kind : KEYS) {
             List<Object> keys = some(new Random(1), kind, 150);
-            GroupByHash table = new GroupByHash(widened(null, keys));
+            GroupByHash table = GroupByHash.of(widened(null, keys));
             List<Object> expected = new ArrayList<>();
             add(table, keys, true, expected);
             IntStream.range(0, 3)
@@ -247,7 +247,7 @@ final class KeyKindsTest {
 
     @Test
     void aMissingKeyOfACommonHashIsSearchedOnce() {
-        GroupByHash table = new GroupByHash(RowType.of(codecs.forValue(new Colliding(0))));
+        GroupByHash table = GroupByHash.of(RowType.of(codecs.forValue(new Colliding(0))));
         IntStream.range(0, 100).forEach(id -> table.add(new Colliding(id)));
         Batch missing = batch(table.rowType(), Collections.nCopies(50, new Colliding(-1)));
         int[] groups = new int[missing.size()];
@@ -263,7 +263,7 @@ final class KeyKindsTest {
     private long comparisons(int count, Function<Integer, Object> key) {
         List<Object> keys = IntStream.range(0, count).boxed().map(key).toList();
         Batch batch = batch(widened(null, keys), keys);
-        GroupByHash table = new GroupByHash(batch.rowType());
+        GroupByHash table = GroupByHash.of(batch.rowType());
         long before = COMPARISONS.get();
         for (int round = 0; round < 10; round++) {
             table.add(batch, new int[count]);
@@ -275,7 +275,7 @@ final class KeyKindsTest {
     @Test
     void memoryCoversTheKeys() {
         for (Function<String, Object> key : List.<Function<String, Object>>of(text -> text, Word::new, List::of)) {
-            GroupByHash table = new GroupByHash(RowType.of(codecs.forValue(key.apply(""))));
+            GroupByHash table = GroupByHash.of(RowType.of(codecs.forValue(key.apply(""))));
             IntStream.range(0, 100).forEach(id -> table.add(key.apply(id + "x".repeat(1000))));
             assertThat(table.valueBytes()).isBetween(100_000L, 1_000_000L);
             assertThat(table.bytes(5000)).isGreaterThan(table.bytes(0)).isGreaterThan(table.valueBytes());

@@ -139,7 +139,7 @@ final class FlatBeansTest {
         SplittableRandom random = new SplittableRandom(1);
         BatchBuilder builder = BatchBuilder.ofKeys(codecs);
         IntStream.range(0, 1_000).forEach(i -> builder.add(order(random)));
-        GroupByHash table = new GroupByHash(builder.rowType());
+        GroupByHash table = GroupByHash.of(builder.rowType());
 
         table.add(builder.build(), new int[1_000]);
 

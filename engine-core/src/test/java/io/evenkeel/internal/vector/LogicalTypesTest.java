@@ -165,7 +165,7 @@ final class LogicalTypesTest {
                 .toList();
         BatchBuilder builder = BatchBuilder.ofKeys(codecs);
         keys.forEach(builder::add);
-        GroupByHash table = new GroupByHash(builder.rowType());
+        GroupByHash table = GroupByHash.of(builder.rowType());
         int[] groups = new int[keys.size()];
 
         table.add(builder.build(), groups);

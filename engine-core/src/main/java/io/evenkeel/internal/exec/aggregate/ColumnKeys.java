@@ -144,7 +144,7 @@ final class ColumnKeys {
     private Batch lookUp(Object numbering, RowValues values) throws Exception {
         int count = values.size();
         if (memo == null || memo.numbering != numbering) {
-            memo = new Memo(numbering, new GroupByHash(numbers.rowType()), new Batch(builder.rowType()));
+            memo = new Memo(numbering, GroupByHash.of(numbers.rowType()), new Batch(builder.rowType()));
         }
         System.arraycopy(values.keyNumbers(), 0, numbers.column(0).open(count), 0, count);
         numbers.size(count);

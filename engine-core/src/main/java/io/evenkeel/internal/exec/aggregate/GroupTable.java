@@ -111,13 +111,14 @@ public final class GroupTable {
     GroupByHash widen(RowType type) {
         GroupByHash table = keys;
         if (table == null) {
-            table = new GroupByHash(type);
+            table = GroupByHash.of(type);
             keys = table;
         } else if (!keyTypeMatcher.matches(table.rowType(), type)) {
             Codec<Object> current = table.rowType().ownCodec();
             Codec<Object> covering = codecs.covering(current, type.ownCodec()).orElse(codecs.tagged());
             if (!covering.descriptor().equals(current.descriptor())) {
-                table.widen(RowType.of(covering));
+                table = table.widened(RowType.of(covering));
+                keys = table;
             }
         }
         return table;
@@ -188,7 +189,7 @@ public final class GroupTable {
         for (int from = 0, to; from < values.size(); from = to) {
             Batch encoded = encoder.encode(singletons, from, values.size() - from);
             to = from + encoded.size();
-            output.write(Batch.pairs(to - from == values.size() ? rowKeys : slice(rowKeys, from, to), encoded));
+            output.write(Batch.pairs(rowKeys.slice(from, to), encoded));
         }
     }
 
@@ -201,13 +202,13 @@ public final class GroupTable {
         Batch rest = pairs;
         while (size() < maxGroups) {
             int room = maxGroups - size();
-            Batch first = room >= rest.size() ? rest : slice(rest, 0, room);
+            Batch first = rest.slice(0, Math.min(room, rest.size()));
             addKeys(first.keys());
             mergeStates(first.values());
             if (first == rest) {
                 return null;
             }
-            rest = slice(rest, room, rest.size());
+            rest = rest.slice(room, rest.size());
         }
         return maxGroups == 0 ? rest : mergeKnownKeys(rest);
     }
@@ -225,9 +226,9 @@ public final class GroupTable {
             groups[i] = groups[known[i]];
         }
         if (known.length > 0) {
-            mergeStates(select(pairs.values(), known));
+            mergeStates(pairs.values().picked(known, known.length));
         }
-        return others.length == 0 ? null : select(pairs, others);
+        return others.length == 0 ? null : pairs.picked(others, others.length);
     }
 
     private void mergeStates(Batch partial) throws Exception {
@@ -248,16 +249,6 @@ public final class GroupTable {
                 sizes.update(GroupedAccumulator.id(group), encodedLengths[row]);
             }
         }
-    }
-
-    private static Batch slice(Batch batch, int from, int to) {
-        return select(batch, IntStream.range(from, to).toArray());
-    }
-
-    private static Batch select(Batch batch, int[] rows) {
-        Batch selected = new Batch(batch.rowType());
-        selected.pick(batch, rows, 0, rows.length);
-        return selected;
     }
 
     /** Returns the keys and states of as many groups from {@code first} on as fit a batch. */
@@ -310,11 +301,7 @@ public final class GroupTable {
      */
     void clear(boolean keepsCapacity) {
         if (keys != null) {
-            if (keepsCapacity) {
-                keys.clear();
-            } else {
-                keys = new GroupByHash(keys.rowType());
-            }
+            keys = keepsCapacity ? keys.cleared() : GroupByHash.of(keys.rowType());
             states = combiner.accumulator();
             sizes = new StateSizes(states, codecs.tagged());
             capacity = 0;

@@ -56,10 +56,14 @@ public abstract class PartitionFunction {
     abstract void partition(Batch keys, long[] hashes, int[] into) throws Exception;
 
     /** Returns whether the reducer compares keys for equality, so that each key must have a hash. */
-    public abstract boolean comparesKeys();
+    public boolean comparesKeys() {
+        return true;
+    }
 
     /** Returns whether keys of a type have to be decoded to be partitioned as a batch. */
-    abstract boolean needsKeyObjects(RowType keys);
+    boolean needsKeyObjects(RowType keys) {
+        return true;
+    }
 
     /** Returns whether a function of the user computes the partitions. */
     public boolean isCustom() {
@@ -105,11 +109,6 @@ public abstract class PartitionFunction {
                         ? partition(keys.value(row), hash)
                         : StructuralHash.reducer(hash, partitions());
             }
-        }
-
-        @Override
-        public boolean comparesKeys() {
-            return true;
         }
 
         @Override
@@ -251,16 +250,6 @@ public abstract class PartitionFunction {
                 into[row] = lanes[row] == LaneWriter.NOWHERE ? DROPPED : firstLane + lanes[row];
             }
         }
-
-        @Override
-        public boolean comparesKeys() {
-            return true;
-        }
-
-        @Override
-        boolean needsKeyObjects(RowType keys) {
-            return true;
-        }
     }
 
     private static final class Custom extends PartitionFunction {
@@ -290,16 +279,6 @@ public abstract class PartitionFunction {
             for (int row = 0; row < keys.size(); row++) {
                 into[row] = partition(keys.value(row), hashes[row]);
             }
-        }
-
-        @Override
-        public boolean comparesKeys() {
-            return true;
-        }
-
-        @Override
-        boolean needsKeyObjects(RowType keys) {
-            return true;
         }
 
         @Override

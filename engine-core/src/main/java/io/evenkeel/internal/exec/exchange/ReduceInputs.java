@@ -95,11 +95,6 @@ public final class ReduceInputs {
         return view;
     }
 
-    /** Returns the number of inputs. */
-    public int count() {
-        return inputs.size();
-    }
-
     /** Returns the narrowest type that accepts the keys of all inputs. */
     public RowType keyType() {
         return RowType.of(codecs().covering(inputs.stream()

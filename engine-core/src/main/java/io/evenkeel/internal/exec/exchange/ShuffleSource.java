@@ -10,7 +10,6 @@ import io.evenkeel.internal.vector.BatchSource;
 import io.evenkeel.operator.TaskContext;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +52,7 @@ final class ShuffleSource implements BatchSource {
                         null);
             }
             if (from < to) {
-                return to - from == pairs.size() ? pairs : slice(pairs, from, to);
+                return pairs.slice(from, to); // a split partition may begin or end inside a batch
             }
         }
         return null;
@@ -78,13 +77,6 @@ final class ShuffleSource implements BatchSource {
 
     private Batch newBatch(RecordLayout layout) {
         return new Batch(layout.rowType(context.codecs()));
-    }
-
-    /** Returns the rows of this task where a split partition begins or ends inside a batch. */
-    private static Batch slice(Batch pairs, int from, int to) {
-        Batch slice = new Batch(pairs.rowType());
-        slice.pick(pairs, IntStream.range(from, to).toArray(), 0, to - from);
-        return slice;
     }
 
     @Override

@@ -41,7 +41,7 @@ final class HashGroups implements GroupCursor {
     HashGroups(SpillContext context, GroupSchema schema) {
         this.memory = context.memory();
         this.schema = schema;
-        this.table = new GroupByHash(schema.keyType());
+        this.table = GroupByHash.of(schema.keyType());
         this.keys = new Batch(schema.keyType());
         this.sides = schema.values().stream()
                 .map(decoder -> new GroupedValues(context, decoder))

@@ -34,18 +34,8 @@ final class HotKeyLists implements Closeable {
     /** The first sample has every sixteenth row. */
     private static final int FIRST_STRIDE = 16;
 
-    private static final class HotKey {
-
-        final long hash;
-        final byte[] encoding;
-        final List<SpillableValues> values;
-
-        HotKey(long hash, byte[] encoding, List<SpillableValues> values) {
-            this.hash = hash;
-            this.encoding = encoding;
-            this.values = values;
-        }
-    }
+    @SuppressWarnings("ArrayRecordComponent") // never modified
+    private record HotKey(long hash, byte[] encoding, List<SpillableValues> values) {}
 
     private final SpillContext context;
     private final GroupSchema schema;

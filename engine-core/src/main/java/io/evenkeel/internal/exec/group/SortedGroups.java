@@ -103,7 +103,7 @@ final class SortedGroups implements GroupCursor {
         current = group;
         SortedSides others = new SortedSides(context, schema);
         pending.push(others);
-        GroupByHash keys = new GroupByHash(schema.keyType());
+        GroupByHash keys = GroupByHash.of(schema.keyType());
         boolean isFull = false;
         try (MemoryLease memory = context.memory().lease(new Unspillable("keys of one hash"))) {
             for (int side = 0; side < schema.sides(); side++) {

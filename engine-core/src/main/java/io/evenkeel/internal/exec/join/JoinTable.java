@@ -42,7 +42,7 @@ final class JoinTable {
         Batch pairs = new Batch(pairType);
         this.pairType = pairType;
         this.isDistinct = isDistinct;
-        this.keys = new GroupByHash(pairs.keys().rowType());
+        this.keys = GroupByHash.of(pairs.keys().rowType());
         this.values = pairs.values();
         this.rowKeys = emitsKeys && keys.kind() != KeyKind.BINARY ? pairs.keys() : null;
     }
@@ -84,13 +84,7 @@ final class JoinTable {
             added[count] = row;
             count += isNew;
         }
-        return count == pairs.size() ? pairs : picked(pairs, added, count);
-    }
-
-    private static Batch picked(Batch rows, int[] positions, int count) {
-        Batch picked = new Batch(rows.rowType());
-        picked.pick(rows, positions, 0, count);
-        return picked;
+        return count == pairs.size() ? pairs : pairs.picked(added, count);
     }
 
     /** Brings the rows of each key together. No row may be added afterwards. */
@@ -100,8 +94,8 @@ final class JoinTable {
         }
         int[] order = new int[size()];
         starts = CountingSort.order(groups, order.length, keys.size(), order);
-        values = picked(values, order, order.length);
-        rowKeys = rowKeys == null ? null : picked(rowKeys, order, order.length);
+        values = values.picked(order, order.length);
+        rowKeys = rowKeys == null ? null : rowKeys.picked(order, order.length);
         for (int group = 0; group < keys.size(); group++) {
             Arrays.fill(groups, starts[group], starts[group + 1], group);
         }
