@@ -1,7 +1,7 @@
 package io.evenkeel.iceberg;
 
-import io.evenkeel.internal.dataset.JdbcDrivers;
 import io.evenkeel.internal.format.jdbc.JdbcFailures;
+import io.evenkeel.internal.storage.store.JdbcDrivers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;

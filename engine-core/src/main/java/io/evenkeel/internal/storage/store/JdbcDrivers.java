@@ -1,4 +1,4 @@
-package io.evenkeel.internal.dataset;
+package io.evenkeel.internal.storage.store;
 
 import java.sql.Connection;
 import java.sql.Driver;
