@@ -6,20 +6,14 @@ import java.io.IOException;
 
 /**
  * Appends to a file through a buffer, so that small pieces cost no system call each. The file stays its owner's, who
- * closes it after {@link #flush}.
+ * closes it after {@link #flush}. Writes end at multiples of the buffer's length, which lets the page cache use whole folios.
  *
  * <p>Confined to one thread.
  */
 public final class FileAppender {
 
-    /** The page cache stores aligned writes of this length in large folios, which are cheaper to fill, read and free. */
-    private static final int ALIGNED_BYTES = 1 << 18;
-
-    private static final long ALIGNED_FROM = 1 << 22;
-
     private final WritableFile file;
-    private final long alignedFrom;
-    private byte[] buffer;
+    private final byte[] buffer;
     private int filled;
 
     /**
@@ -27,18 +21,8 @@ public final class FileAppender {
      * @param buffer used by this appender alone as long as it is written to
      */
     public FileAppender(WritableFile file, byte[] buffer) {
-        this(file, buffer, Long.MAX_VALUE);
-    }
-
-    private FileAppender(WritableFile file, byte[] buffer, long alignedFrom) {
         this.file = file;
         this.buffer = buffer;
-        this.alignedFrom = alignedFrom;
-    }
-
-    /** Returns an appender for the one data file of a task. If the file gets large, it allocates a buffer for aligned writes. */
-    public static FileAppender ofDataFile(WritableFile file, byte[] buffer) {
-        return new FileAppender(file, buffer, ALIGNED_FROM);
     }
 
     /** Where the next byte goes. */
@@ -47,34 +31,23 @@ public final class FileAppender {
     }
 
     public void write(byte[] bytes, int offset, int length) throws IOException {
-        if (position() >= alignedFrom) {
-            writeAligned(bytes, offset, length);
+        if (buffer.length == 0) {
+            file.write(bytes, offset, length);
             return;
         }
-        if (length > buffer.length - filled) {
-            flush();
-        }
-        if (length >= buffer.length) {
-            file.write(bytes, offset, length);
-        } else {
-            System.arraycopy(bytes, offset, buffer, filled, length);
-            filled += length;
-        }
-    }
-
-    private void writeAligned(byte[] bytes, int offset, int length) throws IOException {
-        if (buffer.length != ALIGNED_BYTES) {
-            flush();
-            buffer = new byte[ALIGNED_BYTES];
-        }
-        for (int done = 0; done < length; ) {
-            int room = Math.min(ALIGNED_BYTES - filled, ALIGNED_BYTES - (int) (position() % ALIGNED_BYTES));
-            int step = Math.min(room, length - done);
-            System.arraycopy(bytes, offset + done, buffer, filled, step);
-            filled += step;
-            done += step;
-            if (step == room) {
-                flush();
+        for (int done = 0, step; done < length; done += step) {
+            int rest = length - done;
+            int room = buffer.length - Math.max(filled, (int) (position() % buffer.length));
+            if (filled == 0 && rest >= room) {
+                step = rest - (rest - room) % buffer.length;
+                file.write(bytes, offset + done, step);
+            } else {
+                step = Math.min(room, rest);
+                System.arraycopy(bytes, offset + done, buffer, filled, step);
+                filled += step;
+                if (step == room) {
+                    flush();
+                }
             }
         }
     }

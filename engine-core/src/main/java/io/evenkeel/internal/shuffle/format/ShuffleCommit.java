@@ -50,7 +50,7 @@ public final class ShuffleCommit {
         dataPath = context.directories().fileFor(name + ShuffleFiles.DATA);
         temporaryDataPath = dataPath.resolveSibling(dataPath.getFileName() + ".tmp");
         data = files.create(temporaryDataPath);
-        dataOut = FileAppender.ofDataFile(data, dataBuffer);
+        dataOut = new FileAppender(data, dataBuffer);
         index = new IndexCommit(spec, map, context, files, dataPath.resolveSibling(name + ShuffleFiles.INDEX));
     }
 

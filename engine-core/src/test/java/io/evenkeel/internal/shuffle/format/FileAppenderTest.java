@@ -13,7 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class FileAppenderTest {
-    private static final int ALIGNMENT = 1 << 18;
+    private static final int ALIGNMENT = 1 << 15;
 
     private static final class RecordedFile implements WritableFile {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -40,13 +40,13 @@ class FileAppenderTest {
     }
 
     @Test
-    void aLargeDataFileIsWrittenInAlignedPieces() {
+    void aFileIsWrittenInAlignedPieces() {
         Seeds.each("FileAppenderTest", 3, seed -> {
             Random random = new Random(seed);
-            byte[] data = new byte[32 * ALIGNMENT];
+            byte[] data = new byte[256 * ALIGNMENT];
             random.nextBytes(data);
             RecordedFile file = new RecordedFile();
-            FileAppender appender = FileAppender.ofDataFile(file, new byte[1 << 15]);
+            FileAppender appender = new FileAppender(file, new byte[ALIGNMENT]);
             for (int at = 0; at < data.length; ) {
                 int length = Math.min(data.length - at, random.nextInt(1 << random.nextInt(20)));
                 appender.write(data, at, length);
@@ -55,10 +55,7 @@ class FileAppenderTest {
             }
             appender.flush();
             assertThat(Arrays.equals(file.bytes.toByteArray(), data)).isTrue();
-            assertThat(file.ends)
-                    .filteredOn(end -> end >= 20 * ALIGNMENT)
-                    .hasSize(13)
-                    .allMatch(end -> end % ALIGNMENT == 0);
+            assertThat(file.ends).doesNotHaveDuplicates().allMatch(end -> end % ALIGNMENT == 0);
         });
     }
 }
