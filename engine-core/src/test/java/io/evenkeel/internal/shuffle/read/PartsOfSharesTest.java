@@ -39,6 +39,27 @@ final class PartsOfSharesTest {
         }
     }
 
+    @Test
+    void splitsReadTheRowCountOfEachMapOutputOnce() throws IOException {
+        try (ShuffleBench bench = new ShuffleBench(
+                root, new PlainShuffleWriterFactory("plain"), REDUCERS, ShuffleBench.settings(Compression.LZ4, 512, 2048), 1 << 20, new LocalBlockFiles())) {
+            List<MapStatus> statuses = new ArrayList<>();
+            for (int map = 0; map < 3; map++) {
+                statuses.add(bench.write(map, 0, List.of()));
+            }
+            MapRowCounts counts = new MapRowCounts();
+            long[] reads = {0};
+            for (int part = 0; part < 10; part++) {
+                assertThat(counts.of(new ShufflePartitionSpec(0, 1, part, 10), statuses, status -> reads[0]++))
+                        .containsExactly(0, 1, 2);
+            }
+            statuses = List.of(statuses.get(0), bench.write(1, 1, List.of()), statuses.get(2));
+            assertThat(counts.of(new ShufflePartitionSpec(0, 1, 0, 10), statuses, status -> reads[0]++))
+                    .as("after a map has run again")
+                    .containsExactly(3, 4, 5);
+        }
+    }
+
     private void run(long seed, int[] cutChunks) throws IOException {
         Random random = new Random(seed);
         try (ShuffleBench bench = new ShuffleBench(
