@@ -1,13 +1,14 @@
 package io.evenkeel.perf;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.event.EngineEvent;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
 
 /**
@@ -90,7 +91,7 @@ public final class UniformCost {
 
     private static Cost cost(Job job, long rows, boolean looks) {
         AtomicInteger started = new AtomicInteger();
-        OperatingSystemMXBean process = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+
         try (EngineSession session = EngineSession.builder()
                 .master("local[2]")
                 .config("evenkeel.default.parallelism", "64")
@@ -100,9 +101,17 @@ public final class UniformCost {
                 .listener(event -> started.addAndGet(
                         event instanceof EngineEvent.JobStarted || event instanceof EngineEvent.StageStarted ? 1 : 0))
                 .build()) {
-            long start = process.getProcessCpuTime();
+            long start = cpuNanos();
             job.action().run(session, rows);
-            return new Cost(process.getProcessCpuTime() - start, started.get());
+            return new Cost(cpuNanos() - start, started.get());
         }
+    }
+
+    /** Returns the CPU time of the live threads, which leaves out the JIT compiler and the garbage collector. */
+    private static long cpuNanos() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        return LongStream.of(threads.getAllThreadIds())
+                .map(id -> Math.max(0, threads.getThreadCpuTime(id)))
+                .sum();
     }
 }

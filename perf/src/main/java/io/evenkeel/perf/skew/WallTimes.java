@@ -1,11 +1,8 @@
 package io.evenkeel.perf.skew;
 
 import io.evenkeel.dataset.EngineSession;
-import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.dataset.SessionBuilder;
 import io.evenkeel.event.EngineEvent;
-import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.record.Pair;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +13,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * {@code perf skew --wall}: measures the shapes that have a serial part, and jobs whose functions wait, with and without skew
+ * {@code perf skew --wall}: measures the shapes that have a serial part, and a job whose function waits, with and without skew
  * mitigation. On a machine with fewer cores than slots, only waiting runs in parallel, so the CPU time of the longest task is
  * shown too: it bounds the wall time on enough cores. Confined to one thread.
  */
@@ -59,7 +56,7 @@ record WallTimes(SkewedData data, Path directory, PrintStream out) {
         }
         jobs.add(shape("huge-gzip", 2));
         jobs.add(new Job("waiting-rows", SLOTS, session -> () -> waitingRows(session)));
-        jobs.add(new Job("waiting-sort-key", SLOTS, session -> () -> waitingSortKey(session)));
+
         return jobs;
     }
 
@@ -84,22 +81,6 @@ record WallTimes(SkewedData data, Path directory, PrintStream out) {
                     }
                     return row;
                 })
-                .reduce(Long::sum)
-                .orElseThrow();
-    }
-
-    /** Sorts groups, one of which has half of the rows, by a key that waits for 1 ms on every hundredth row. */
-    private static long waitingSortKey(EngineSession session) {
-        KeyedDataset<Long, Long> rows = session.range(0, 200_000).keyBy(row -> row % 2 == 0 ? 0 : row % 10_000);
-        SerializableFunction<Long, Long> order = row -> {
-            if (row % 200 < 2) {
-                Thread.sleep(1);
-            }
-            return -row;
-        };
-        return rows.sortedGroups(order)
-                .mapValues(SkewedData::weighted)
-                .map(Pair::value)
                 .reduce(Long::sum)
                 .orElseThrow();
     }

@@ -42,7 +42,12 @@ final class PartsOfSharesTest {
     @Test
     void splitsReadTheRowCountOfEachMapOutputOnce() throws IOException {
         try (ShuffleBench bench = new ShuffleBench(
-                root, new PlainShuffleWriterFactory("plain"), REDUCERS, ShuffleBench.settings(Compression.LZ4, 512, 2048), 1 << 20, new LocalBlockFiles())) {
+                root,
+                new PlainShuffleWriterFactory("plain"),
+                REDUCERS,
+                ShuffleBench.settings(Compression.LZ4, 512, 2048),
+                1 << 20,
+                new LocalBlockFiles())) {
             List<MapStatus> statuses = new ArrayList<>();
             for (int map = 0; map < 3; map++) {
                 statuses.add(bench.write(map, 0, List.of()));

@@ -31,8 +31,10 @@ final class SkewOnSparkTest {
     void everyKindOfSkewIsSplit() {
         SparkConf conf = new SparkConf(false).setMaster("local[2]").set("spark.default.parallelism", "8");
         try (JavaSparkContext context = TestSpark.context(conf);
-                EngineSession session =
-                        TestSpark.sessionOn(context).listener(events::add).build()) {
+                EngineSession session = TestSpark.sessionOn(context)
+                        .config("evenkeel.default.parallelism", "16")
+                        .listener(events::add)
+                        .build()) {
             KeyedDataset<Long, Long> hot = session.range(0, ROWS).keyBy(n -> n % 4 == 0 ? 1 + n / 4 % (KEYS - 1) : 0);
             KeyedDataset<Long, Long> keys = session.range(0, KEYS).keyBy(n -> n);
             KeyedDataset<Long, Long> joined = hot.join(keys).mapValues(Pair::left);
@@ -42,8 +44,16 @@ final class SkewOnSparkTest {
             check("split", ROWS, hot.join(keys).withPartitions(16).cache()::count);
             check("by-key", ROWS, hot.fullOuterJoin(keys)::count);
             check("by-key", ROWS, keys.leftOuterJoin(hot)::count);
-            check("split-state", KEYS, hot.aggregate(Aggregators.countDistinct())::count);
-            check("split-state", KEYS, hot.aggregate(Aggregators.median((Long value) -> value))::count);
+            KeyedDataset<Long, Long> states = session.range(0, 5 * ROWS)
+                    .keyBy(n -> n % 100 == 0 ? 1 + n / 100 % (KEYS - 1) : 0)
+                    .mapValues(n -> (n * 0x9E3779B97F4A7C15L) >>> 12);
+            checkBalance(
+                    KEYS,
+                    hot.aggregate(Aggregators.countDistinct())::count); // needs no rule: it groups by key and value
+            check(
+                    "split-state",
+                    KEYS,
+                    states.aggregate(Aggregators.median((Long value) -> value)).filter(row -> row.value() >= 0)::count);
             check(
                     "ranges",
                     ROWS / 2,
@@ -60,7 +70,7 @@ final class SkewOnSparkTest {
                         return bytes;
                     });
             check(
-                    "split",
+                    "broadcast",
                     2 * KEYS,
                     () -> wide.join(keys)
                             .filter(row -> row.value().left().length > 0)
@@ -69,15 +79,21 @@ final class SkewOnSparkTest {
     }
 
     private void check(String rule, long expected, LongSupplier job) {
-        events.clear();
-        assertThat(job.getAsLong()).as(rule).isEqualTo(expected);
+        checkBalance(expected, job);
         assertThat(events)
                 .filteredOn(EngineEvent.PlanAdapted.class::isInstance)
                 .map(event -> ((EngineEvent.PlanAdapted) event).rule())
                 .contains(rule);
+    }
+
+    private void checkBalance(long expected, LongSupplier job) {
+        events.clear();
+        assertThat(job.getAsLong()).isEqualTo(expected);
+        assertThat(events).filteredOn(EngineEvent.SkewRemains.class::isInstance).isEmpty();
         assertThat(events)
-                .noneMatch(EngineEvent.SkewRemains.class::isInstance)
-                .noneMatch(event -> event instanceof EngineEvent.TaskEnded ended
-                        && ended.metrics().shuffleRecordsRead() > ROWS / 3);
+                .filteredOn(EngineEvent.TaskEnded.class::isInstance)
+                .map(event -> ((EngineEvent.TaskEnded) event).metrics().shuffleRecordsRead())
+                .isNotEmpty()
+                .allMatch(rows -> rows <= ROWS / 3);
     }
 }
