@@ -19,6 +19,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.iceberg.AppendFiles;
 import org.apache.iceberg.DataFiles;
@@ -57,7 +59,7 @@ final class TableSpeed {
         }
     }
 
-    private static void scans(EngineSession session, String root, ByteSize fileSize) {
+    private static void scans(EngineSession session, String root, ByteSize fileSize) throws IOException {
         Dataset<Event> events = session.range(0, ROWS).map(id -> new Event(id * id, "page" + id % 1000, id * 0.37));
         if (!Files.exists(Path.of(root))) {
             IcebergTables.write(events, root + "/iceberg")
@@ -65,13 +67,24 @@ final class TableSpeed {
                     .saveRecords(Event.class);
             DeltaTables.write(events, root + "/delta").targetFileSize(fileSize).saveRecords(Event.class);
         }
+        String icebergFiles = dataFiles(root + "/iceberg/data");
+        String deltaFiles = dataFiles(root + "/delta");
         compare(
                 () -> IcebergTables.read(session, root + "/iceberg").records(Event.class),
-                () -> ParquetFiles.read(session, root + "/iceberg/data/*.parquet")
-                        .records(Event.class));
+                () -> ParquetFiles.read(session, icebergFiles).records(Event.class));
         compare(
                 () -> DeltaTables.read(session, root + "/delta").records(Event.class),
-                () -> ParquetFiles.read(session, root + "/delta/*.parquet").records(Event.class));
+                () -> ParquetFiles.read(session, deltaFiles).records(Event.class));
+    }
+
+    /** Returns the files as a list, because a pattern over a table is rejected. */
+    private static String dataFiles(String directory) throws IOException {
+        try (Stream<Path> files = Files.list(Path.of(directory))) {
+            return files.map(Path::toString)
+                    .filter(name -> name.endsWith(".parquet"))
+                    .sorted()
+                    .collect(Collectors.joining(","));
+        }
     }
 
     /** Alternates the readers, and prints the medians of the second half of the rounds. */

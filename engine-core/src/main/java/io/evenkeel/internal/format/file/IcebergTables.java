@@ -23,22 +23,21 @@ final class IcebergTables {
         }
     }
 
-    /** Rejects the {@code data} directory of a table and the partition directories below it. */
+    /** Rejects the {@code data} directory of a table and all directories below it. */
     static void rejectData(FilePath directory) throws IOException {
         for (FilePath alias : PathAliases.of(directory)) {
             rejectData(alias, directory);
         }
     }
 
-    private static void rejectData(FilePath absolute, FilePath directory) throws IOException {
-        Optional<FilePath> above = Optional.of(absolute);
-        while (above.flatMap(path -> PathColumn.of(path.name())).isPresent()) {
-            above = above.flatMap(FilePath::parent);
-        }
-        Optional<FilePath> root =
-                above.filter(path -> path.name().equals("data")).flatMap(FilePath::parent);
+    /** Rejects an input at or below an absolute path. The object storage layout has hash directories in {@code data}. */
+    static void rejectData(FilePath absolute, FilePath input) throws IOException {
+        Optional<FilePath> root = absolute.parent();
         if (root.isPresent()) {
-            rejectIfTable(root.get(), directory);
+            if (absolute.name().equals("data")) {
+                rejectIfTable(root.get(), input);
+            }
+            rejectData(root.get(), input);
         }
     }
 

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,16 +26,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InputListing {
 
-    /** Directories that tell which files of a table hold its rows, and who writes them. */
-    private static final Map<String, String> TABLE_LOGS = Map.of("_delta_log", "Delta Lake", ".hoodie", "Apache Hudi");
-
     /** The names of all logs that list the valid files of a table. */
-    static final List<String> LOG_NAMES = Stream.concat(TABLE_LOGS.keySet().stream(), Stream.of(StreamSinkLog.NAME))
+    static final List<String> LOG_NAMES = Stream.concat(TableDirectories.LOGS.stream(), Stream.of(StreamSinkLog.NAME))
             .sorted()
             .toList();
 
     private final List<FilePiece> files = new ArrayList<>();
     private final StreamSinkOutputs streams = new StreamSinkOutputs();
+    private final TableDirectories tables = new TableDirectories();
     private final UnfinishedCommits commits;
     private final StoreListings stores;
 
@@ -78,9 +75,7 @@ public final class InputListing {
                 FileStatus named =
                         path.store().look(path).orElseThrow(() -> notFound("no such file or directory:", element));
                 if (named.isDirectory()) {
-                    for (FilePath alias : PathAliases.of(path)) {
-                        requireNoLogAbove(alias);
-                    }
+                    tables.rejectNamed(path);
                 }
                 addNamed(named);
                 return;
@@ -92,6 +87,7 @@ public final class InputListing {
             stores.prefetch(matches);
             for (FileStatus match : matches) {
                 if (!isToolFile(match)) {
+                    tables.rejectMatch(match);
                     addMatch(match);
                 }
             }
@@ -116,7 +112,6 @@ public final class InputListing {
 
     private void addNamed(FileStatus named) throws IOException {
         if (named.isDirectory()) {
-            IcebergTables.rejectData(named.path());
             int first = files.size();
             Optional<List<CommittedFile>> committed = streams.filesOfPartition(named.path());
             if (committed.isPresent()) {
@@ -138,7 +133,8 @@ public final class InputListing {
      */
     private void addDirectory(FilePath directory, List<PathColumn> above) throws IOException {
         List<FileStatus> entries = wholeEntries(directory);
-        entries.forEach(entry -> requireNoLog(directory, entry.path().name()));
+        entries.forEach(
+                entry -> TableDirectories.rejectEntry(directory, entry.path().name()));
         IcebergTables.rejectRoot(directory, entries);
         if (entries.stream().anyMatch(entry -> entry.path().name().equals(StreamSinkLog.NAME))) {
             addCommitted(streams.filesOf(directory), above);
@@ -257,41 +253,6 @@ public final class InputListing {
                                 || isMark(name)
                                 || isHiddenColumn(name)
                                 || isTableLog(name));
-    }
-
-    /** Refuses tables that keep files whose rows were replaced or deleted: all files together are none of their states. */
-    private static void requireNoLog(FilePath directory, String name) {
-        String table = TABLE_LOGS.get(name);
-        if (table != null) {
-            String advice = name.equals("_delta_log")
-                    ? "Read it with DeltaTables.read(…) of the module evenkeel-io-delta"
-                    : "Save the table as plain files with a program that reads " + table
-                            + ", or, if no row was ever replaced, name its files with " + directory + "/*";
-            throw new EngineException(
-                    ErrorCode.INPUT_UNREADABLE,
-                    directory + " is a table of " + table
-                            + ", which keeps files with rows that were replaced or deleted; only its log, in " + name
-                            + ", identifies them. " + advice);
-        }
-    }
-
-    /** Rejects a partition directory of a Delta Lake or Hudi table. */
-    private static void requireNoLogAbove(FilePath absolute) throws IOException {
-        Optional<FilePath> above = Optional.of(absolute);
-        if (PathColumn.of(above.get().name()).isEmpty()) {
-            return;
-        }
-        while (above.flatMap(path -> PathColumn.of(path.name())).isPresent()) {
-            above = above.flatMap(FilePath::parent);
-        }
-        if (above.isPresent()) {
-            FilePath table = above.get();
-            for (String log : TABLE_LOGS.keySet()) {
-                if (StreamSinkOutputs.hasLog(table, log)) {
-                    requireNoLog(table, log);
-                }
-            }
-        }
     }
 
     /** Directories side by side may have others in them. */

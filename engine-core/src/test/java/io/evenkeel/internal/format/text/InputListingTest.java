@@ -160,7 +160,6 @@ class InputListingTest {
     void aTableWhoseLogTellsWhichFilesCountIsRefused() throws Exception {
         Files.createDirectory(directory.resolve("x/_delta_log"));
         assertFails(directory + "/x", ErrorCode.INPUT_UNREADABLE, "/x is a table of Delta Lake", "_delta_log");
-        assertThat(readBelow("x/*")).contains("x/a.txt");
         Files.createDirectory(directory.resolve("y/.hoodie"));
         assertFails(directory + "/y", ErrorCode.INPUT_UNREADABLE, "/y is a table of Apache Hudi");
     }
@@ -176,8 +175,37 @@ class InputListingTest {
             Files.createDirectory(directory.resolve(table).resolve(log));
             assertFails(partition.toString(), ErrorCode.INPUT_UNREADABLE, table + " is a table of", log);
             assertFails(directory + "/" + table + "/dt=1", ErrorCode.INPUT_UNREADABLE, table + " is a table of", log);
-            assertThat(readBelow(table + "/*")).containsExactly("row");
         }
+        assertThat(readBelow("t.hoodie/*")).containsExactly("row");
+    }
+
+    @Test
+    void aPatternOverTheDataFilesOfATableIsRejected() throws Exception {
+        for (String file : List.of(
+                "delta/_delta_log/0.json",
+                "delta/a.txt",
+                "delta/dt=1/city=a/b.txt",
+                "delta/Xy/c.txt",
+                "iceberg/metadata/v1.metadata.json",
+                "iceberg/data/a.txt",
+                "iceberg/data/dt=1/b.txt",
+                "iceberg/data/0101/0110/dt=1/c.txt")) {
+            Files.createDirectories(directory.resolve(file).getParent());
+            Files.writeString(directory.resolve(file), file);
+        }
+        Files.createSymbolicLink(directory.resolve("link"), directory.resolve("delta/dt=1"));
+        for (String input : List.of(
+                "delta/*", "d*/*.txt", "delta/dt=*", "delta/*/*/b.txt", "delta/*/c.txt", "delta/Xy", "link/*/*")) {
+            assertFails(directory + "/" + input, ErrorCode.INPUT_UNREADABLE, "DeltaTables.read");
+        }
+        for (String input : List.of("*", "*.txt", "dt=1/*", "*/b.txt", "*/*/*/c.txt", "0101/0110")) {
+            assertFails(directory + "/iceberg/data/" + input, ErrorCode.INPUT_UNREADABLE, "IcebergTables.read");
+        }
+        for (String file : List.of("delta/a.txt", "iceberg/data/a.txt")) {
+            assertThat(readBelow(file)).containsExactly(file);
+        }
+        assertThat(readBelow("delta/_delta_log/*.json")).hasSize(1);
+        assertThat(readBelow("iceberg/metadata/*.json")).hasSize(1);
     }
 
     @Test
