@@ -29,6 +29,11 @@ record DeltaLayout(String table, List<TableField> columns) implements TableLayou
                     ErrorCode.INVALID_ARGUMENT,
                     "column '" + column.name() + "': a partition value must be in the years 1 to 9999");
         }
+        if (source.equals("") && column.isRequired()) {
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "column '" + column.name() + "': it is required, and an empty partition value is stored as null");
+        }
         return source.equals("") ? null : source;
     }
 

@@ -144,6 +144,15 @@ class DeltaFeaturesTest extends SparkPeer {
     }
 
     @Test
+    void anEmptyStringInARequiredPartitionColumnFailsTheJob() {
+        sql(table("required"), "CREATE TABLE %s (id BIGINT, shop STRING NOT NULL) USING delta PARTITIONED BY (shop)");
+        assertThatThrownBy(() -> DeltaTables.write(session.of(List.of(new Sale(1, ""))), location("required"))
+                        .mode(SaveMode.APPEND)
+                        .saveRecords(Sale.class))
+                .hasMessageContaining("column 'shop': it is required");
+    }
+
+    @Test
     void anOverwriteOfATableWithAChangeDataFeedIsRejectedBeforeItsJob() {
         write("feed", SaveMode.APPEND, 1)
                 .tableProperty("delta.enableChangeDataFeed", "true")
