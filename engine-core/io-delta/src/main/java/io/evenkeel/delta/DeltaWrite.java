@@ -5,7 +5,9 @@ import io.delta.kernel.Snapshot;
 import io.delta.kernel.TableManager;
 import io.delta.kernel.Transaction;
 import io.delta.kernel.TransactionCommitResult;
+import io.delta.kernel.commit.CommitFailedException;
 import io.delta.kernel.data.Row;
+import io.delta.kernel.exceptions.CommitStateUnknownException;
 import io.delta.kernel.exceptions.ConcurrentWriteException;
 import io.delta.kernel.exceptions.MaxCommitRetryLimitReachedException;
 import io.delta.kernel.exceptions.TableAlreadyExistsException;
@@ -41,6 +43,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -143,11 +146,7 @@ final class DeltaWrite<R> {
     private Optional<Snapshot> createEmpty() throws IOException {
         Transaction creation = begin(Optional.empty());
         layout(creation, DeltaTypes.schema(creation.getSchema(log.engine()), options.properties()));
-        try {
-            creation.commit(log.engine(), CloseableIterable.emptyIterable());
-        } catch (ConcurrentWriteException | MaxCommitRetryLimitReachedException e) {
-            LoggerFactory.getLogger(DeltaWrite.class).info("Another writer has created {}", log.title());
-        }
+        tryCommit(creation, List.of()); // after a conflict, another writer has created it
         return log.latest();
     }
 
@@ -251,17 +250,11 @@ final class DeltaWrite<R> {
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             List<Row> actions = new ArrayList<>(base.isEmpty() ? List.of() : removals(base.get(), files.files()));
             actions.addAll(files.of(log.engine(), transaction));
-            try {
-                mayBeCommitted = true;
-                runHooks(transaction.commit(
-                        log.engine(),
-                        CloseableIterable.inMemoryIterable(Utils.toCloseableIterator(actions.iterator()))));
+            mayBeCommitted = true;
+            if (tryCommit(transaction, actions)) {
                 return true;
-            } catch (ConcurrentWriteException | MaxCommitRetryLimitReachedException e) {
-                mayBeCommitted = false;
-                LoggerFactory.getLogger(DeltaWrite.class)
-                        .info("Commit to {} conflicted: {}", log.title(), e.getMessage());
             }
+            mayBeCommitted = false;
             base = log.latest();
             if (isDone(base)) {
                 return false;
@@ -275,6 +268,33 @@ final class DeltaWrite<R> {
         throw new EngineException(
                 ErrorCode.OUTPUT_NOT_WRITABLE,
                 log.title() + " is unchanged: " + MAX_ATTEMPTS + " attempts to commit conflicted with other writers");
+    }
+
+    /**
+     * Returns false if another writer has committed first. Any other failure of the store, such as a timeout, may have
+     * followed a successful commit; a second commit would then remove the files of the first.
+     */
+    private boolean tryCommit(Transaction transaction, List<Row> actions) {
+        try {
+            runHooks(transaction.commit(
+                    log.engine(), CloseableIterable.inMemoryIterable(Utils.toCloseableIterator(actions.iterator()))));
+            return true;
+        } catch (ConcurrentWriteException | MaxCommitRetryLimitReachedException | CommitStateUnknownException e) {
+            boolean isConflict = e instanceof ConcurrentWriteException
+                    || (e instanceof MaxCommitRetryLimitReachedException
+                            && e.getCause() instanceof CommitFailedException failure
+                            && failure.isConflict());
+            if (!isConflict) {
+                throw new EngineException(
+                        ErrorCode.OUTPUT_NOT_WRITABLE,
+                        log.title() + ": it is unknown whether the commit succeeded, so its data files are kept;"
+                                + " check the table, or repeat a write that has a run id: "
+                                + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+                        e);
+            }
+            LoggerFactory.getLogger(DeltaWrite.class).info("Commit to {} conflicted: {}", log.title(), e.getMessage());
+            return false;
+        }
     }
 
     /** Writes a checkpoint when one is due. The commit stands without it. */

@@ -9,6 +9,9 @@ import io.evenkeel.internal.storage.store.RangedFile;
 import io.evenkeel.internal.storage.store.RemoteStore;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.SocketTimeoutException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +26,9 @@ public final class HaltingStore implements RemoteStore {
 
     static final String STEPS = "evenkeel.test.haltAfter";
     static final int KILLED = 137;
+
+    /** A file with this name makes the next commit in its directory time out after it has taken effect. */
+    static final String LOSE_REPLY = "lose-reply";
 
     private final AtomicInteger left = new AtomicInteger(Integer.getInteger(STEPS, Integer.MAX_VALUE));
 
@@ -79,6 +85,9 @@ public final class HaltingStore implements RemoteStore {
         step();
         TableStorage.createIfAbsent(local(file), content);
         step();
+        if (Files.deleteIfExists(Path.of(local(file)).resolveSibling(LOSE_REPLY))) {
+            throw new SocketTimeoutException("no reply");
+        }
     }
 
     @Override
