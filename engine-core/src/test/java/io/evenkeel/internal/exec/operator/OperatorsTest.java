@@ -335,7 +335,7 @@ class OperatorsTest {
             try (Records<Long> records = numbers.open(new IteratorRecords<>(ROWS.iterator()), new RecordedTask(0, 0))) {
                 assertThatThrownBy(() -> records.forEachRemaining(row -> true))
                         .isInstanceOf(EngineException.class)
-                        .hasMessageContaining("were " + counted + " when they were counted");
+                        .hasMessageContaining("was " + counted + " when they were counted");
             }
         }
     }
