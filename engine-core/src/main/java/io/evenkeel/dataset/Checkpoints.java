@@ -7,6 +7,7 @@ import io.evenkeel.internal.checkpoint.CheckpointSource;
 import io.evenkeel.internal.checkpoint.LostRows;
 import io.evenkeel.internal.format.file.JobOutput;
 import io.evenkeel.internal.format.file.WrittenPart;
+import io.evenkeel.internal.optimizer.SchemaLineage;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
@@ -31,7 +32,8 @@ final class Checkpoints {
             return new SourceNode(
                     session.newNode(),
                     site,
-                    new CheckpointSource(output.location(), parts),
+                    new CheckpointSource(
+                            output.location(), parts, SchemaLineage.of(node).orElse(null)),
                     MovingPositions.of(node).all());
         } catch (RuntimeException | Error e) {
             output.abort(e);
@@ -63,7 +65,10 @@ final class Checkpoints {
         SourceNode lost = new SourceNode(
                 session.newNode(),
                 site,
-                new LostRows(node.partitions(), site.toString()),
+                new LostRows(
+                        node.partitions(),
+                        site.toString(),
+                        SchemaLineage.of(node).orElse(null)),
                 MovingPositions.of(node).all());
         CacheNode cut = new CacheNode(computing.id(), site, lost, level);
         session.track(cut);

@@ -78,7 +78,7 @@ record ColumnSummary(
                 .reduceByKey(Long::sum);
         boolean areFinal = schema.columns().stream()
                 .map(Schema.Column::type)
-                .noneMatch(type -> SqlKeys.isScalar(type.javaClass()) && type.precision() == 0);
+                .noneMatch(type -> SqlKeys.converts(type.javaClass()) && type.precision() == 0);
         return areFinal
                 ? counts
                 : counts.aggregateBy(FieldAggregators.key(Pair::key), FieldAggregators.sumLong(Pair::value), Pair::of);

@@ -228,10 +228,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
         CallSite site = CallSites.of("union");
         return new Dataset<>(
                 session,
-                new UnionNode(
-                        session.newNode(),
-                        site,
-                        List.of(node, RowConversions.inColumnOrderOf(this, other, site).node)));
+                new UnionNode(session.newNode(), site, List.of(node, SetOperands.inColumnOrderOf(this, other, site))));
     }
 
     /**
@@ -256,8 +253,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
         requireSameSession("intersection", other);
         CallSite site = CallSites.of("intersection");
         return new Dataset<>(
-                session,
-                Distinct.intersection(session, node, RowConversions.inColumnOrderOf(this, other, site).node, site));
+                session, Distinct.intersection(session, node, SetOperands.comparedWith(this, other, site), site));
     }
 
     /** Returns the rows that do not occur in {@code other}, including duplicates. Rows are compared like keys. */
@@ -265,8 +261,7 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
         requireSameSession("subtract", other);
         CallSite site = CallSites.of("subtract");
         return new Dataset<>(
-                session,
-                Distinct.subtract(session, node, RowConversions.inColumnOrderOf(this, other, site).node, site));
+                session, Distinct.subtract(session, node, SetOperands.comparedWith(this, other, site), site));
     }
 
     /**

@@ -1,9 +1,9 @@
 package io.evenkeel.dataset;
 
-import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.Combiners;
+import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
@@ -37,7 +37,7 @@ final class Distinct {
 
     /** Returns the first row to arrive of each key. */
     static PlanNode byKey(EngineSession session, PlanNode node, SerializableFunction<?, ?> key, CallSite site) {
-        Combiner<Object, Object> first = Aggregators.first().combiner();
+        Combiner<Object, Object> first = GroupKeys.FIRST_ROW;
         Side side = new Side(node, ComparedValues.keys(key), SameValue.function(), Optional.of(first));
         return new PipeNode(
                 session.newNode(),

@@ -75,6 +75,7 @@ record FieldJoin(
     private PlanNode joined(CallSite site, Dataset<?> left, Dataset<?> right) {
         left.requireSameSession(operation, right);
         JoinKeyCasts casts = JoinKeyCasts.of(site, FieldType.of(leftKey), FieldType.of(rightKey));
+        RowJoinKeys.requireComparable(site, left, leftKey, right, rightKey);
         KeyedDataset<Object, Object> lefts = keyed(site, left, leftKey, casts.left());
         KeyedDataset<Object, Object> rights = keyed(site, right, rightKey, casts.right());
         if (condition == null) {

@@ -110,9 +110,13 @@ record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunct
     }
 
     private static EngineException mismatch(String site, Class<?> left, Class<?> right) {
+        return mismatch(site, left.getSimpleName(), right.getSimpleName());
+    }
+
+    static EngineException mismatch(String site, String left, String right) {
         return new EngineException(
                 ErrorCode.INVALID_ARGUMENT,
-                site + ": the left key is a " + left.getSimpleName() + " and the right key a " + right.getSimpleName()
+                site + ": the left key is a " + left + " and the right key a " + right
                         + ", which are never equal; convert one of them in its key function");
     }
 }

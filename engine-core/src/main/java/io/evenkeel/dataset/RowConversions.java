@@ -17,7 +17,6 @@ import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the columns of datasets, and converts their rows to and from {@link Row}s. Stateless. */
@@ -58,22 +57,6 @@ final class RowConversions {
     static <R> Dataset<R> toRecords(Dataset<?> rows, Class<R> type, CallSite site) {
         RecordConverter<R> converter = new RecordConverter<>(type);
         return mapped(rows, site, row -> converter.apply(Row.from(row)));
-    }
-
-    /**
-     * Returns the second input of a set operation with its columns in the order of the first, if both are known to have the same
-     * ones. Rows are compared by position, so they would otherwise match on the wrong columns.
-     */
-    static <T> Dataset<T> inColumnOrderOf(Dataset<?> first, Dataset<T> second, CallSite site) {
-        Schema own = SchemaLineage.of(second.node).orElse(null);
-        if (own == null) {
-            return second;
-        }
-        List<String> order = SchemaLineage.of(first.node).orElse(own).names();
-        if (order.equals(own.names()) || !Set.copyOf(order).equals(Set.copyOf(own.names()))) {
-            return second;
-        }
-        return new Dataset<>(second.session, toRows(second, own.select(order.toArray(String[]::new)), site).node);
     }
 
     /** Returns the same rows for a job that runs now and for later ones, so that impure functions run once per row. */

@@ -12,6 +12,7 @@ import io.evenkeel.internal.storage.store.FilePath;
 import io.evenkeel.internal.storage.store.FileStatus;
 import io.evenkeel.internal.storage.store.RangedFile;
 import io.evenkeel.operator.TaskContext;
+import io.evenkeel.record.Schema;
 import java.io.IOException;
 import java.io.Serializable;
 import java.net.URI;
@@ -20,6 +21,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The rows of a checkpoint, partition by partition as they were written. Immutable. */
 public final class CheckpointSource implements RowSource<Object> {
@@ -28,6 +30,7 @@ public final class CheckpointSource implements RowSource<Object> {
     private final int partitions;
     private final boolean bucketed;
     private final long rows;
+    private final @Nullable Schema schema;
 
     /** Stays at the driver: a part travels as the split of its task. */
     private final transient List<WrittenPart> parts;
@@ -36,12 +39,15 @@ public final class CheckpointSource implements RowSource<Object> {
      * A checkpoint that was written whole.
      *
      * @param parts one for each partition
+     * @param schema that of the rows; null if it is unknown
      */
-    public CheckpointSource(FilePath directory, Collection<WrittenPart> parts) {
-        this(directory, parts, false);
+    public CheckpointSource(FilePath directory, Collection<WrittenPart> parts, @Nullable Schema schema) {
+        this(directory, parts, schema, false);
     }
 
-    private CheckpointSource(FilePath directory, Collection<WrittenPart> parts, boolean bucketed) {
+    private CheckpointSource(
+            FilePath directory, Collection<WrittenPart> parts, @Nullable Schema schema, boolean bucketed) {
+        this.schema = schema;
         this.bucketed = bucketed;
         this.directory = directory.uri();
         this.partitions = parts.size();
@@ -75,7 +81,7 @@ public final class CheckpointSource implements RowSource<Object> {
                     path + " is not a complete output of saveAsObjectFile or checkpoint: it has no "
                             + OutputDirectory.SUCCESS);
         }
-        return new CheckpointSource(directory, parts);
+        return new CheckpointSource(directory, parts, null);
     }
 
     private static boolean isComplete(FilePath directory) {
@@ -89,7 +95,7 @@ public final class CheckpointSource implements RowSource<Object> {
 
     /** The same rows, which are pairs that lie by the hash of their keys; that is checked as they are read. */
     public CheckpointSource asBuckets() {
-        return new CheckpointSource(FilePath.of(directory), parts, true);
+        return new CheckpointSource(FilePath.of(directory), parts, null, true);
     }
 
     /** Whether the rows are pairs that lie by the hash of their keys. */
@@ -105,6 +111,11 @@ public final class CheckpointSource implements RowSource<Object> {
     @Override
     public String findings() {
         return "object files (detected from magic bytes), " + rows + " rows";
+    }
+
+    @Override
+    public Optional<Schema> schema() {
+        return Optional.ofNullable(schema);
     }
 
     @Override

@@ -5,7 +5,10 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
+import io.evenkeel.record.Schema;
 import java.io.Serializable;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stands where a local checkpoint has cut the plan: its rows are kept by executors, and when they are lost there nothing can
@@ -13,8 +16,15 @@ import java.io.Serializable;
  *
  * @param partitions how many there are
  * @param madeAt the call that made the checkpoint
+ * @param columns the schema of the rows; null if it is unknown
  */
-public record LostRows(int partitions, String madeAt) implements RowSource<Object> {
+public record LostRows(
+        int partitions, String madeAt, @Nullable Schema columns) implements RowSource<Object> {
+
+    @Override
+    public Optional<Schema> schema() {
+        return Optional.ofNullable(columns);
+    }
 
     @Override
     public String describe() {

@@ -17,6 +17,10 @@ public final class GroupKeys {
             (one, other) -> SqlKeys.preferred(one, other),
             (one, other) -> SqlKeys.preferred(one, other));
 
+    /** Selects the row that stands for its group: the first to arrive. */
+    public static final Combiner<Object, Object> FIRST_ROW =
+            new ObjectCombiner<Object, Object>(first -> first, (first, next) -> first, (first, next) -> first);
+
     private GroupKeys() {}
 
     /** Returns the function from the values of a field to their keys: the identity if their class needs no conversion. */

@@ -114,6 +114,74 @@ class SchemaRowsTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway") // a key may be null
+    void columnsAreStillMatchedByNameAfterOperationsThatKeepRows() throws IOException {
+        Dataset<Row> first = session.csv(file("a,b\n1,10\n2,20\n")).records();
+        Dataset<Row> second = session.csv(file("b,a\n1,10\n20,2\n")).records();
+        Dataset<Row> ofDoubles = session.csv(file("a,b\n0.5,0.5\n")).records();
+        List<Dataset<Row>> same = List.of(
+                first.intersection(first),
+                first.subtract(second.filter(row -> false)),
+                first.distinctBy(row -> row.get("a")),
+                first.semiJoin(session.range(1, 3), row -> row.getLong("a"), n -> n),
+                first.antiJoin(second, row -> row.get("a"), row -> row.get("a"), (one, other) -> false),
+                first.localCheckpoint(),
+                first.checkpoint(directory.resolve("checkpoint").toString()),
+                first.union(ofDoubles));
+
+        for (Dataset<Row> rows : same) {
+            assertThat(rows.intersection(second).map(Row::toString).collect()).containsExactly("{a=2, b=20}");
+            assertThat(second.subtract(rows).map(Row::toString).collect()).containsExactly("{b=1, a=10}");
+        }
+    }
+
+    @Test
+    void intersectionAndSubtractionConvertNumbersToTheTypesOfTheFirstInput() throws IOException {
+        Schema narrow = Schema.of().with("x", ColumnType.INT).with("y", ColumnType.decimal(4, 2));
+        Dataset<Row> first = session.csv(file("x,y\n1,0.1\n2,0.25\n3,\n")).records(narrow);
+        Dataset<Row> second =
+                session.csv(file("a,b\n1,0.1\n2,0.251\n3,\n4294967298,0.25\n")).records();
+
+        assertThat(first.intersection(second).map(Row::toString).collect())
+                .containsExactlyInAnyOrder("{x=1, y=0.10}", "{x=3, y=null}");
+        assertThat(first.subtract(second).map(Row::toString).collect()).containsExactly("{x=2, y=0.25}");
+        assertThat(second.subtract(first).map(row -> row.getLong("a")).collect())
+                .containsExactlyInAnyOrder(2L, 4294967298L);
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // a key may be null
+    void aJoinOfColumnsThatAreNeverEqualIsRejected() throws IOException {
+        Dataset<Row> rows = session.csv(file("n,s,x\n1,a,1.0\n2,b,0.5\n")).records();
+
+        assertThatThrownBy(() -> rows.semiJoin(rows, row -> row.get("s"), row -> row.get("n")))
+                .hasMessageContaining("the left key is a String and the right key a Long");
+        assertThatThrownBy(() -> rows.semiJoin(rows, row -> row.select("n", "s"), row -> row.select("s", "n")))
+                .hasMessageContaining("the left key is a Row[Long, String] and the right key a Row[String, Long]");
+        assertThatThrownBy(() -> rows.semiJoin(rows, row -> row.select("n"), row -> row.get("n")))
+                .hasMessageContaining("never equal");
+        assertThatThrownBy(() -> rows.semiJoin(rows, row -> row.select("n", "s"), row -> row.select("n")))
+                .hasMessageContaining("never equal");
+        assertThat(rows.semiJoin(rows, row -> row.get("n"), row -> row.get("x")).count())
+                .isEqualTo(1);
+        assertThat(rows.semiJoin(rows, row -> row.getLong("n") > 1 ? row.get("s") : row.get("n"), row -> row.get("s"))
+                        .count())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void describeComparesNestedValuesAsSqlDoes() {
+        Schema schema =
+                Schema.of().with("list", ColumnType.list(ColumnType.DECIMAL)).with("any", ColumnType.ANY);
+        Dataset<Row> rows = session.of(List.of(
+                Row.of(schema, List.of(new BigDecimal("1.5")), 1L),
+                Row.of(schema, List.of(new BigDecimal("1.50")), 1.0)));
+
+        assertThat(rows.describe().map(column -> column.getLong("distinct")).collect())
+                .containsExactly(1L, 1L);
+    }
+
+    @Test
     void csvOptionsAndPartitionsApplyToInference() throws IOException {
         Path day = Files.createDirectories(directory.resolve("sales/dt=2026-12-01"));
         Files.writeString(day.resolve("a.csv"), "shop;amount;n\nBern;1,5;NA\nGenf;22,25;3\n");
