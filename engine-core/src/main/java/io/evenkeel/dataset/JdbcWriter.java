@@ -1,5 +1,8 @@
 package io.evenkeel.dataset;
 
+import java.util.Set;
+import io.evenkeel.internal.plan.ValueRouting;
+import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.PartitionIndex;
@@ -164,13 +167,15 @@ public final class JdbcWriter<T> {
             return 0; // Another program has finished the run in the meantime.
         }
         AtomicLong written = new AtomicLong();
+        boolean isChecked = choices.run().isPresent() && ValueRouting.mayMoveRows(rows.node);
+        PartitionAction<T, Long> action = write.action(each, rowsMayMove(), isChecked ? rows.node.partitions() : 0);
+        SuccessiveJobs jobs = new SuccessiveJobs(rows.session, rows.node, site);
         try {
-            rows.session.run(
-                    rows.node,
-                    write.action(each, rowsMayMove()),
-                    missing,
-                    site,
-                    (partition, count) -> written.addAndGet(count));
+            if (isChecked && missing.size() < rows.node.partitions()) {
+                // The tasks of written partitions only compare their rows, and must do so before others commit.
+                jobs.run(action, allBut(missing), (partition, count) -> {});
+            }
+            jobs.run(action, missing, (partition, count) -> written.addAndGet(count));
         } catch (RuntimeException | Error e) {
             write.fail(e);
             throw e;
@@ -209,13 +214,21 @@ public final class JdbcWriter<T> {
             write.claim();
             positions.commitWith(Optional.empty());
             PlanNode together = rows.node.partitions() == 1 ? rows.node : rows.dealtOut(site, 1);
-            rows.session.run(together, write.action(each, false), site, (partition, count) -> written.addAndGet(count));
+            rows.session.run(together, write.action(each, false, 0), site, (partition, count) -> written.addAndGet(count));
         } catch (RuntimeException | Error e) {
             write.fail(e);
             throw e;
         }
         write.forget(positions.moveOn());
         return written.get();
+    }
+
+    private List<PartitionIndex> allBut(List<PartitionIndex> partitions) {
+        Set<PartitionIndex> excluded = Set.copyOf(partitions);
+        return IntStream.range(0, rows.node.partitions())
+                .mapToObj(PartitionIndex::new)
+                .filter(partition -> !excluded.contains(partition))
+                .toList();
     }
 
     private boolean rowsMayMove() {

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The jobs of one action that computes a few partitions at a time. They must all read the same version of an
- * indeterminate shuffle, because a recomputed one may have its rows in other partitions. Thread-safe: a concurrent map.
+ * The jobs of one action that computes a few partitions at a time. They must all read the same version of a
+ * shuffle that is indeterminate or places rows by their values, because a recomputed one may have its rows in other partitions. Thread-safe: a concurrent map.
  */
 final class SuccessiveJobs {
 
@@ -35,11 +35,8 @@ final class SuccessiveJobs {
     /** Runs the next job. Its results must be discarded if this fails. */
     <T, R> void run(PartitionAction<T, R> action, List<PartitionIndex> partitions, ResultHandler<R> results) {
         PlanNode optimized = session.run(plan, action, partitions, site, results);
-        if (optimized.determinism() != Determinism.INDETERMINATE) {
-            return;
-        }
         for (PlanNode node : PlanOrder.of(optimized)) {
-            if (node instanceof ExchangeNode exchange && exchange.determinism() == Determinism.INDETERMINATE) {
+            if (node instanceof ExchangeNode exchange && exchange.determinism() != Determinism.DETERMINATE) {
                 requireSameVersion(exchange.shuffle());
             }
         }
@@ -52,8 +49,8 @@ final class SuccessiveJobs {
             throw new EngineException(
                     ErrorCode.JOB_FAILED,
                     site + " failed: shuffle output was lost after some partitions were returned, and it cannot be"
-                            + " recomputed consistently because its input is indeterminate, as the rows of a query are."
-                            + " Start again, or call checkpoint() on that input.");
+                            + " recomputed consistently because its input is indeterminate, as the rows of a query"
+                            + " and the last digits of a sum of doubles are. Start again, or call checkpoint() on that input.");
         }
     }
 }

@@ -53,7 +53,10 @@ public interface PlanRunner extends AutoCloseable {
      */
     void release(ShuffleId shuffle);
 
-    /** Returns a number that changes whenever output of an indeterminate shuffle is computed; 0 before that. */
+    /**
+     * Returns a number that changes whenever a shuffle receives output whose rows may have moved: any output of an indeterminate
+     * shuffle, and output with a new routing checksum. It is 0 before that.
+     */
     default long versionOf(ShuffleId shuffle) {
         return 0;
     }

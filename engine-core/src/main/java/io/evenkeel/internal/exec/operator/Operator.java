@@ -34,6 +34,11 @@ public interface Operator<I, O> extends Serializable {
         return false;
     }
 
+    /** Returns whether a row's value decides its partition in the next shuffle, because the rows have no deterministic order. */
+    default boolean routesByValue() {
+        return false;
+    }
+
     /** Returns whether the operator has its own code for column batches; {@code explain()} reports those that do not. */
     default boolean acceptsBatches() {
         return false;

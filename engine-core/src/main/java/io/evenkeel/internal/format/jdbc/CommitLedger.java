@@ -78,6 +78,12 @@ record CommitLedger(String table, String run, @Nullable Integer claim) implement
         return parts;
     }
 
+    /** Returns the end of a message that tells the user how to start the run over. */
+    String resetAdvice() {
+        return "To write it again, delete its rows from the database, then run: DELETE FROM " + table + " WHERE run = '"
+                + run + "'";
+    }
+
     /** Forgets the run, when no attempt of it can come any more. */
     void forget(Connection connection) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement("DELETE FROM " + table + " WHERE run = ?")) {

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.jdbc;
 
+import org.jspecify.annotations.Nullable;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.exec.operator.PartitionAction;
@@ -24,6 +25,7 @@ import java.util.List;
  *     was not heard of is done again
  * @param batchRows how many rows are sent at a time
  * @param rowsMayMove whether a row may be in another partition when lost shuffle output is recomputed
+ * @param checkedPartitions the number of partitions if the ledger has a {@link PartitionChecksum} for each; otherwise 0
  */
 record JdbcOutput<T>(
         ConnectionFactory connections,
@@ -31,7 +33,8 @@ record JdbcOutput<T>(
         SqlBinder<T> binder,
         List<CommitLedger> ledgers,
         int batchRows,
-        boolean rowsMayMove)
+        boolean rowsMayMove,
+ int checkedPartitions)
         implements PartitionAction<T, Long> {
 
     @Override
@@ -39,14 +42,23 @@ record JdbcOutput<T>(
         int partition = context.partition().value();
         try (Connection connection = connections.open()) {
             connection.setAutoCommit(false);
+            PartitionChecksum checksum =
+                    checkedPartitions == 0 ? null : new PartitionChecksum(context, checkedPartitions);
             if (isWritten(partition, connection)) {
                 requireSameRows(context);
-                return count(rows);
+                long count = count(rows, checksum);
+                if (checksum != null) {
+                    requireSameChecksum(checksum, partition, connection);
+                }
+                return count;
             }
             try {
-                long written = write(rows, connection, context);
+                long written = write(rows, connection, context, checksum);
                 for (CommitLedger ledger : ledgers) {
                     ledger.add(connection, partition);
+ if (checksum != null) {
+ ledger.add(connection, checksum.note());
+}
                     if (!ledger.releaseClaim(connection)) {
                         throw new EngineException(
                                 ErrorCode.OUTPUT_NOT_WRITABLE,
@@ -88,18 +100,35 @@ record JdbcOutput<T>(
         }
     }
 
+    private void requireSameChecksum(PartitionChecksum checksum, int partition, Connection connection)
+            throws SQLException {
+        CommitLedger ledger = ledgers.get(0);
+        boolean differs = checksum.differsFrom(ledger.parts(connection));
+        connection.rollback();
+        if (differs) {
+            throw new EngineException(
+                    ErrorCode.OUTPUT_NOT_WRITABLE,
+                    "the run cannot be resumed: partition " + partition + " has other rows now than it has written."
+                            + " repartition and salted joins place rows by their values, and a recomputed value such as a sum"
+                            + " of doubles may differ. " + ledger.resetAdvice());
+        }
+    }
+
     /** What an attempt has written that was not heard of again. */
-    private static long count(Records<?> rows) throws Exception {
+    private static long count(Records<?> rows, @Nullable PartitionChecksum checksum) throws Exception {
         long[] count = {0};
         rows.forEachRemaining(row -> {
             count[0]++;
+ if (checksum != null) {
+ checksum.add(row);
+}
             return true;
         });
         return count[0];
     }
 
     @SuppressWarnings("try") // the canceller only has to be open
-    private long write(Records<T> rows, Connection connection, TaskContext context) throws Exception {
+    private long write(Records<T> rows, Connection connection, TaskContext context, @Nullable PartitionChecksum checksum) throws Exception {
         Database database = Database.of(connection);
         boolean isBatched = batchRows > 1 && !database.has(Trait.BATCHES_CHANGE_TIMES);
         try (PreparedStatement statement = connection.prepareStatement(sql);
@@ -109,6 +138,9 @@ record JdbcOutput<T>(
             rows.forEachRemaining(row -> {
                 binder.bind(row, statement);
                 written[0]++;
+ if (checksum != null) {
+ checksum.add(row);
+}
                 if (isBatched) {
                     statement.addBatch();
                 } else {

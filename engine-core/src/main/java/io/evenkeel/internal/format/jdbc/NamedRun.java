@@ -194,8 +194,6 @@ final class NamedRun {
     private EngineException refused(String reason) {
         return new EngineException(
                 ErrorCode.INVALID_ARGUMENT,
-                "the run '" + id + "' " + reason
-                        + ". To write it again, delete its rows from the database, then run: DELETE FROM "
-                        + ledger.table() + " WHERE run = '" + ledger.run() + "'");
+                "the run '" + id + "' " + reason + ". " + ledger.resetAdvice());
     }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.jdbc;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +26,9 @@ enum RunNote {
     /** A random number for each program that may write the run; see {@link CommitLedger#claim}. */
     CLAIM(5),
     /** A hash of where the partitions of its sources begin and end. Missing in ledgers of earlier releases. */
-    SPLITS(6);
+    SPLITS(6),
+    /** For each written partition its {@link PartitionChecksum}, if its rows may move. Missing in ledgers of earlier releases. */
+    ROWS(7);
 
     private static final int VALUE_BITS = 28;
     private static final int MOST = (1 << VALUE_BITS) - 1;
@@ -49,9 +52,13 @@ enum RunNote {
 
     /** The value of this note, if it is among what the ledger has. */
     Optional<Integer> find(List<Integer> parts) {
+        return findAll(parts).findFirst();
+    }
+
+    /** Returns the values of all notes of this kind. */
+    Stream<Integer> findAll(List<Integer> parts) {
         return parts.stream()
                 .filter(part -> part < 0 && (part >>> VALUE_BITS & KINDS) == kind)
-                .map(RunNote::kept)
-                .findFirst();
+                .map(RunNote::kept);
     }
 }

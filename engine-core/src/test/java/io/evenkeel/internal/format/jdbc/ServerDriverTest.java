@@ -163,7 +163,7 @@ class ServerDriverTest {
                         insert.binder(),
                         List.of(new CommitLedger("commits", "run")),
                         10,
-                        false)
+                        false, 0)
                 .run(new IteratorRecords<>(List.of(row).iterator()), new RecordedTask(0, 0));
         return driver.calls();
     }
@@ -244,7 +244,7 @@ class ServerDriverTest {
         RowStatement<Texts> insert =
                 RowStatement.insertInto(driver.connections(), "t", Texts.class, Zones.unlessSaid());
         List<Texts> rows = Collections.nCopies(5, new Texts("x".repeat(4 << 20)));
-        new JdbcOutput<>(driver.connections(), insert.sql(), insert.binder(), List.of(), 1_000, false)
+        new JdbcOutput<>(driver.connections(), insert.sql(), insert.binder(), List.of(), 1_000, false, 0)
                 .run(new IteratorRecords<>(rows.iterator()), new RecordedTask(0, 0));
         assertThat(Collections.frequency(driver.calls(), "executeBatch()")).isEqualTo(3);
     }

@@ -192,7 +192,9 @@ final class DecisionCarrier {
         } else if (decision instanceof Decision.AcceptMapOutput accepted) {
             TaskAttemptId attempt = accepted.output().attempt();
             settle(accumulations.accepted(attempt), jobs.get(launchedFor.get(attempt)));
-            blocks.written(accepted.output().shuffle());
+            if (accepted.isNewVersion()) {
+ blocks.changed(accepted.output().shuffle());
+}
             blocks.accepted(accepted.output().attempt());
             counts.accepted(accepted.output());
         } else if (decision instanceof Decision.DropMapOutput drop) {

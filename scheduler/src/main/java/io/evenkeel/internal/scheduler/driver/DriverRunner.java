@@ -1,5 +1,6 @@
 package io.evenkeel.internal.scheduler.driver;
 
+import io.evenkeel.internal.plan.ValueRouting;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
@@ -198,7 +199,7 @@ public abstract class DriverRunner implements PlanRunner {
         planned.stages().forEach(stages::add);
         RunningJob job = RunningJob.of(planned, callSite, configuration);
         announceWriters(planned);
-        trackIndeterminateCaches(plan);
+        trackCachesOfMovingRows(plan);
         loop.tell(new DriverMessage.Submit(job, planned, pool.get()));
         try {
             new JobWait<>(
@@ -270,14 +271,16 @@ public abstract class DriverRunner implements PlanRunner {
         return blocks.versionOf(shuffle);
     }
 
-    private void trackIndeterminateCaches(PlanNode plan) {
-        if (plan.determinism() != Determinism.INDETERMINATE) {
+    /** Has caches dropped when the rows of a shuffle below them move to other partitions. */
+    private void trackCachesOfMovingRows(PlanNode plan) {
+        List<PlanNode> nodes = PlanOrder.of(plan);
+        if (plan.determinism() != Determinism.INDETERMINATE && nodes.stream().noneMatch(ValueRouting::routesByValue)) {
             return;
         }
-        for (PlanNode node : PlanOrder.of(plan)) {
-            if (node instanceof CacheNode && node.determinism() == Determinism.INDETERMINATE && isKept(node.id())) {
+        for (PlanNode node : nodes) {
+            if (node instanceof CacheNode && node.determinism() != Determinism.DETERMINATE && isKept(node.id())) {
                 for (PlanNode input : PlanOrder.of(node)) {
-                    if (input instanceof ExchangeNode exchange && exchange.determinism() == Determinism.INDETERMINATE) {
+                    if (input instanceof ExchangeNode exchange && exchange.determinism() != Determinism.DETERMINATE) {
                         blocks.dependsOn(node.id(), exchange.shuffle());
                     }
                 }

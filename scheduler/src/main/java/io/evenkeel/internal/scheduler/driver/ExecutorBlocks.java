@@ -47,7 +47,7 @@ public final class ExecutorBlocks {
     @GuardedBy("this")
     private final RoaringBitmap unrepeatable = new RoaringBitmap();
 
-    /** For each indeterminate shuffle, the cached datasets that are computed from it. */
+    /** For each shuffle whose rows may move, the cached datasets that are computed from it. */
     @GuardedBy("this")
     private final Map<ShuffleId, Set<NodeId>> dependents = new HashMap<>();
 
@@ -114,7 +114,7 @@ public final class ExecutorBlocks {
     }
 
     /** Drops the blocks that were computed from an earlier version of a shuffle: they would not fit recomputed ones. */
-    synchronized void written(ShuffleId shuffle) {
+    synchronized void changed(ShuffleId shuffle) {
         outputs.merge(shuffle, 1L, Long::sum);
         for (NodeId dataset : dependents.getOrDefault(shuffle, Set.of())) {
             if (isRepeatable(dataset) && filled.checkedRemove(dataset.value())) {
@@ -123,7 +123,7 @@ public final class ExecutorBlocks {
         }
     }
 
-    /** Returns how many map outputs a shuffle has received, including replaced ones. */
+    /** Returns how often a shuffle has {@linkplain #changed changed}. */
     synchronized long versionOf(ShuffleId shuffle) {
         return outputs.getOrDefault(shuffle, 0L);
     }

@@ -59,8 +59,12 @@ public sealed interface Decision {
     /** The accumulator updates of a {@linkplain HoldAttempt held} map attempt count now. */
     record AcceptUpdates(JobId job, TaskAttemptId attempt) implements Decision {}
 
-    /** This output is the one that readers see from now on. */
-    record AcceptMapOutput(MapStatus output) implements Decision {}
+    /**
+     * This output is the one that readers see from now on.
+     *
+     * @param isNewVersion whether its rows may go to other reducers than those of an earlier output of the same map
+     */
+    record AcceptMapOutput(MapStatus output, boolean isNewVersion) implements Decision {}
 
     /** Nobody is to read this output any more: its files can be deleted. May be given more than once. */
     record DropMapOutput(MapStatus output) implements Decision {}

@@ -118,6 +118,10 @@ final class ShuffleOutputs {
         snapshot = null;
     }
 
+    boolean hasChecksum(MapIndex map) {
+        return routingChecksums.containsKey(map);
+    }
+
     /** Records the routing checksum of a map, and returns whether an earlier output of that map had another one. */
     boolean replaceChecksum(MapIndex map, long checksum) {
         Long before = checksum == 0 ? routingChecksums.remove(map) : routingChecksums.put(map, checksum);

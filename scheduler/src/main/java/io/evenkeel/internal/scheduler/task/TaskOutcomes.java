@@ -76,19 +76,21 @@ final class TaskOutcomes {
         } else if (counts(run)) {
             stage.outputs().register(output.orElseThrow(), counted);
             List<TaskAttemptId> settled = stage.reading().mustHold(run.task().partition()) ? hold(run) : List.of();
-            decisions.add(new Decision.AcceptMapOutput(output.orElseThrow()));
+            long checksum = counted.map(MapStatistics::routingChecksum).orElse(0L);
+            boolean isFirst = !stage.outputs().hasChecksum(output.orElseThrow().map());
+            // The readers of an auxiliary shuffle are siblings, which are all rerun in any case.
+            boolean hasMovedRows = counted.isPresent()
+                    && !stage.spec().output().isOfParts()
+                    && stage.outputs().replaceChecksum(output.orElseThrow().map(), checksum);
+            boolean isNewVersion = !stage.isRepeatable() || hasMovedRows || (isFirst && checksum != 0);
+            decisions.add(new Decision.AcceptMapOutput(output.orElseThrow(), isNewVersion));
             settled.forEach(attempt -> decisions.add(new Decision.AcceptUpdates(run.job(), attempt)));
             done(run);
             if (stage.isDone()) {
                 stage.resetFetchFailures();
                 dag.close(stage, StageOutcome.SUCCEEDED, "");
             }
-            // The readers of an auxiliary shuffle are siblings, which are all rerun in any case.
-            if (counted.isPresent()
-                    && !stage.spec().output().isOfParts()
-                    && stage.outputs()
-                            .replaceChecksum(
-                                    output.orElseThrow().map(), counted.get().routingChecksum())) {
+            if (hasMovedRows) {
                 dag.rollBackReaders(stage);
             }
         } else {

@@ -30,6 +30,11 @@ record SpreadOperator<K, V>(
     }
 
     @Override
+    public boolean routesByValue() {
+        return promise == Determinism.UNORDERED;
+    }
+
+    @Override
     public Records<Pair<SaltedKey, V>> open(Records<Pair<K, V>> input, TaskContext context) throws Exception {
         Salts salts = Salts.of(promise, context);
         Places places = new Places(reducers);

@@ -1,48 +1,152 @@
 package io.evenkeel.internal.scheduler.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.Skew;
 import io.evenkeel.dataset.SkewStep;
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
 import io.evenkeel.record.Pair;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Sums that are rounded differently after the loss of an executor are neither lost nor duplicated (SPARK-51756). */
+/** Sums that are rounded differently when they are recomputed are neither lost nor duplicated (SPARK-51756). */
 class RecomputedValuesTest {
     private static final int KEYS = 400;
+    private static final List<Long> ALL = LongStream.range(0, KEYS).boxed().toList();
     private static final AtomicLong ROUNDING = new AtomicLong();
+    private static final AtomicInteger COMPUTED = new AtomicInteger();
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void rowsThatAreDistributedByTheirValuesStayComplete(boolean isSalted, @TempDir Path directory) {
-        try (TestCluster cluster = TestCluster.of(2, 1, directory, "evenkeel.default.parallelism", "4")) {
-            Dataset<Pair<Double, Long>> sums = cluster.session()
-                    .range(0, KEYS)
+    @TempDir
+    private Path directory;
+
+    record Row(long n) {}
+
+    enum Routing {
+        REPARTITION,
+        SALTED_JOIN;
+
+        Dataset<Long> keys(EngineSession session) {
+            Dataset<Pair<Double, Long>> sums = session.range(0, KEYS)
                     .mapToPair(key -> Pair.of(key, 0.1 + Math.ulp(0.1) * (key * ROUNDING.get() % 5)))
                     .reduceByKey(Double::sum)
                     .map(sum -> Pair.of(sum.value(), sum.key()));
-            Dataset<Pair<Double, Long>> moved = isSalted
+            Dataset<Pair<Double, Long>> moved = this == SALTED_JOIN
                     ? sums.keyBy(sum -> 0L)
                             .withSkew(Skew.saltAndReplicate(SkewStep.Side.LEFT, 8))
-                            .join(cluster.session().range(0, 1).keyBy(key -> key))
+                            .join(session.range(0, 1).keyBy(key -> key))
                             .values()
                             .map(match -> match.left())
                     : sums.repartition(4);
-            Dataset<Long> keys =
-                    moved.map(Pair::value).keyBy(key -> key).partitionByHash().values();
-            for (int loss = 0; loss < 3; loss++) {
-                assertThat(keys.collect().stream().sorted().toList())
-                        .isEqualTo(LongStream.range(0, KEYS).boxed().toList());
-                ROUNDING.incrementAndGet();
-                cluster.kill(cluster.executors().get(0));
-                cluster.addExecutor();
-            }
+            return moved.map(Pair::value);
+        }
+    }
+
+    private TestCluster cluster() {
+        return TestCluster.of(2, 1, directory, "evenkeel.default.parallelism", "4");
+    }
+
+    private static void loseAnExecutor(TestCluster cluster) {
+        cluster.kill(cluster.executors().get(0));
+        cluster.addExecutor();
+    }
+
+    private static void assertCompleteAfterLosses(TestCluster cluster, Dataset<Long> keys) {
+        for (int loss = 0; loss < 3; loss++) {
+            assertThat(keys.collect().stream().sorted().toList()).isEqualTo(ALL);
+            ROUNDING.incrementAndGet();
+            loseAnExecutor(cluster);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void rowsThatAreDistributedByTheirValuesStayComplete(Routing routing) {
+        try (TestCluster cluster = cluster()) {
+            Dataset<Long> keys = routing.keys(cluster.session());
+            assertCompleteAfterLosses(
+                    cluster, keys.keyBy(key -> key).partitionByHash().values());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void cachedRowsStayComplete(Routing routing) {
+        try (TestCluster cluster = cluster()) {
+            assertCompleteAfterLosses(cluster, routing.keys(cluster.session()).cache());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anIteratorFailsOnlyIfRowsHaveMoved(Routing routing) {
+        try (TestCluster cluster = cluster()) {
+            Dataset<Long> keys = routing.keys(cluster.session());
+            Iterator<Long> same = keys.toLocalIterator();
+            List<Long> read = new ArrayList<>(List.of(same.next()));
+            loseAnExecutor(cluster);
+            loseAnExecutor(cluster);
+            same.forEachRemaining(read::add);
+            assertThat(read.stream().sorted().toList()).isEqualTo(ALL);
+
+            Iterator<Long> moved = keys.toLocalIterator();
+            assertThat(moved.next()).isNotNull();
+            ROUNDING.incrementAndGet();
+            loseAnExecutor(cluster);
+            loseAnExecutor(cluster);
+            assertThatThrownBy(() -> moved.forEachRemaining(read::add))
+                    .hasMessageContaining("cannot be recomputed consistently");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRunIsResumedOnlyIfNoRowHasMoved(Routing routing) throws SQLException {
+        TestDatabase database = TestDatabase.embedded("SQLite", "jdbc:sqlite:" + directory.resolve("db"));
+        database.execute("CREATE TABLE numbers (n BIGINT)");
+        COMPUTED.set(0);
+        assertThatThrownBy(() -> write(routing, database, KEYS * 3 / 4)).hasMessageContaining("the test's");
+        long written = database.number("SELECT count(*) FROM numbers");
+        assertThat(written).isBetween(1L, KEYS - 1L);
+
+        ROUNDING.incrementAndGet();
+        assertThatThrownBy(() -> write(routing, database, -1))
+                .hasMessageContaining("has other rows now")
+                .hasMessageContaining("DELETE FROM evenkeel_commits WHERE run = 'sums-");
+        assertThat(database.number("SELECT count(*) FROM numbers")).isEqualTo(written);
+
+        ROUNDING.decrementAndGet();
+        assertThat(write(routing, database, -1)).isEqualTo(KEYS - written);
+        assertThat(database.number("SELECT count(DISTINCT n) FROM numbers")).isEqualTo(KEYS);
+    }
+
+    private static long write(Routing routing, TestDatabase database, int failingRow) {
+        try (EngineSession session = EngineSession.builder()
+                .master("local[1]")
+                .config("evenkeel.default.parallelism", "4")
+                .build()) {
+            return routing.keys(session)
+                    .map(key -> {
+                        if (COMPUTED.incrementAndGet() == failingRow) {
+                            throw new EngineException(ErrorCode.MALFORMED_INPUT, "the test's");
+                        }
+                        return new Row(key);
+                    })
+                    .writeJdbc(database.connections())
+                    .runId("sums")
+                    .insert("numbers", Row.class);
         }
     }
 }

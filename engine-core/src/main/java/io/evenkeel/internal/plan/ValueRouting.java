@@ -1,0 +1,58 @@
+package io.evenkeel.internal.plan;
+
+import io.evenkeel.internal.exec.aggregate.LongCombiner;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Finds operators that place rows without a deterministic order by their values. Such a row moves to another partition if its
+ * value differs when it is recomputed, as a sum of doubles may (SPARK-51756). Stateless.
+ */
+public final class ValueRouting {
+
+    private ValueRouting() {}
+
+    /** Returns whether a plan places rows by values that may depend on the order in which they were computed. */
+    public static boolean mayMoveRows(PlanNode plan) {
+        Set<PlanNode> inexact = new HashSet<>();
+        for (PlanNode node : PlanOrder.of(plan)) {
+            boolean hasInexactInput = node.inputs().stream().anyMatch(inexact::contains);
+            if (hasInexactInput && routesByValue(node)) {
+                return true;
+            } else if (hasInexactInput || computesFromOrder(node)) {
+                inexact.add(node);
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether a node places rows by their values. */
+    public static boolean routesByValue(PlanNode node) {
+        if (node instanceof ExchangeNode exchange) {
+            return exchange.partitioning() instanceof Partitioning.RoundRobin
+                    && exchange.partitions() > 1
+                    && exchange.input().determinism() == Determinism.UNORDERED;
+        }
+        return node instanceof PipeNode pipe && pipe.operator().routesByValue();
+    }
+
+    private static boolean computesFromOrder(PlanNode node) {
+        if (node instanceof ReduceNode reduce) {
+            return computesFromOrder(reduce.operator(), node);
+        }
+        return node instanceof MergeNode merge
+                && merge.operator() instanceof MergeOperator.ReduceInPlace inPlace
+                && computesFromOrder(inPlace.operator(), node);
+    }
+
+    private static boolean computesFromOrder(ReduceOperator operator, PlanNode node) {
+        if (operator instanceof ReduceOperator.Aggregate aggregate) {
+            return !LongCombiner.class.isInstance(aggregate.combiner());
+        }
+        boolean keepsValues = operator instanceof ReduceOperator.Rows
+                || operator instanceof ReduceOperator.Pairs
+                || operator instanceof ReduceOperator.Sort
+                || operator instanceof ReduceOperator.Join;
+        return !keepsValues && node.determinism() != Determinism.DETERMINATE;
+    }
+}
