@@ -158,6 +158,10 @@ record ColumnReader(
         if (is(VendorColumn.Type.TIME_OR_DURATION) && type == String.class) {
             return Objects.requireNonNull(vendor)::timeOrText;
         }
+        if (is(VendorColumn.Type.BOOLEAN_OR_INTEGER) && Number.class.isAssignableFrom(type) && type != Long.class) {
+            // The bits of a BIT(64) are an unsigned number; only a long takes them as they are.
+            return result -> read(result) instanceof byte[] bits ? new BigInteger(1, bits) : readNumber(result);
+        }
         return Number.class.isAssignableFrom(type) ? this::readNumber : this::read;
     }
 

@@ -1,5 +1,12 @@
 package io.evenkeel.internal.format.jdbc;
 
+import java.sql.Time;
+import java.sql.Timestamp;
+import java.sql.Types;
+import java.time.Duration;
+import java.time.DateTimeException;
+import java.time.OffsetTime;
+import java.time.LocalTime;
 import io.evenkeel.internal.format.jdbc.Database.Trait;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -19,6 +26,8 @@ import java.util.Locale;
  */
 record ColumnTime(SqlColumn column, Database database, Zones zones) {
 
+    private static final LocalDate FIRST_POSTGRES_DAY = LocalDate.of(-4712, 1, 1);
+
     private static final DateTimeFormatter SQL = new DateTimeFormatterBuilder()
             .append(DateTimeFormatter.ISO_LOCAL_DATE)
             .appendLiteral(' ')
@@ -31,16 +40,53 @@ record ColumnTime(SqlColumn column, Database database, Zones zones) {
     Object of(Temporal value) {
         return switch (column.kind()) {
             case TEXT, ANY -> value.toString();
-            case DATE -> database.has(Trait.TIMES_AS_TEXT) ? value.toString() : value;
+            case DATE -> database.has(Trait.TIMES_AS_TEXT) ? value.toString() : inRange(value);
             case TIME -> cut(value);
             case TIMESTAMP -> sql(cut(withoutZone(value)));
             case MOMENT -> sql(cut(withZone(value)));
-            case OTHER, TRUTH, NUMBER, BYTES, UUID -> value;
+            case OTHER -> value instanceof OffsetTime && isTimeWithOffset() ? cut(value) : value;
+ case TRUTH, NUMBER, BYTES, UUID -> value;
         };
     }
 
     private Object sql(Temporal time) {
-        return database.has(Trait.TIMES_AS_TEXT) ? SQL.format(time) : time;
+        return database.has(Trait.TIMES_AS_TEXT) ? SQL.format(time) : inRange(time);
+    }
+
+    /** Truncates the fractional seconds of a {@link Timestamp}, {@link Time} or {@link Duration}; returns other values as they are. */
+    Object truncate(Object value) {
+        if (value instanceof Timestamp timestamp
+                && (column.kind() == ColumnKind.TIMESTAMP || column.kind() == ColumnKind.MOMENT)) {
+            Timestamp copy = (Timestamp) timestamp.clone();
+            copy.setNanos(timestamp.getNanos() - timestamp.getNanos() % unitNanos());
+            return copy;
+        }
+        if (value instanceof Time time && column.kind() == ColumnKind.TIME) {
+            return new Time(time.getTime() - Math.floorMod(time.getTime(), Math.max(1, unitNanos() / 1_000_000)));
+        }
+        if (value instanceof Duration duration && PostgresValues.isInterval(column)) {
+            Duration excess = Duration.ofNanos(duration.abs().getNano() % Math.max(1_000, unitNanos()));
+            return duration.isNegative() ? duration.plus(excess) : duration.minus(excess);
+        }
+        return value;
+    }
+
+    private boolean isTimeWithOffset() {
+        return column.type() == Types.TIME_WITH_TIMEZONE || column.title().equals("timetz");
+    }
+
+    /** PostgreSQL's driver would send earlier dates as {@code -infinity}, for which only the minimum of a class stands. */
+    private Temporal inRange(Temporal time) {
+        if (database == Database.POSTGRESQL && time.isSupported(ChronoField.EPOCH_DAY)) {
+            LocalDate day = LocalDate.from(time);
+            boolean isTooEarly = time instanceof OffsetDateTime moment
+                    ? moment.toEpochSecond() < FIRST_POSTGRES_DAY.toEpochSecond(LocalTime.MIN, ZoneOffset.UTC)
+                    : day.isBefore(FIRST_POSTGRES_DAY);
+            if (isTooEarly && !day.equals(LocalDate.MIN)) {
+                throw new DateTimeException("it is before 4713 BC");
+            }
+        }
+        return time;
     }
 
     private LocalDateTime withoutZone(Temporal value) {
@@ -65,10 +111,14 @@ record ColumnTime(SqlColumn column, Database database, Zones zones) {
 
     private Temporal cut(Temporal time) {
         int nanos = time.get(ChronoField.NANO_OF_SECOND);
+        return time.with(ChronoField.NANO_OF_SECOND, nanos - nanos % unitNanos());
+    }
+
+    private int unitNanos() {
         int unit = 1;
         for (int digits = column.secondDigits(); digits < SqlColumn.NANOSECONDS; digits++) {
             unit *= 10;
         }
-        return time.with(ChronoField.NANO_OF_SECOND, nanos - nanos % unit);
+        return unit;
     }
 }

@@ -78,6 +78,9 @@ record ColumnValue(RecordField field, Class<?> type, SqlColumn column, Zones zon
                             .toList())
                     : Optional.empty();
         }
+        if (value instanceof List) {
+            return Optional.empty(); // The array has more dimensions than the property.
+        }
         if (value instanceof Instant instant) {
             return ofMoment(instant.atOffset(ZoneOffset.UTC), type);
         }

@@ -1,5 +1,7 @@
 package io.evenkeel.internal.format.jdbc;
 
+import static io.evenkeel.internal.format.jdbc.Database.Trait.NUMBERS_BECOME_TIMES;
+import static io.evenkeel.internal.format.jdbc.Database.Trait.UTF8_STRINGS;
 import static io.evenkeel.internal.format.jdbc.Database.Trait.ADAPTIVE_FETCH;
 import static io.evenkeel.internal.format.jdbc.Database.Trait.BATCHES_CHANGE_TIMES;
 import static io.evenkeel.internal.format.jdbc.Database.Trait.BOOLEAN_IS_INTEGER;
@@ -36,8 +38,8 @@ enum Database {
     H2("H2", 1_000, DIGITS_IN_SCALE),
     HSQLDB("HSQL", 1_000, DIGITS_IN_SCALE, TIMES_AS_TEXT),
     DERBY("Apache Derby", 1_000, DIGITS_IN_SCALE, BATCHES_CHANGE_TIMES),
-    SQLITE("SQLite", 1_000, TYPES_OF_VALUES, RENAMES_DUPLICATES),
-    POSTGRESQL("PostgreSQL", 4, DIGITS_IN_SCALE, TEXT_FOR_ANY_TYPE, QUESTION_MARK_OPERATORS, ADAPTIVE_FETCH),
+    SQLITE("SQLite", 1_000, TYPES_OF_VALUES, RENAMES_DUPLICATES, UTF8_STRINGS),
+    POSTGRESQL("PostgreSQL", 4, DIGITS_IN_SCALE, TEXT_FOR_ANY_TYPE, QUESTION_MARK_OPERATORS, ADAPTIVE_FETCH, UTF8_STRINGS),
     /** The server streams rows unasked, so a small fetch size costs no round trips. */
     MARIADB(
             "MariaDB",
@@ -50,7 +52,7 @@ enum Database {
             TIME_IS_DURATION,
             BOOLEAN_IS_INTEGER,
             SHIFTS_SKIPPED_TIMES,
-            DROPS_SLOW_READERS),
+            DROPS_SLOW_READERS, NUMBERS_BECOME_TIMES, UTF8_STRINGS),
     /** Its driver takes any other fetch size for none, unless the URL says {@code useCursorFetch}. */
     MYSQL(
             "MySQL",
@@ -61,10 +63,10 @@ enum Database {
             TABLES_WITHOUT_TRANSACTIONS,
             TABLE_NAMES_ARE_FILES,
             TIME_IS_DURATION,
-            BOOLEAN_IS_INTEGER),
+            BOOLEAN_IS_INTEGER, NUMBERS_BECOME_TIMES, UTF8_STRINGS),
     SQL_SERVER("Microsoft", 1_000, DIGITS_IN_SCALE, KEEPS_SENDING),
     ORACLE("Oracle", 1_000, DIGITS_IN_SCALE, EMPTY_TEXT_IS_NULL),
-    DUCKDB("DuckDB", 1_000, EXACT_RESULT_TYPES, RENAMES_DUPLICATES, SHIFTS_AROUND_CLOCK_CHANGES),
+    DUCKDB("DuckDB", 1_000, EXACT_RESULT_TYPES, RENAMES_DUPLICATES, SHIFTS_AROUND_CLOCK_CHANGES, UTF8_STRINGS),
     OTHER("", 1_000);
 
     /** Something that not all databases do. */
@@ -107,6 +109,10 @@ enum Database {
         ADAPTIVE_FETCH,
         /** Every result column has an exact type, also an expression. The driver does not name the table of a column. */
         EXACT_RESULT_TYPES,
+        /** A number that is compared with a time is converted to one, out of order: 69 is the year 2069, and 70 is 1970. */
+        NUMBERS_BECOME_TIMES,
+        /** The driver encodes strings in UTF-8, and replaces an unpaired surrogate without an error. */
+        UTF8_STRINGS,
         /** A text without characters is kept as null. */
         EMPTY_TEXT_IS_NULL
     }

@@ -153,8 +153,11 @@ final class DriverTimes {
     }
 
     private void send(PreparedStatement statement, int place, Temporal value) throws SQLException {
-        if (database == Database.MYSQL && (value instanceof LocalDateTime || value instanceof LocalTime)) {
-            // MariaDB 10 announces itself as MySQL 5.5, to which this driver sends no fractional seconds.
+        // MariaDB 10 announces itself as MySQL 5.5, to which MySQL's driver sends no fractional seconds.
+        boolean losesFraction =
+                database == Database.MYSQL && (value instanceof LocalDateTime || value instanceof LocalTime);
+        boolean losesEra = database == Database.MARIADB && value instanceof LocalDateTime local && local.getYear() < 1;
+        if (losesFraction || losesEra) {
             statement.setString(
                     place,
                     value instanceof LocalTime

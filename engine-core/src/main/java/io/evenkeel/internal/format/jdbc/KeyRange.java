@@ -72,6 +72,21 @@ record KeyRange(
         return column != null && (from != null || to != null);
     }
 
+    /** Returns whether it has a bound that is a number. */
+    boolean isNumeric() {
+        return isRestricted() && times().isEmpty();
+    }
+
+    /** Returns a query without rows that has the partition column as its only column. */
+    String describeColumn(String query) {
+        return select(String.valueOf(column), query, "1 = 0");
+    }
+
+    /** Returns the same range of the column's value as a number. */
+    KeyRange ofNumber() {
+        return new KeyRange("((" + column + ") + 0)", from, to);
+    }
+
     /** The query for these rows only; {@link #times} stand for its question marks. */
     String restrict(String query, Database database) {
         if (!isRestricted()) {
@@ -87,7 +102,11 @@ record KeyRange(
 
     /** The rows of a query that satisfy a predicate. */
     static String where(String query, String predicate) {
-        return "SELECT * FROM (" + TERMINATOR.matcher(query).replaceFirst("") + "\n) evenkeel WHERE " + predicate;
+        return select("*", query, predicate);
+    }
+
+    private static String select(String columns, String query, String predicate) {
+        return "SELECT " + columns + " FROM (" + TERMINATOR.matcher(query).replaceFirst("") + "\n) evenkeel WHERE " + predicate;
     }
 
     /** Numbers are written out: a question mark would have the type of the column, which may be too small for them. */

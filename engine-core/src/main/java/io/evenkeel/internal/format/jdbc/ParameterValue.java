@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.jdbc;
 
+import java.util.Date;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.jdbc.Database.Trait;
@@ -46,7 +47,7 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
         Object kept;
         try {
             kept = kept(given);
-        } catch (ArithmeticException | DateTimeException e) {
+        } catch (ArithmeticException | DateTimeException | IllegalArgumentException e) {
             throw refused(given, e.getMessage());
         }
         if (kept instanceof String text) {
@@ -79,10 +80,16 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
         }
     }
 
-    private Object kept(Object value) {
+    private Object kept(Object given) {
+        if (database.has(Trait.UTF8_STRINGS)) {
+            requireWholeCharacters(given);
+        }
+        Object value = given instanceof Date || given instanceof Duration
+                ? new ColumnTime(column, database, zones).truncate(given)
+                : given;
         ColumnKind kind = column.kind();
         if (database == Database.POSTGRESQL) {
-            if (value instanceof Object[] array && PostgresValues.needsLiteral(array)) {
+            if (value instanceof Object[] array && PostgresValues.needsLiteral(array, column)) {
                 return PostgresValues.literal(
                         array,
                         new ParameterValue(component, PostgresValues.elementsOf(column), database, zones)::element);
@@ -109,6 +116,9 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
         }
         if (value instanceof Year year
                 && (kind == ColumnKind.NUMBER || column.title().equals("YEAR"))) {
+            if (column.title().equals("YEAR") && year.getValue() > 0 && year.getValue() < 100) {
+                throw new DateTimeException("the database would add a century to it");
+            }
             return year.getValue();
         }
         if (value instanceof Enum<?> constant) {
@@ -141,6 +151,19 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
             return value.toString();
         }
         return value instanceof Number number ? number(number) : value;
+    }
+
+    private static void requireWholeCharacters(@Nullable Object value) {
+        if (value instanceof Object[] array) {
+            Arrays.stream(array).forEach(ParameterValue::requireWholeCharacters);
+        } else if (value instanceof String || value instanceof Character) {
+            String text = value.toString();
+            for (int i = 0; i < text.length(); i++) {
+                if (Character.isSurrogate(text.charAt(i)) && Character.isBmpCodePoint(text.codePointAt(i++))) {
+                    throw new IllegalArgumentException("an unpaired surrogate cannot be encoded in UTF-8");
+                }
+            }
+        }
     }
 
     private static boolean hasTimes(Object[] array) {

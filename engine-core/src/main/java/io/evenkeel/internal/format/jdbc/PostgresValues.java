@@ -1,5 +1,9 @@
 package io.evenkeel.internal.format.jdbc;
 
+import java.sql.ResultSet;
+import java.time.OffsetTime;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.sql.Types;
@@ -20,10 +24,14 @@ final class PostgresValues {
         return column.title().equals("interval");
     }
 
-    /** Whether a value must be sent as a literal. The driver sends strings as varchar[], which enums and UUIDs reject. */
-    static boolean needsLiteral(Object[] array) {
+    /**
+     * Whether a value must be sent as a literal. The driver sends strings as varchar[], which enums and UUIDs reject, and the
+     * server's cast to numeric keeps only 15 digits of a double.
+     */
+    static boolean needsLiteral(Object[] array, SqlColumn column) {
         Class<?> element = array.getClass().getComponentType();
         return element == String.class
+                || (column.title().equals("_numeric") && (element == Double.class || element == Float.class))
                 || element == Timestamp.class
                 || Temporal.class.isAssignableFrom(element)
                 || TemporalAmount.class.isAssignableFrom(element);
@@ -39,7 +47,7 @@ final class PostgresValues {
             case "timestamptz" -> ColumnKind.MOMENT;
             default -> ColumnKind.TEXT;
         };
-        return new SqlColumn(array.name(), Types.OTHER, title, kind, 6, true);
+        return new SqlColumn(array.name(), Types.OTHER, title, kind, array.secondDigits(), true);
     }
 
     /** Returns an array literal; {@code convert} is applied to each element that is not null. */
@@ -51,6 +59,14 @@ final class PostgresValues {
 
     private static String quoted(Object element) {
         return '"' + element.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+
+    /** Reads a {@code timetz}. The driver returns every {@code 24:00} with the offset -18:00. */
+    static @Nullable OffsetTime timeWithOffset(ResultSet result, int place) throws SQLException {
+        OffsetTime time = result.getObject(place, OffsetTime.class);
+        return OffsetTime.MAX.equals(time)
+                ? LocalTime.MAX.atOffset(ZoneOffset.of(result.getString(place).substring("24:00:00".length())))
+                : time;
     }
 
     /** Converts the driver's {@code PGInterval}, with days of 24 hours. One that has months is returned unchanged. */

@@ -50,7 +50,8 @@ public final class QuerySchema {
         for (SqlColumn column : columns) {
             column.requireUniqueIn(columns);
             int place = typed.size() + 1;
-            Optional<VendorColumn> vendor = VendorColumn.of(column, place, database);
+            boolean hasManyBits = column.type() == Types.BIT && described.getPrecision(place) >= Integer.SIZE;
+            Optional<VendorColumn> vendor = hasManyBits ? Optional.empty() : VendorColumn.of(column, place, database);
             typed.add(new Schema.Column(
                     column.name(),
                     vendor.isPresent() ? typeOf(vendor.get()) : typeOf(column, described, place, database)));

@@ -72,7 +72,9 @@ record RunningQuery(
             DriverTimes times,
             TaskContext context)
             throws SQLException {
-        String sql = range.restrict(query, database);
+        boolean needsCast =
+                database.has(Trait.NUMBERS_BECOME_TIMES) && range.isNumeric() && isOfTimes(connection, query, range);
+        String sql = (needsCast ? range.ofNumber() : range).restrict(query, database);
         Statement statement = database.has(Trait.QUESTION_MARK_OPERATORS)
                 ? connection.createStatement()
                 : prepare(connection, sql, range, times);
@@ -87,6 +89,14 @@ record RunningQuery(
             canceller.close();
             Closing.after(e, statement);
             throw e;
+        }
+    }
+
+    private static boolean isOfTimes(Connection connection, String query, KeyRange range) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet empty = statement.executeQuery(range.describeColumn(query))) {
+            String type = empty.getMetaData().getColumnTypeName(1);
+            return type.equals("YEAR") || type.startsWith("DATE") || type.startsWith("TIME");
         }
     }
 

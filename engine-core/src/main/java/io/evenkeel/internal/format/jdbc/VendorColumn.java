@@ -86,7 +86,7 @@ final class VendorColumn {
     Object read(ResultSet result) throws SQLException {
         return switch (type) {
             case MONEY -> money(result);
-            case TIME_WITH_OFFSET -> result.getObject(place, OffsetTime.class);
+            case TIME_WITH_OFFSET -> PostgresValues.timeWithOffset(result, place);
             case TIME_OR_DURATION -> timeOrDuration(result);
             case BOOLEAN_OR_INTEGER -> booleanOrInteger(result);
             case YEAR -> {

@@ -255,4 +255,48 @@ class MariaDbTest {
                     .isEqualTo(rows);
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mariadb", "mysql"})
+    void numericRangesOfTimesDoNotOverlap(String driver) throws SQLException {
+        TestDatabase database = database(driver, "");
+        database.execute(
+                "create table t (v int, `the year` year, clock time)",
+                "insert into t values (1, 1975, '00:00:30'), (2, 2000, '-10:00'), (3, 2030, '100:00'), (4, null, null)");
+        for (String column : List.of("the year", "clock")) {
+            assertThat(query(database, "select * from t").cut(column, 0, 100, 5).records(Int.class).map(Int::v).collect())
+                    .as(column)
+                    .containsExactlyInAnyOrder(1, 2, 3, 4);
+        }
+    }
+
+    record Vintage(Year v) {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mariadb", "mysql"})
+    void valuesThatTheDriverWouldChangeAreKeptOrRejected(String driver) throws SQLException {
+        TestDatabase database = database(driver, "");
+        database.execute(
+                "create table moments (v datetime)",
+                "create table years (v year)",
+                "create table texts (v text)",
+                "create table bits (v bit(64))",
+                "insert into bits values (18446744073709551615)");
+        assertThatThrownBy(() -> session.of(List.of(new Moment(Instant.parse("-5000-01-01T00:00:00Z"))))
+                        .writeJdbc(database.connections())
+                        .insert("moments", Moment.class))
+                .hasMessageContaining("Incorrect datetime value");
+        assertThatThrownBy(() -> session.of(List.of(new Vintage(Year.of(69))))
+                        .writeJdbc(database.connections())
+                        .insert("years", Vintage.class))
+                .hasMessageContaining("add a century");
+        assertThatThrownBy(() -> session.of(List.of(new Text("\uD83D")))
+                        .writeJdbc(database.connections())
+                        .insert("texts", Text.class))
+                .hasMessageContaining("unpaired surrogate");
+        assertThat(query(database, "select v from bits").records().first().toString())
+                .contains("18446744073709551615");
+        assertThatThrownBy(() -> query(database, "select v from bits").records(Int.class).collect())
+                .hasMessageContaining("18446744073709551615");
+    }
 }

@@ -3,6 +3,8 @@ package io.evenkeel.internal.scheduler.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.sql.Time;
+import java.sql.Timestamp;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.JdbcReader;
 import java.io.IOException;
@@ -205,5 +207,62 @@ class PostgresTest {
                         .records(Length.class)
                         .collect())
                 .hasMessageContaining("which is not a valid java.time.Duration");
+    }
+
+    record Legacy(Timestamp v) {}
+
+    record LegacyClock(Time v) {}
+
+    record Clock(OffsetTime v) {}
+
+    record Length(Duration v) {}
+
+    record Day(LocalDate v) {}
+
+    record LocalTimes(List<LocalDateTime> v) {}
+
+    record Doubles(List<Double> v) {}
+
+    record Strings(List<String> v) {}
+
+    /** Returns the server's text for what a row stores in a column of a type. */
+    private <T> Object stored(String type, T row, Class<T> rowClass) throws SQLException {
+        database.execute("drop table if exists stored", "create table stored (v " + type + ")");
+        session.of(List.of(row)).coalesce(1).writeJdbc(database.connections()).insert("stored", rowClass);
+        return database.query("select v::text from stored").get(0).get(0);
+    }
+
+    @Test
+    void fractionalSecondsOfAllClassesAreTruncated() throws SQLException {
+        LocalDateTime late = LocalDateTime.parse("2020-12-31T23:59:59.9");
+        assertThat(stored("timestamp(0)", new Legacy(Timestamp.valueOf(late)), Legacy.class))
+                .isEqualTo("2020-12-31 23:59:59");
+        assertThat(stored("time(0)", new LegacyClock(new Time(Time.valueOf("23:59:59").getTime() + 900)), LegacyClock.class))
+                .isEqualTo("23:59:59");
+        assertThat(stored("timestamp(0)[]", new LocalTimes(List.of(late)), LocalTimes.class))
+                .isEqualTo("{\"2020-12-31 23:59:59\"}");
+        assertThat(stored("timestamp[]", new LocalTimes(List.of(late)), LocalTimes.class))
+                .isEqualTo("{\"2020-12-31 23:59:59.9\"}");
+        assertThat(stored("timetz(0)", new Clock(OffsetTime.parse("23:59:59.9+02:00")), Clock.class))
+                .isEqualTo("23:59:59+02");
+        assertThat(stored("interval", new Length(Duration.ofNanos(-999_999_999)), Length.class))
+                .isEqualTo("-00:00:00.999999");
+    }
+
+    @Test
+    void valuesThatTheDriverWouldChangeAreKeptOrRejected() throws SQLException {
+        assertThat(stored("numeric[]", new Doubles(List.of(0.1 + 0.2)), Doubles.class))
+                .isEqualTo("{0.30000000000000004}");
+        assertThat(stored("date", new Day(LocalDate.MIN), Day.class)).isEqualTo("-infinity");
+        assertThatThrownBy(() -> stored("date", new Day(LocalDate.of(-5000, 1, 1)), Day.class))
+                .hasMessageContaining("before 4713 BC");
+        assertThat(stored("text", new Text("\uD83D\uDE00a"), Text.class)).isEqualTo("\uD83D\uDE00a");
+        assertThatThrownBy(() -> stored("text", new Text("a\uD83D"), Text.class))
+                .hasMessageContaining("unpaired surrogate");
+        assertThatThrownBy(() -> stored("text[]", new Strings(List.of("\uDE00a")), Strings.class))
+                .hasMessageContaining("unpaired surrogate");
+        assertThat(value(query("select '24:00+02'::timetz v"))).isEqualTo(OffsetTime.parse("23:59:59.999999999+02:00"));
+        assertThatThrownBy(() -> query("select '{{a,b},{c,d}}'::text[] v").records(Strings.class).collect())
+                .hasMessageContaining("'[a, b]', which is not a valid");
     }
 }
