@@ -1,11 +1,13 @@
 package io.evenkeel.internal.plan;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Finds operators that place rows without a deterministic order by their values. Such a row moves to another partition if its
+ * Finds operators that place rows by computed values. Such a row moves to another partition if its
  * value differs when it is recomputed, as a sum of doubles may (SPARK-51756). Stateless.
  */
 public final class ValueRouting {
@@ -26,8 +28,31 @@ public final class ValueRouting {
         return false;
     }
 
-    /** Returns whether a node places rows by their values. */
-    public static boolean routesByValue(PlanNode node) {
+    /**
+     * Returns whether the keys of an exchange may be such values, as in a sort by a sum, and its record counts show a moved row.
+     * Those of an exchange that combines depend on memory, so they do not.
+     */
+    public static boolean hasCheckedKeys(ExchangeNode exchange) {
+        if (exchange.combiner().isPresent()
+                || exchange.partitioning() instanceof Partitioning.RoundRobin
+                || exchange.determinism() != Determinism.UNORDERED) {
+            return false;
+        }
+        Set<PlanNode> seen = new HashSet<>();
+        Deque<PlanNode> left = new ArrayDeque<>(exchange.inputs());
+        while (!left.isEmpty()) {
+            PlanNode node = left.remove();
+            if (computesFromOrder(node)) {
+                return true;
+            }
+            node.inputs().stream()
+                    .filter(input -> input.determinism() != Determinism.DETERMINATE && seen.add(input))
+                    .forEach(left::add);
+        }
+        return false;
+    }
+
+    private static boolean routesByValue(PlanNode node) {
         if (node instanceof ExchangeNode exchange) {
             return exchange.partitioning() instanceof Partitioning.RoundRobin
                     && exchange.partitions() > 1

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.task;
 
+import io.evenkeel.internal.shuffle.sketch.RoutingChecksum;
 import io.evenkeel.id.MapIndex;
 import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.exec.aggregate.AggregationContext;
@@ -129,6 +130,9 @@ final class ShuffleTask {
                 encode(rows, output, exchange, context, spills, bytes);
             }
             MapOutput written = commit(writer, context);
+            if (output.hasCheckedKeys()) {
+                RoutingChecksum.of(context).addCounts(written.reducerRecords());
+            }
             KeySketch sketch = subtasks.sketchWith(keys.sketch());
             double share = 0.99
                     * services.sketches().leastShare(output.spec().reducers()); // hot overall implies hot in some task

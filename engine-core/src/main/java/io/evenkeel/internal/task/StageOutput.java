@@ -22,8 +22,20 @@ public sealed interface StageOutput extends Serializable {
             SerializableFunction<Object, Object> key,
             SerializableFunction<Object, Object> value,
             PartitionRule rule,
-            @Nullable Combiner<Object, Object> combiner)
-            implements StageOutput {}
+            @Nullable Combiner<Object, Object> combiner,
+            boolean hasCheckedKeys)
+            implements StageOutput {
+
+        /** Creates an output whose record counts are not part of the routing checksum. */
+        public ToShuffle(
+                ShuffleSpec spec,
+                SerializableFunction<Object, Object> key,
+                SerializableFunction<Object, Object> value,
+                PartitionRule rule,
+                @Nullable Combiner<Object, Object> combiner) {
+            this(spec, key, value, rule, combiner, false);
+        }
+    }
 
     /** The lanes of an auxiliary shuffle, which a round fills from the inputs of the stage's only step. */
     record ToLanes(ShuffleSpec spec, Redistribution.Round round) implements StageOutput {}

@@ -252,8 +252,8 @@ final class StepOpener implements Closeable {
             implements TaskContext, ScanMemory, RoutingChecksum {
 
         @Override
-        public void addRouted(long keyHash, long valueHash) {
-            task.addRouted(keyHash, valueHash);
+        public void addToChecksum(long term) {
+            task.addToChecksum(term);
         }
 
         @Override

@@ -412,8 +412,8 @@ public final class TaskRun implements TaskContext, ScanMemory, RoutingChecksum {
     }
 
     @Override
-    public void addRouted(long keyHash, long valueHash) {
-        routingChecksum += StructuralHash.finish(31 * keyHash + valueHash);
+    public void addToChecksum(long term) {
+        routingChecksum += term;
     }
 
     @Override

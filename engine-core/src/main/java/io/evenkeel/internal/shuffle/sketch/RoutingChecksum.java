@@ -1,5 +1,7 @@
 package io.evenkeel.internal.shuffle.sketch;
 
+import io.evenkeel.internal.codec.StructuralHash;
+
 /**
  * A map task's checksum of the rows whose values decide their reducers. It does not depend on the order of the rows.
  *
@@ -12,9 +14,21 @@ public interface RoutingChecksum {
 
     /** Returns the checksum of a task's context; one that is ignored if the task has none. */
     static RoutingChecksum of(Object context) {
-        return context instanceof RoutingChecksum checksum ? checksum : (keyHash, valueHash) -> {};
+        return context instanceof RoutingChecksum checksum ? checksum : term -> {};
     }
 
+    /** Adds a term. The checksum is the sum of its terms, so those of the splits of a partition add up. */
+    void addToChecksum(long term);
+
     /** Adds a row. */
-    void addRouted(long keyHash, long valueHash);
+    default void addRouted(long keyHash, long valueHash) {
+        addToChecksum(StructuralHash.finish(31 * keyHash + valueHash));
+    }
+
+    /** Adds the number of records for each reducer, which changes when a row gets a key of another reducer. */
+    default void addCounts(long[] reducerRecords) {
+        for (int reducer = 0; reducer < reducerRecords.length; reducer++) {
+            addToChecksum(reducerRecords[reducer] * StructuralHash.ofInteger(reducer));
+        }
+    }
 }

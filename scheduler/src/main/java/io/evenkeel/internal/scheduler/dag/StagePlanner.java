@@ -1,5 +1,6 @@
 package io.evenkeel.internal.scheduler.dag;
 
+import io.evenkeel.internal.plan.ValueRouting;
 import io.evenkeel.id.JobId;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.PartitionIndex;
@@ -207,7 +208,7 @@ public final class StagePlanner {
     private StageOutput output(ExchangeNode exchange, NullKeys nullKeys) {
         Combiner<Object, Object> combiner = exchange.combiner().orElse(null);
         return new StageOutput.ToShuffle(
-                spec(exchange), exchange.key(), exchange.value(), rule(exchange, nullKeys), combiner);
+                spec(exchange), exchange.key(), exchange.value(), rule(exchange, nullKeys), combiner, ValueRouting.hasCheckedKeys(exchange));
     }
 
     /**

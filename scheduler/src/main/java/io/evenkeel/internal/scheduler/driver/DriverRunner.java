@@ -1,5 +1,7 @@
 package io.evenkeel.internal.scheduler.driver;
 
+import java.util.Collections;
+import java.util.WeakHashMap;
 import io.evenkeel.internal.plan.ValueRouting;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.error.EngineException;
@@ -79,6 +81,10 @@ public abstract class DriverRunner implements PlanRunner {
     private final ShuffleWriterSelector selector;
     /** The first thread to add a shuffle announces it. */
     private final Set<ShuffleId> announced = ConcurrentHashMap.newKeySet();
+
+    /** Spares an iterative program a walk below each of its caches in every job. */
+    private final Map<PlanNode, Boolean> trackedCaches = Collections.synchronizedMap(new WeakHashMap<>());
+
 
     private final AtomicInteger nextJob = new AtomicInteger();
 
@@ -273,19 +279,23 @@ public abstract class DriverRunner implements PlanRunner {
 
     /** Has caches dropped when the rows of a shuffle below them move to other partitions. */
     private void trackCachesOfMovingRows(PlanNode plan) {
-        List<PlanNode> nodes = PlanOrder.of(plan);
-        if (plan.determinism() != Determinism.INDETERMINATE && nodes.stream().noneMatch(ValueRouting::routesByValue)) {
+        if (plan.determinism() == Determinism.DETERMINATE) {
             return;
         }
-        for (PlanNode node : nodes) {
+        for (PlanNode node : PlanOrder.of(plan)) {
             if (node instanceof CacheNode && node.determinism() != Determinism.DETERMINATE && isKept(node.id())) {
-                for (PlanNode input : PlanOrder.of(node)) {
-                    if (input instanceof ExchangeNode exchange && exchange.determinism() != Determinism.DETERMINATE) {
-                        blocks.dependsOn(node.id(), exchange.shuffle());
-                    }
-                }
+ trackedCaches.computeIfAbsent(node, this::trackShufflesBelow);
             }
         }
+    }
+
+    private boolean trackShufflesBelow(PlanNode cache) {
+        for (PlanNode input : PlanOrder.of(cache)) {
+            if (input instanceof ExchangeNode exchange && exchange.determinism() != Determinism.DETERMINATE) {
+                blocks.dependsOn(cache.id(), exchange.shuffle());
+            }
+        }
+        return true;
     }
 
     private void announceWriters(PlannedJob planned) {

@@ -30,7 +30,7 @@ final class ShuffleOutputs {
     private final ShuffleStatistics statistics;
     private final StageReading reading = new StageReading();
     private @Nullable MapStatus[] byMap;
-    private final Map<MapIndex, Long> routingChecksums = new HashMap<>();
+    private final RoutingChecksums routingChecksums = new RoutingChecksums();
     private int missing;
     private int generation;
     private int nextStageAttempt;
@@ -118,15 +118,9 @@ final class ShuffleOutputs {
         snapshot = null;
     }
 
-    boolean hasChecksum(MapIndex map) {
-        return routingChecksums.containsKey(map);
-    }
-
-    /** Records the routing checksum of a map, and returns whether an earlier output of that map had another one. */
-    boolean replaceChecksum(MapIndex map, long checksum) {
-        Long before = checksum == 0 ? routingChecksums.remove(map) : routingChecksums.put(map, checksum);
-        return before != null && before != checksum;
-    }
+    RoutingChecksums routingChecksums() {
+ return routingChecksums;
+}
 
     /** Forgets the output of a map if this attempt wrote it; an output of another attempt stays. */
     Optional<MapStatus> unregister(MapIndex map, TaskAttemptId attempt) {

@@ -76,13 +76,8 @@ final class TaskOutcomes {
         } else if (counts(run)) {
             stage.outputs().register(output.orElseThrow(), counted);
             List<TaskAttemptId> settled = stage.reading().mustHold(run.task().partition()) ? hold(run) : List.of();
-            long checksum = counted.map(MapStatistics::routingChecksum).orElse(0L);
-            boolean isFirst = !stage.outputs().hasChecksum(output.orElseThrow().map());
-            // The readers of an auxiliary shuffle are siblings, which are all rerun in any case.
-            boolean hasMovedRows = counted.isPresent()
-                    && !stage.spec().output().isOfParts()
-                    && stage.outputs().replaceChecksum(output.orElseThrow().map(), checksum);
-            boolean isNewVersion = !stage.isRepeatable() || hasMovedRows || (isFirst && checksum != 0);
+            RoutingChecksums.Change change = routingChange(stage, run.task().partition(), counted);
+            boolean isNewVersion = !stage.isRepeatable() || change != RoutingChecksums.Change.NONE;
             decisions.add(new Decision.AcceptMapOutput(output.orElseThrow(), isNewVersion));
             settled.forEach(attempt -> decisions.add(new Decision.AcceptUpdates(run.job(), attempt)));
             done(run);
@@ -90,12 +85,23 @@ final class TaskOutcomes {
                 stage.resetFetchFailures();
                 dag.close(stage, StageOutcome.SUCCEEDED, "");
             }
-            if (hasMovedRows) {
+            if (change == RoutingChecksums.Change.MOVED) {
                 dag.rollBackReaders(stage);
             }
         } else {
             output.ifPresent(this::dropUnlessRegistered);
         }
+    }
+
+    private static RoutingChecksums.Change routingChange(
+            MapStageState stage, PartitionIndex task, Optional<MapStatistics> counted) {
+        // The readers of an auxiliary shuffle are siblings, which are all rerun in any case.
+        if (counted.isEmpty() || stage.spec().output().isOfParts()) {
+            return RoutingChecksums.Change.NONE;
+        }
+        return stage.outputs()
+                .routingChecksums()
+                .replace(task, counted.get().routingChecksum(), stage.reading().reads().isSibling(task), stage.isDone());
     }
 
     private static Optional<String> defect(RunningAttempt run, MapStageState stage, Optional<MapStatus> output) {

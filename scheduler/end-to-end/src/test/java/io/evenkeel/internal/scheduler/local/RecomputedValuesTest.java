@@ -36,9 +36,20 @@ class RecomputedValuesTest {
 
     enum Routing {
         REPARTITION,
-        SALTED_JOIN;
+        SALTED_JOIN,
+        SORT,
+        KEY;
 
         Dataset<Long> keys(EngineSession session) {
+            if (this == SORT || this == KEY) {
+                Dataset<Pair<Long, Double>> distinct = session.range(0, KEYS)
+                        .mapToPair(key -> Pair.of(key, key + 1 + Math.ulp(key + 1.0) * ROUNDING.get()))
+                        .reduceByKey(Double::sum);
+                return (this == SORT
+                                ? distinct.sortBy(Pair::value)
+                                : distinct.keyBy(Pair::value).partitionByHash().values())
+                        .map(Pair::key);
+            }
             Dataset<Pair<Double, Long>> sums = session.range(0, KEYS)
                     .mapToPair(key -> Pair.of(key, 0.1 + Math.ulp(0.1) * (key * ROUNDING.get() % 5)))
                     .reduceByKey(Double::sum)
@@ -90,7 +101,7 @@ class RecomputedValuesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"REPARTITION", "SALTED_JOIN", "KEY"})
     void anIteratorFailsOnlyIfRowsHaveMoved(Routing routing) {
         try (TestCluster cluster = cluster()) {
             Dataset<Long> keys = routing.keys(cluster.session());
@@ -112,7 +123,7 @@ class RecomputedValuesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"REPARTITION", "SALTED_JOIN"})
     void aRunIsResumedOnlyIfNoRowHasMoved(Routing routing) throws SQLException {
         TestDatabase database = TestDatabase.embedded("SQLite", "jdbc:sqlite:" + directory.resolve("db"));
         database.execute("CREATE TABLE numbers (n BIGINT)");
