@@ -3,6 +3,9 @@ package io.evenkeel.internal.scheduler.spark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
+import java.util.Iterator;
+import org.junit.jupiter.api.Test;
 import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
@@ -115,7 +118,7 @@ class RecomputedValuesTest {
         int before = context.sc().newShuffleId();
         Dataset<Long> keys = keys(distribution);
         assertThat(keys.collect()).satisfies(RecomputedValuesTest::hasAllKeys);
-        assertThat(keys.explain()).containsAnyOf("  ranges: reducer", "  hot groups: reducer", "round-robin", "salt");
+        assertThat(keys.explain()).containsAnyOf("  ranges: partition", "  hot groups: partition", "round-robin", "salt");
         loseMapsAfter(before, 1);
         assertThat(keys.collect()).satisfies(RecomputedValuesTest::hasAllKeys);
     }
@@ -143,5 +146,39 @@ class RecomputedValuesTest {
                 .as("no task has run on the new rows")
                 .doesNotHaveDuplicates()
                 .hasSizeLessThan(KEYS.size());
+    }
+
+    @Test
+    void rowsThatAreKeyedByTheirSumsStayComplete() {
+        int before = context.sc().newShuffleId();
+        Dataset<Long> keys = session.range(0, KEYS.size())
+                .mapToPair(key -> Pair.of(key, key + 1 + Math.ulp(key + 1.0) * ROUNDING.get()))
+                .reduceByKey(Double::sum)
+                .keyBy(Pair::value)
+                .partitionByHash()
+                .values()
+                .keyBy(Pair::key)
+                .partitionByHash()
+                .keys();
+        assertThat(keys.collect()).satisfies(RecomputedValuesTest::hasAllKeys);
+        loseMapsAfter(before, 1);
+        assertThat(keys.collect()).satisfies(RecomputedValuesTest::hasAllKeys);
+    }
+
+    @Test
+    void anIteratorFailsOnlyIfValuesHaveChanged() {
+        List<Long> read = new ArrayList<>();
+        losingAfterFirstRow(0, read).forEachRemaining(read::add);
+        hasAllKeys(read);
+        assertThatThrownBy(() -> losingAfterFirstRow(1, read).forEachRemaining(read::add))
+                .hasMessageContaining("shuffle output was lost");
+    }
+
+    private static Iterator<Long> losingAfterFirstRow(long rounding, List<Long> read) {
+        int before = context.sc().newShuffleId();
+        Iterator<Long> keys = keys(Distribution.REPARTITION).toLocalIterator();
+        read.add(keys.next());
+        loseMapsAfter(before, rounding);
+        return keys;
     }
 }
