@@ -1,11 +1,9 @@
 package io.evenkeel.dataset;
 
-import java.util.Set;
-import io.evenkeel.internal.plan.ValueRouting;
-import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.format.jdbc.JdbcWrite;
 import io.evenkeel.internal.format.jdbc.RowStatement;
 import io.evenkeel.internal.format.jdbc.Zones;
@@ -14,6 +12,7 @@ import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
+import io.evenkeel.internal.plan.ValueRouting;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.jdbc.ConnectionFactory;
 import io.evenkeel.jdbc.SqlBinder;
@@ -21,6 +20,7 @@ import io.evenkeel.record.Row;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -214,7 +214,8 @@ public final class JdbcWriter<T> {
             write.claim();
             positions.commitWith(Optional.empty());
             PlanNode together = rows.node.partitions() == 1 ? rows.node : rows.dealtOut(site, 1);
-            rows.session.run(together, write.action(each, false, 0), site, (partition, count) -> written.addAndGet(count));
+            rows.session.run(
+                    together, write.action(each, false, 0), site, (partition, count) -> written.addAndGet(count));
         } catch (RuntimeException | Error e) {
             write.fail(e);
             throw e;

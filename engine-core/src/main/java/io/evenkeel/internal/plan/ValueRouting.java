@@ -1,8 +1,8 @@
 package io.evenkeel.internal.plan;
 
+import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import java.util.HashSet;
 import java.util.Set;
 

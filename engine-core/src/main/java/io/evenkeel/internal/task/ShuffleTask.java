@@ -1,6 +1,5 @@
 package io.evenkeel.internal.task;
 
-import io.evenkeel.internal.shuffle.sketch.RoutingChecksum;
 import io.evenkeel.id.MapIndex;
 import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.exec.aggregate.AggregationContext;
@@ -26,6 +25,7 @@ import io.evenkeel.internal.shuffle.ShuffleSpec;
 import io.evenkeel.internal.shuffle.ShuffleWriteContext;
 import io.evenkeel.internal.shuffle.ShuffleWriter;
 import io.evenkeel.internal.shuffle.sketch.KeySketch;
+import io.evenkeel.internal.shuffle.sketch.RoutingChecksum;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.operator.TaskContext;
 import java.io.IOException;

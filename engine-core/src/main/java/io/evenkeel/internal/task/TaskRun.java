@@ -12,7 +12,6 @@ import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.EncodedRows;
-import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.error.Interrupts;
 import io.evenkeel.internal.exec.broadcast.TaskBroadcasts;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;

@@ -1,17 +1,17 @@
 package io.evenkeel.internal.format.jdbc;
 
+import io.evenkeel.internal.format.jdbc.Database.Trait;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
-import java.time.Duration;
 import java.time.DateTimeException;
-import java.time.OffsetTime;
-import java.time.LocalTime;
-import io.evenkeel.internal.format.jdbc.Database.Trait;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -45,7 +45,7 @@ record ColumnTime(SqlColumn column, Database database, Zones zones) {
             case TIMESTAMP -> sql(cut(withoutZone(value)));
             case MOMENT -> sql(cut(withZone(value)));
             case OTHER -> value instanceof OffsetTime && isTimeWithOffset() ? cut(value) : value;
- case TRUTH, NUMBER, BYTES, UUID -> value;
+            case TRUTH, NUMBER, BYTES, UUID -> value;
         };
     }
 
@@ -65,7 +65,7 @@ record ColumnTime(SqlColumn column, Database database, Zones zones) {
             return new Time(time.getTime() - Math.floorMod(time.getTime(), Math.max(1, unitNanos() / 1_000_000)));
         }
         if (value instanceof Duration duration && PostgresValues.isInterval(column)) {
-            Duration excess = Duration.ofNanos(duration.abs().getNano() % Math.max(1_000, unitNanos()));
+            Duration excess = Duration.ofNanos(duration.abs().toNanosPart() % Math.max(1_000, unitNanos()));
             return duration.isNegative() ? duration.plus(excess) : duration.minus(excess);
         }
         return value;

@@ -1,7 +1,5 @@
 package io.evenkeel.internal.format.jdbc;
 
-import static io.evenkeel.internal.format.jdbc.Database.Trait.NUMBERS_BECOME_TIMES;
-import static io.evenkeel.internal.format.jdbc.Database.Trait.UTF8_STRINGS;
 import static io.evenkeel.internal.format.jdbc.Database.Trait.ADAPTIVE_FETCH;
 import static io.evenkeel.internal.format.jdbc.Database.Trait.BATCHES_CHANGE_TIMES;
 import static io.evenkeel.internal.format.jdbc.Database.Trait.BOOLEAN_IS_INTEGER;
@@ -11,6 +9,7 @@ import static io.evenkeel.internal.format.jdbc.Database.Trait.DROPS_SLOW_READERS
 import static io.evenkeel.internal.format.jdbc.Database.Trait.EMPTY_TEXT_IS_NULL;
 import static io.evenkeel.internal.format.jdbc.Database.Trait.EXACT_RESULT_TYPES;
 import static io.evenkeel.internal.format.jdbc.Database.Trait.KEEPS_SENDING;
+import static io.evenkeel.internal.format.jdbc.Database.Trait.NUMBERS_BECOME_TIMES;
 import static io.evenkeel.internal.format.jdbc.Database.Trait.QUESTION_MARK_OPERATORS;
 import static io.evenkeel.internal.format.jdbc.Database.Trait.RENAMES_DUPLICATES;
 import static io.evenkeel.internal.format.jdbc.Database.Trait.SHIFTS_AROUND_CLOCK_CHANGES;
@@ -22,6 +21,7 @@ import static io.evenkeel.internal.format.jdbc.Database.Trait.TIMESTAMP_IS_MOMEN
 import static io.evenkeel.internal.format.jdbc.Database.Trait.TIMES_AS_TEXT;
 import static io.evenkeel.internal.format.jdbc.Database.Trait.TIME_IS_DURATION;
 import static io.evenkeel.internal.format.jdbc.Database.Trait.TYPES_OF_VALUES;
+import static io.evenkeel.internal.format.jdbc.Database.Trait.UTF8_STRINGS;
 
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -39,7 +39,8 @@ enum Database {
     HSQLDB("HSQL", 1_000, DIGITS_IN_SCALE, TIMES_AS_TEXT),
     DERBY("Apache Derby", 1_000, DIGITS_IN_SCALE, BATCHES_CHANGE_TIMES),
     SQLITE("SQLite", 1_000, TYPES_OF_VALUES, RENAMES_DUPLICATES, UTF8_STRINGS),
-    POSTGRESQL("PostgreSQL", 4, DIGITS_IN_SCALE, TEXT_FOR_ANY_TYPE, QUESTION_MARK_OPERATORS, ADAPTIVE_FETCH, UTF8_STRINGS),
+    POSTGRESQL(
+            "PostgreSQL", 4, DIGITS_IN_SCALE, TEXT_FOR_ANY_TYPE, QUESTION_MARK_OPERATORS, ADAPTIVE_FETCH, UTF8_STRINGS),
     /** The server streams rows unasked, so a small fetch size costs no round trips. */
     MARIADB(
             "MariaDB",
@@ -52,7 +53,9 @@ enum Database {
             TIME_IS_DURATION,
             BOOLEAN_IS_INTEGER,
             SHIFTS_SKIPPED_TIMES,
-            DROPS_SLOW_READERS, NUMBERS_BECOME_TIMES, UTF8_STRINGS),
+            DROPS_SLOW_READERS,
+            NUMBERS_BECOME_TIMES,
+            UTF8_STRINGS),
     /** Its driver takes any other fetch size for none, unless the URL says {@code useCursorFetch}. */
     MYSQL(
             "MySQL",
@@ -63,7 +66,9 @@ enum Database {
             TABLES_WITHOUT_TRANSACTIONS,
             TABLE_NAMES_ARE_FILES,
             TIME_IS_DURATION,
-            BOOLEAN_IS_INTEGER, NUMBERS_BECOME_TIMES, UTF8_STRINGS),
+            BOOLEAN_IS_INTEGER,
+            NUMBERS_BECOME_TIMES,
+            UTF8_STRINGS),
     SQL_SERVER("Microsoft", 1_000, DIGITS_IN_SCALE, KEEPS_SENDING),
     ORACLE("Oracle", 1_000, DIGITS_IN_SCALE, EMPTY_TEXT_IS_NULL),
     DUCKDB("DuckDB", 1_000, EXACT_RESULT_TYPES, RENAMES_DUPLICATES, SHIFTS_AROUND_CLOCK_CHANGES, UTF8_STRINGS),

@@ -1,6 +1,5 @@
 package io.evenkeel.internal.format.jdbc;
 
-import org.jspecify.annotations.Nullable;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.exec.operator.PartitionAction;
@@ -13,6 +12,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the rows of a partition by a statement, in batches and in one transaction, which is committed when the driver
@@ -34,7 +34,7 @@ record JdbcOutput<T>(
         List<CommitLedger> ledgers,
         int batchRows,
         boolean rowsMayMove,
- int checkedPartitions)
+        int checkedPartitions)
         implements PartitionAction<T, Long> {
 
     @Override
@@ -56,9 +56,9 @@ record JdbcOutput<T>(
                 long written = write(rows, connection, context, checksum);
                 for (CommitLedger ledger : ledgers) {
                     ledger.add(connection, partition);
- if (checksum != null) {
- ledger.add(connection, checksum.note());
-}
+                    if (checksum != null) {
+                        ledger.add(connection, checksum.note());
+                    }
                     if (!ledger.releaseClaim(connection)) {
                         throw new EngineException(
                                 ErrorCode.OUTPUT_NOT_WRITABLE,
@@ -119,16 +119,18 @@ record JdbcOutput<T>(
         long[] count = {0};
         rows.forEachRemaining(row -> {
             count[0]++;
- if (checksum != null) {
- checksum.add(row);
-}
+            if (checksum != null) {
+                checksum.add(row);
+            }
             return true;
         });
         return count[0];
     }
 
     @SuppressWarnings("try") // the canceller only has to be open
-    private long write(Records<T> rows, Connection connection, TaskContext context, @Nullable PartitionChecksum checksum) throws Exception {
+    private long write(
+            Records<T> rows, Connection connection, TaskContext context, @Nullable PartitionChecksum checksum)
+            throws Exception {
         Database database = Database.of(connection);
         boolean isBatched = batchRows > 1 && !database.has(Trait.BATCHES_CHANGE_TIMES);
         try (PreparedStatement statement = connection.prepareStatement(sql);
@@ -138,9 +140,9 @@ record JdbcOutput<T>(
             rows.forEachRemaining(row -> {
                 binder.bind(row, statement);
                 written[0]++;
- if (checksum != null) {
- checksum.add(row);
-}
+                if (checksum != null) {
+                    checksum.add(row);
+                }
                 if (isBatched) {
                     statement.addBatch();
                 } else {

@@ -153,7 +153,8 @@ public final class JdbcWrite {
      *     otherwise 0
      */
     public <T> PartitionAction<T, Long> action(RowStatement<T> statement, boolean rowsMayMove, int checkedPartitions) {
-        return new JdbcOutput<>(connections, statement.sql(), statement.binder(), ledgers, BATCH_ROWS, rowsMayMove, checkedPartitions);
+        return new JdbcOutput<>(
+                connections, statement.sql(), statement.binder(), ledgers, BATCH_ROWS, rowsMayMove, checkedPartitions);
     }
 
     /** Called when the job has succeeded, so that no attempt of it comes any more. */

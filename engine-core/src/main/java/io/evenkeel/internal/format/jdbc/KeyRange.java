@@ -106,7 +106,8 @@ record KeyRange(
     }
 
     private static String select(String columns, String query, String predicate) {
-        return "SELECT " + columns + " FROM (" + TERMINATOR.matcher(query).replaceFirst("") + "\n) evenkeel WHERE " + predicate;
+        return "SELECT " + columns + " FROM (" + TERMINATOR.matcher(query).replaceFirst("") + "\n) evenkeel WHERE "
+                + predicate;
     }
 
     /** Numbers are written out: a question mark would have the type of the column, which may be too small for them. */

@@ -193,7 +193,6 @@ final class NamedRun {
 
     private EngineException refused(String reason) {
         return new EngineException(
-                ErrorCode.INVALID_ARGUMENT,
-                "the run '" + id + "' " + reason + ". " + ledger.resetAdvice());
+                ErrorCode.INVALID_ARGUMENT, "the run '" + id + "' " + reason + ". " + ledger.resetAdvice());
     }
 }

@@ -30,6 +30,7 @@ final class PartitionChecksum {
         this.partitionBits = Integer.SIZE - Integer.numberOfLeadingZeros(partitions - 1);
     }
 
+    @SuppressWarnings("NullAway") // the tagged codec takes null
     void add(Object row) {
         if (!isKnown) {
             return;

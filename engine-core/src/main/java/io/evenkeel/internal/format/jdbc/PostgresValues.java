@@ -1,13 +1,13 @@
 package io.evenkeel.internal.format.jdbc;
 
 import java.sql.ResultSet;
-import java.time.OffsetTime;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.OffsetTime;
+import java.time.ZoneOffset;
 import java.time.temporal.Temporal;
 import java.time.temporal.TemporalAmount;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.evenkeel.internal.format.jdbc;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a {@link CommitLedger} keeps of a run that has a name, beside its partitions and in the same column:

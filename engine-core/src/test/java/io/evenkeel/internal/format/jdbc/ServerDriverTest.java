@@ -163,7 +163,8 @@ class ServerDriverTest {
                         insert.binder(),
                         List.of(new CommitLedger("commits", "run")),
                         10,
-                        false, 0)
+                        false,
+                        0)
                 .run(new IteratorRecords<>(List.of(row).iterator()), new RecordedTask(0, 0));
         return driver.calls();
     }

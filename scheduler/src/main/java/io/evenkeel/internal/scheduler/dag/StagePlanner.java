@@ -1,6 +1,5 @@
 package io.evenkeel.internal.scheduler.dag;
 
-import io.evenkeel.internal.plan.ValueRouting;
 import io.evenkeel.id.JobId;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.PartitionIndex;
@@ -21,6 +20,7 @@ import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
+import io.evenkeel.internal.plan.ValueRouting;
 import io.evenkeel.internal.plan.adapt.ReadSite;
 import io.evenkeel.internal.shuffle.ShuffleSpec;
 import io.evenkeel.internal.task.StageOutput;
@@ -208,7 +208,12 @@ public final class StagePlanner {
     private StageOutput output(ExchangeNode exchange, NullKeys nullKeys) {
         Combiner<Object, Object> combiner = exchange.combiner().orElse(null);
         return new StageOutput.ToShuffle(
-                spec(exchange), exchange.key(), exchange.value(), rule(exchange, nullKeys), combiner, ValueRouting.hasCheckedKeys(exchange));
+                spec(exchange),
+                exchange.key(),
+                exchange.value(),
+                rule(exchange, nullKeys),
+                combiner,
+                ValueRouting.hasCheckedKeys(exchange));
     }
 
     /**

@@ -193,8 +193,8 @@ final class DecisionCarrier {
             TaskAttemptId attempt = accepted.output().attempt();
             settle(accumulations.accepted(attempt), jobs.get(launchedFor.get(attempt)));
             if (accepted.isNewVersion()) {
- blocks.changed(accepted.output().shuffle());
-}
+                blocks.changed(accepted.output().shuffle());
+            }
             blocks.accepted(accepted.output().attempt());
             counts.accepted(accepted.output());
         } else if (decision instanceof Decision.DropMapOutput drop) {

@@ -1,8 +1,5 @@
 package io.evenkeel.internal.scheduler.driver;
 
-import java.util.Collections;
-import java.util.WeakHashMap;
-import io.evenkeel.internal.plan.ValueRouting;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
@@ -50,9 +47,11 @@ import io.evenkeel.internal.shuffle.ShuffleWriterSelector;
 import io.evenkeel.internal.shuffle.sketch.SketchSettings;
 import io.evenkeel.internal.task.StageOutput;
 import java.lang.ref.Reference;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -84,7 +83,6 @@ public abstract class DriverRunner implements PlanRunner {
 
     /** Spares an iterative program a walk below each of its caches in every job. */
     private final Map<PlanNode, Boolean> trackedCaches = Collections.synchronizedMap(new WeakHashMap<>());
-
 
     private final AtomicInteger nextJob = new AtomicInteger();
 
@@ -284,7 +282,7 @@ public abstract class DriverRunner implements PlanRunner {
         }
         for (PlanNode node : PlanOrder.of(plan)) {
             if (node instanceof CacheNode && node.determinism() != Determinism.DETERMINATE && isKept(node.id())) {
- trackedCaches.computeIfAbsent(node, this::trackShufflesBelow);
+                trackedCaches.computeIfAbsent(node, this::trackShufflesBelow);
             }
         }
     }

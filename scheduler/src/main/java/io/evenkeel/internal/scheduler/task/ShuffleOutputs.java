@@ -13,9 +13,7 @@ import io.evenkeel.internal.shuffle.ShuffleStatistics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -119,8 +117,8 @@ final class ShuffleOutputs {
     }
 
     RoutingChecksums routingChecksums() {
- return routingChecksums;
-}
+        return routingChecksums;
+    }
 
     /** Forgets the output of a map if this attempt wrote it; an output of another attempt stays. */
     Optional<MapStatus> unregister(MapIndex map, TaskAttemptId attempt) {

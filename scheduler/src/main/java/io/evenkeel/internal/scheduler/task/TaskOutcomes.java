@@ -101,7 +101,11 @@ final class TaskOutcomes {
         }
         return stage.outputs()
                 .routingChecksums()
-                .replace(task, counted.get().routingChecksum(), stage.reading().reads().isSibling(task), stage.isDone());
+                .replace(
+                        task,
+                        counted.get().routingChecksum(),
+                        stage.reading().reads().isSibling(task),
+                        stage.isDone());
     }
 
     private static Optional<String> defect(RunningAttempt run, MapStageState stage, Optional<MapStatus> output) {

@@ -243,7 +243,6 @@ class MariaDbTest {
 
     @Test
     void aYearIsWritten() throws SQLException {
-        record Vintage(Year v) {}
         for (String driver : List.of("mariadb", "mysql")) {
             TestDatabase database = database(driver, "");
             database.execute("create table years (v year)");
@@ -264,7 +263,11 @@ class MariaDbTest {
                 "create table t (v int, `the year` year, clock time)",
                 "insert into t values (1, 1975, '00:00:30'), (2, 2000, '-10:00'), (3, 2030, '100:00'), (4, null, null)");
         for (String column : List.of("the year", "clock")) {
-            assertThat(query(database, "select * from t").cut(column, 0, 100, 5).records(Int.class).map(Int::v).collect())
+            assertThat(query(database, "select * from t")
+                            .cut(column, 0, 100, 5)
+                            .records(Int.class)
+                            .map(Int::v)
+                            .collect())
                     .as(column)
                     .containsExactlyInAnyOrder(1, 2, 3, 4);
         }
@@ -296,7 +299,8 @@ class MariaDbTest {
                 .hasMessageContaining("unpaired surrogate");
         assertThat(query(database, "select v from bits").records().first().toString())
                 .contains("18446744073709551615");
-        assertThatThrownBy(() -> query(database, "select v from bits").records(Int.class).collect())
+        assertThatThrownBy(() ->
+                        query(database, "select v from bits").records(Int.class).collect())
                 .hasMessageContaining("18446744073709551615");
     }
 }

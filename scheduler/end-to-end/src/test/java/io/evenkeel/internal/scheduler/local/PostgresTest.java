@@ -3,13 +3,13 @@ package io.evenkeel.internal.scheduler.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.sql.Time;
-import java.sql.Timestamp;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.JdbcReader;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.sql.SQLException;
+import java.sql.Time;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -202,7 +202,6 @@ class PostgresTest {
                 .toList();
         session.of(rows).writeJdbc(database.connections()).insert("rich", Rich.class);
         assertThat(query("select * from rich").records(Rich.class).collect()).containsExactlyInAnyOrderElementsOf(rows);
-        record Length(Duration v) {}
         assertThatThrownBy(() -> query("select interval '1 month' v")
                         .records(Length.class)
                         .collect())
@@ -237,7 +236,10 @@ class PostgresTest {
         LocalDateTime late = LocalDateTime.parse("2020-12-31T23:59:59.9");
         assertThat(stored("timestamp(0)", new Legacy(Timestamp.valueOf(late)), Legacy.class))
                 .isEqualTo("2020-12-31 23:59:59");
-        assertThat(stored("time(0)", new LegacyClock(new Time(Time.valueOf("23:59:59").getTime() + 900)), LegacyClock.class))
+        assertThat(stored(
+                        "time(0)",
+                        new LegacyClock(new Time(Time.valueOf("23:59:59").getTime() + 900)),
+                        LegacyClock.class))
                 .isEqualTo("23:59:59");
         assertThat(stored("timestamp(0)[]", new LocalTimes(List.of(late)), LocalTimes.class))
                 .isEqualTo("{\"2020-12-31 23:59:59\"}");
@@ -262,7 +264,9 @@ class PostgresTest {
         assertThatThrownBy(() -> stored("text[]", new Strings(List.of("\uDE00a")), Strings.class))
                 .hasMessageContaining("unpaired surrogate");
         assertThat(value(query("select '24:00+02'::timetz v"))).isEqualTo(OffsetTime.parse("23:59:59.999999999+02:00"));
-        assertThatThrownBy(() -> query("select '{{a,b},{c,d}}'::text[] v").records(Strings.class).collect())
+        assertThatThrownBy(() -> query("select '{{a,b},{c,d}}'::text[] v")
+                        .records(Strings.class)
+                        .collect())
                 .hasMessageContaining("'[a, b]', which is not a valid");
     }
 }

@@ -3,9 +3,6 @@ package io.evenkeel.internal.scheduler.spark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.ArrayList;
-import java.util.Iterator;
-import org.junit.jupiter.api.Test;
 import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
@@ -13,6 +10,8 @@ import io.evenkeel.dataset.Skew;
 import io.evenkeel.dataset.SkewStep;
 import io.evenkeel.dataset.WindowFunctions;
 import io.evenkeel.record.Pair;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -24,6 +23,7 @@ import org.apache.spark.api.java.JavaSparkContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -118,7 +118,8 @@ class RecomputedValuesTest {
         int before = context.sc().newShuffleId();
         Dataset<Long> keys = keys(distribution);
         assertThat(keys.collect()).satisfies(RecomputedValuesTest::hasAllKeys);
-        assertThat(keys.explain()).containsAnyOf("  ranges: partition", "  hot groups: partition", "round-robin", "salt");
+        assertThat(keys.explain())
+                .containsAnyOf("  ranges: partition", "  hot groups: partition", "round-robin", "salt");
         loseMapsAfter(before, 1);
         assertThat(keys.collect()).satisfies(RecomputedValuesTest::hasAllKeys);
     }
