@@ -129,10 +129,10 @@ public final class AvroInput {
     }
 
     private <R> Dataset<R> read(Headers headers, RowClass rowClass, AvroRows.Form form) {
-        Optional<ConditionNode> typed =
-                where.map(condition -> headers.typed(condition, rowClass, TimeFormats.from(session.configuration())));
+        Optional<ConditionNode> typed = where.map(
+                condition -> headers.typed(condition, rowClass, form, TimeFormats.from(session.configuration())));
         AvroRows rows = new AvroRows(rowClass, form, typed.orElse(null), readerSchema);
-        PrunedFiles files = headers.wanted(typed);
+        PrunedFiles files = headers.wanted(rows);
         headers.check(rows, files.read());
         TextSettings settings = TextSettings.from(session.configuration());
         List<FileSplit> splits = SplitPlan.of(

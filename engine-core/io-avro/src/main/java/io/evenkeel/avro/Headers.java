@@ -4,6 +4,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.file.FilePiece;
 import io.evenkeel.internal.format.file.InputFile;
+import io.evenkeel.internal.format.file.PathColumn;
 import io.evenkeel.internal.format.predicate.ConditionNode;
 import io.evenkeel.internal.format.text.ConditionRewrites;
 import io.evenkeel.internal.format.text.Outcomes;
@@ -112,21 +113,32 @@ final class Headers {
         return types.stream().reduce(AvroTypes::merged).orElse(ColumnType.ANY);
     }
 
-    /** Returns a predicate that compares columns as the rows have them, or else as the files do. */
-    ConditionNode typed(ConditionNode condition, RowClass rows, TimeFormats times) {
+    /**
+     * Returns a predicate that compares columns as the rows have them, or else as the files do. For records, its names
+     * are resolved {@linkplain RowBinding#predicateFor in each file}.
+     */
+    ConditionNode typed(ConditionNode condition, RowClass rows, AvroRows.Form form, TimeFormats times) {
         RecordColumns components = RecordColumns.of(rows);
         List<String> names = names();
-        ConditionNode named = ConditionRewrites.renamed(
-                condition, name -> components.resolve(name, names).orElse(name));
+        ConditionNode named = form == AvroRows.Form.RECORDS
+                ? condition
+                : ConditionRewrites.renamed(
+                        condition, name -> components.resolve(name, names).orElse(name));
         return ConditionRewrites.typed(named, times, name -> {
-            Class<?> stored = typeOf(name).javaClass();
+            OptionalInt index = components.componentOf(name);
+            String spelling = names.contains(name) || index.isEmpty()
+                    ? name
+                    : names.stream()
+                            .filter(each -> components.componentOf(each).equals(index))
+                            .findFirst()
+                            .orElse(name);
+            Class<?> stored = typeOf(spelling).javaClass();
             if (!files.isEmpty() && ScalarType.of(stored).isEmpty()) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
                         "column '" + name
                                 + "' is not a scalar of one type, so it cannot be compared; filter the rows instead");
             }
-            OptionalInt index = components.componentOf(name);
             Class<?> declared = index.isEmpty()
                     ? Object.class
                     : rows.properties().get(index.getAsInt()).type().javaClass();
@@ -137,14 +149,21 @@ final class Headers {
     }
 
     /** Prunes the files by their paths. */
-    PrunedFiles wanted(Optional<ConditionNode> where) {
+    PrunedFiles wanted(AvroRows rows) {
         return new PrunedFiles(
-                where,
+                Optional.ofNullable(rows.where()),
                 files,
-                files.stream()
-                        .filter(file -> where.isEmpty()
-                                || Outcomes.admits(where.get(), file.file().columns()))
-                        .toList());
+                files.stream().filter(file -> mayMatch(rows, file)).toList());
+    }
+
+    private boolean mayMatch(AvroRows rows, FilePiece file) {
+        List<PathColumn> path = file.file().columns();
+        try {
+            ConditionNode where = path.isEmpty() ? null : RowBinding.predicateFor(rows, schemaOf(file), path);
+            return where == null || Outcomes.admits(where, path);
+        } catch (FieldException e) {
+            throw Container.failed(file, e);
+        }
     }
 
     /** Rejects rows that do not fit a file, or have a property that no file has, which is likely a typing error. */

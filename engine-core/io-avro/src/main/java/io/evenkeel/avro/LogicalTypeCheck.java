@@ -3,6 +3,7 @@ package io.evenkeel.avro;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
+import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.LogicalType;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Resolver;
@@ -22,10 +23,15 @@ final class LogicalTypeCheck {
      * @throws FieldException naming the field
      */
     static void requireSameUnits(Schema file, Schema reader) {
-        check(
-                Resolver.resolve(Schema.applyAliases(file, reader), reader),
-                "",
-                Collections.newSetFromMap(new IdentityHashMap<>()));
+        check(Resolver.resolve(renamed(file, reader), reader), "", Collections.newSetFromMap(new IdentityHashMap<>()));
+    }
+
+    private static Schema renamed(Schema file, Schema reader) {
+        try {
+            return Schema.applyAliases(file, reader);
+        } catch (AvroRuntimeException e) {
+            throw new FieldException("", "the aliases of the reader schema do not fit it: " + e.getMessage());
+        }
     }
 
     private static void check(Resolver.Action action, String place, Set<Resolver.Action> seen) {
@@ -44,7 +50,8 @@ final class LogicalTypeCheck {
                 check(branch, place, seen);
             }
         } else if (action instanceof Resolver.DoNothing || action instanceof Resolver.Promote) {
-            LogicalType stored = action.writer.getLogicalType();
+            // A type that was renamed by an alias has its logical type only as properties.
+            LogicalType stored = LogicalTypes.fromSchemaIgnoreInvalid(action.writer);
             LogicalType wanted = action.reader.getLogicalType();
             if (stored != null && wanted != null && !unit(stored).equals(unit(wanted))) {
                 throw new FieldException(

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericRecord;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,7 @@ final class RowBinding {
 
     /** Takes the partition columns, which have precedence over fields. */
     RowBinding(AvroRows rows, Schema file, List<PathColumn> path, ValueReaders readers) {
-        ConditionNode condition = rows.where();
+        ConditionNode condition = predicateFor(rows, file, path);
         Set<String> compared = condition == null ? Set.of() : Outcomes.columns(condition);
         RecordColumns components = RecordColumns.of(rows.rowClass());
         this.rows = rows;
@@ -60,20 +61,49 @@ final class RowBinding {
         this.where = condition == null ? null : ConditionRewrites.mapLeaves(condition, leaf -> comparable(leaf, path));
     }
 
-    /** Keeps only some fields, so that the library skips the others. A record that contains itself keeps all. */
+    /** Returns the predicate on the columns of one file, which may spell the name of a component in its own way. */
+    static @Nullable ConditionNode predicateFor(AvroRows rows, Schema file, List<PathColumn> path) {
+        ConditionNode where = rows.where();
+        if (where == null || rows.form() != AvroRows.Form.RECORDS) {
+            return where;
+        }
+        RecordColumns components = RecordColumns.of(rows.rowClass());
+        List<String> names = names(file, path);
+        try {
+            return ConditionRewrites.renamed(
+                    where, name -> components.resolve(name, names).orElse(name));
+        } catch (IllegalArgumentException e) {
+            throw new FieldException("", "it has " + e.getMessage());
+        }
+    }
+
+    /**
+     * Keeps only some fields, so that the library skips the others. A record that contains itself keeps all. So does
+     * one with aliases: the library would apply those of the kept fields only, and also to the file that declares them.
+     */
     private static Schema project(Schema file, Predicate<String> isUsed) {
-        List<Schema.Field> fields = file.getFields().stream()
+        List<Schema.Field> used = file.getFields().stream()
                 .filter(field -> isUsed.test(field.name()))
-                .map(field -> new Schema.Field(field, field.schema()))
                 .toList();
-        if (fields.stream()
-                .anyMatch(field -> field.schema().toString().contains('"' + file.getName() + '"')
-                        || field.schema().toString().contains('"' + file.getFullName() + '"'))) {
+        if (file.toString().contains("\"aliases\":")
+                || used.stream()
+                        .map(field -> field.schema().toString())
+                        .anyMatch(type -> type.contains('"' + file.getName() + '"')
+                                || type.contains('"' + file.getFullName() + '"'))) {
             return file;
         }
-        Schema projection = Schema.createRecord(file.getName(), null, file.getNamespace(), false, fields);
-        file.getAliases().forEach(projection::addAlias);
-        return projection;
+        try {
+            return Schema.createRecord(
+                    file.getName(),
+                    null,
+                    file.getNamespace(),
+                    false,
+                    used.stream()
+                            .map(field -> new Schema.Field(field, field.schema()))
+                            .toList());
+        } catch (AvroRuntimeException e) {
+            return file; // the library accepts invalid names and defaults in a file, but not in a new schema
+        }
     }
 
     private ConditionNode comparable(ConditionNode leaf, List<PathColumn> path) {

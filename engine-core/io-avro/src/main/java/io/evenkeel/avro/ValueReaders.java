@@ -138,6 +138,12 @@ final class ValueReaders {
         return value -> {
             Map<Object, @Nullable Object> map = new LinkedHashMap<>();
             ((Map<?, ?>) value).forEach((key, each) -> map.put(keys.apply(key), values.read(each)));
+            if (map.size() < ((Map<?, ?>) value).size()) {
+                throw new FieldException(
+                        place,
+                        "two of its keys are the same "
+                                + wanted.key().javaClass().getSimpleName() + "; declare them as String");
+            }
             return Collections.unmodifiableMap(map);
         };
     }

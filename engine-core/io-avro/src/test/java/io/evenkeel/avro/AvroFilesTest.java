@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 import org.apache.avro.file.DataFileWriter;
 import org.apache.avro.generic.GenericData;
@@ -54,6 +55,8 @@ class AvroFilesTest {
     record Sale(long id, @Nullable String shop) {}
 
     record Id(long id) {}
+
+    record Counts(Map<Integer, Long> counts) {}
 
     record Mixed(
             byte tiny,
@@ -96,7 +99,9 @@ class AvroFilesTest {
 
     private String write(String name, String fields, List<? extends List<?>> rows, Map<String, String> metadata)
             throws IOException {
-        Schema schema = new Schema.Parser().parse(record(fields));
+        Schema schema = new Schema.Parser(NameValidator.NO_VALIDATION)
+                .setValidateDefaults(false)
+                .parse(record(fields));
         Path file = root.resolve(name);
         Files.createDirectories(Objects.requireNonNull(file.getParent()));
         try (DataFileWriter<GenericRecord> writer = new DataFileWriter<>(new GenericDatumWriter<GenericRecord>())) {
@@ -224,6 +229,90 @@ class AvroFilesTest {
         String renamed = fields.replace("'at'", "'time','aliases':['at']").replace("millis", "micros");
         assertThatThrownBy(() -> input.readerSchema(record(renamed)).rows())
                 .hasMessageContainingAll("timestamp-millis", "timestamp-micros");
+    }
+
+    @Test
+    void aRenamedDecimalTypeMustKeepItsScale() throws IOException {
+        String fields =
+                "{'name':'price','type':{'type':'fixed','name':'Cents','size':1,'logicalType':'decimal','precision':2,'scale':2}}";
+        Schema cents =
+                new Schema.Parser().parse(record(fields)).getField("price").schema();
+        AvroInput input = AvroFiles.read(
+                session, write("cents.avro", fields, List.of(List.of(new GenericData.Fixed(cents, new byte[] {25})))));
+        String renamed = fields.replace("'Cents'", "'Money','aliases':['Cents']");
+        assertThat(input.readerSchema(record(renamed)).rows().collect())
+                .containsExactly(List.of(new BigDecimal("0.25")));
+        assertThatThrownBy(() -> input.readerSchema(record(renamed.replace("'scale':2", "'scale':1")))
+                        .rows())
+                .hasMessageContainingAll("scale 2", "scale 1");
+    }
+
+    @Test
+    void aPredicateFindsAComponentInEachSpellingOfItsName() throws IOException {
+        String id = "{'name':'id','type':'long'}";
+        write("spelled/a.avro", id + ",{'name':'SHOP','type':'string'}", List.of(List.of(1L, "a"), List.of(2L, "b")));
+        write("spelled/b.avro", id + ",{'name':'Shop','type':'string'}", List.of(List.of(3L, "a")));
+        write("spelled/c.avro", id + ",{'name':'shop','type':'string'}", List.of(List.of(4L, "a")));
+        for (String name : List.of("shop", "SHOP")) {
+            AvroInput input = AvroFiles.read(session, root + "/spelled");
+            assertThat(input.where(column(name).equalTo("a"))
+                            .records(Sale.class)
+                            .map(Sale::id)
+                            .collect())
+                    .containsExactly(1L, 3L, 4L);
+            assertThat(input.where(column(name).isNull()).records(Sale.class).collect())
+                    .isEmpty();
+        }
+        assertThat(AvroFiles.read(session, root + "/spelled/{a,b}.avro")
+                        .where(column("shop").equalTo("a"))
+                        .records(Sale.class)
+                        .count())
+                .isEqualTo(2);
+
+        write("spelledPath/SHOP=a/a.avro", id, List.of(List.of(1L)));
+        write("spelledPath/SHOP=b/a.avro", id, List.of(List.of(2L)));
+        Dataset<Sale> pruned = AvroFiles.read(session, root + "/spelledPath")
+                .where(column("shop").equalTo("a"))
+                .records(Sale.class);
+        assertThat(pruned.collect()).containsExactly(new Sale(1, "a"));
+        assertThat(pruned.explain()).contains("1 of 2 files are skipped");
+    }
+
+    @Test
+    void aliasesDoNotDependOnTheColumnsThatAreRead() throws IOException {
+        String fields = "{'name':'old','aliases':['price'],'type':'long'},{'name':'price','type':'long','default':-1}";
+        AvroInput before = AvroFiles.read(
+                        session, write("before.avro", "{'name':'price','type':'long'}", List.of(List.of(7L))))
+                .readerSchema(record(fields));
+        assertThat(before.rows().collect()).containsExactly(List.of(7L, -1L));
+        assertThat(before.rows("price").collect()).containsExactly(List.of(-1L));
+
+        AvroInput after = AvroFiles.read(session, write("after.avro", fields, List.of(List.of(7L, 8L))));
+        assertThat(after.rows("old").collect()).containsExactly(List.of(7L));
+        assertThatThrownBy(() ->
+                        after.readerSchema(record(fields.replace("-1", "0"))).rows())
+                .hasMessageContainingAll("after.avro", "aliases");
+    }
+
+    @Test
+    void invalidNamesAndDefaultsOfOtherWritersAreAccepted() throws IOException {
+        String file = write(
+                "lenient.avro",
+                "{'name':'order-id','type':'long'},{'name':'shop','type':'string','default':null}",
+                List.of(List.of(1L, "a")));
+        assertThat(AvroFiles.read(session, file).rows("order-id").collect()).containsExactly(List.of(1L));
+        assertThat(AvroFiles.read(session, file).rows("shop").collect()).containsExactly(List.of("a"));
+    }
+
+    @Test
+    void mapKeysThatAreParsedToOneValueAreRejected() throws IOException {
+        String file = write(
+                "keys.avro",
+                "{'name':'counts','type':{'type':'map','values':'long'}}",
+                List.of(List.of(Map.of("1", 1L, "01", 2L))));
+        assertThatThrownBy(() ->
+                        AvroFiles.read(session, file).records(Counts.class).collect())
+                .hasMessageContainingAll("counts", "the same Integer");
     }
 
     @Test
