@@ -120,7 +120,7 @@ class SparkRunnerTest {
         Files.createFile(Path.of(mended));
 
         assertThat(joined.count()).isEqualTo(300_000);
-        assertThat(joined.explain()).containsPattern("split.* reducer \\d");
+        assertThat(joined.explain()).containsPattern("split.* partition \\d");
     }
 
     record Sale(int shop, long cents) {}
