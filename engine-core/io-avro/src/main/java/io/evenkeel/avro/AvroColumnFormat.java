@@ -55,7 +55,7 @@ public final class AvroColumnFormat implements ColumnFormat, InputFormat {
         RowClass first = RowClass.of(
                 header.scalarSchema(List.of(path == null ? header.names().get(0) : path.column())));
         try (AvroRecords<List<Object>> rows =
-                new AvroRecords<>(new AvroRows(first, AvroRows.Form.LISTS, null, null), List.of(file), bytes -> {})) {
+                new AvroRecords<>(new AvroRows(first, AvroRows.Form.LISTS, null, null, Widening.NONE), List.of(file), bytes -> {})) {
             rows.forEachRemaining(row -> values.accept(path == null ? null : path.valueIn(row.get(0))));
         }
     }

@@ -131,7 +131,7 @@ public final class AvroInput {
     private <R> Dataset<R> read(Headers headers, RowClass rowClass, AvroRows.Form form) {
         Optional<ConditionNode> typed = where.map(
                 condition -> headers.typed(condition, rowClass, form, TimeFormats.from(session.configuration())));
-        AvroRows rows = new AvroRows(rowClass, form, typed.orElse(null), readerSchema);
+        AvroRows rows = new AvroRows(rowClass, form, typed.orElse(null), readerSchema, headers.widening());
         PrunedFiles files = headers.wanted(rows);
         headers.check(rows, files.read());
         TextSettings settings = TextSettings.from(session.configuration());

@@ -95,7 +95,7 @@ final class AvroRecords<R> implements Iterator<R>, Closeable {
                         new ValueReaders(
                                 LegacyCalendar.isUsed(reader::getMetaString)
                                         ? LegacyCalendar.zone(reader::getMetaString)
-                                        : null));
+                                        : null, rows.widening()));
                 binding = bound;
                 records.setExpected(bound.projection());
                 reader.sync(piece.start());

@@ -16,7 +16,8 @@ record AvroRows(
         RowClass rowClass,
         AvroRows.Form form,
         @Nullable ConditionNode where,
-        @Nullable String readerSchema) implements Serializable {
+        @Nullable String readerSchema,
+ Widening widening) implements Serializable {
 
     /** What a row is. */
     enum Form {

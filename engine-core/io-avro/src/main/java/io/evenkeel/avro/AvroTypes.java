@@ -83,10 +83,14 @@ final class AvroTypes {
             return ColumnType.struct(io.evenkeel.record.Schema.of(fields.entrySet().stream()
                     .map(field -> new io.evenkeel.record.Schema.Column(field.getKey(), field.getValue()))
                     .toList()));
+        } else if (one.javaClass() != other.javaClass()) {
+            return ColumnType.ANY;
+        } else if (one.javaClass() == List.class) {
+            return ColumnType.list(merged(one.arguments().get(0), other.arguments().get(0)));
+        } else if (one.javaClass() == Map.class) {
+            return ColumnType.map(ColumnType.STRING, merged(one.arguments().get(1), other.arguments().get(1)));
         }
-        return one.javaClass() == BigDecimal.class && other.javaClass() == BigDecimal.class
-                ? ColumnType.DECIMAL
-                : ColumnType.ANY;
+        return one.javaClass() == BigDecimal.class ? ColumnType.DECIMAL : ColumnType.ANY;
     }
 
     /** How the library's values of a scalar type become Java values. */

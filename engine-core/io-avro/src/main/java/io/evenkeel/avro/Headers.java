@@ -76,6 +76,10 @@ final class Headers {
                 .toList();
     }
 
+    Widening widening() {
+        return Widening.of(Set.copyOf(schemas.values()));
+    }
+
     /** Returns the merged types of some columns, or of all if none is named. */
     io.evenkeel.record.Schema schema(List<String> columns) {
         return schema(columns, UnaryOperator.identity());
@@ -100,11 +104,11 @@ final class Headers {
             Schema.Field field = schemaOf(file).getField(name);
             if (file.file().column(name).isPresent()) {
                 return ColumnType.STRING;
-            } else if (field != null && seen.add(field.schema())) {
+            } else if (field != null && seen.add(field.schema()) && !AvroTypes.branches(field.schema()).isEmpty()) {
                 types.add(AvroTypes.columnType(field.schema()));
             }
         }
-        if (types.isEmpty() && !files.isEmpty()) {
+        if (seen.isEmpty() && !files.isEmpty()) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
                     files.get(0).name() + " has no column '" + name + "'; its columns are "
@@ -132,6 +136,9 @@ final class Headers {
                             .filter(each -> components.componentOf(each).equals(index))
                             .findFirst()
                             .orElse(name);
+            if ((form == AvroRows.Form.RECORDS ? index : components.exactly(name)).isEmpty()) {
+                requireOneCase(name, names);
+            }
             Class<?> stored = typeOf(spelling).javaClass();
             if (!files.isEmpty() && ScalarType.of(stored).isEmpty()) {
                 throw new EngineException(
@@ -146,6 +153,22 @@ final class Headers {
                     ? stored
                     : java.lang.invoke.MethodType.methodType(declared).wrap().returnType();
         });
+    }
+
+    /** Rejects a predicate's column that some files have in another case, where it would count as null. */
+    private void requireOneCase(String column, List<String> names) {
+        for (String other : names) {
+            if (other.equalsIgnoreCase(column)
+                    && names.contains(column)
+                    && files.stream()
+                            .map(file -> RowBinding.names(schemaOf(file), file.file().columns()))
+                            .noneMatch(own -> own.contains(column) && own.contains(other))) {
+                throw new EngineException(
+                        ErrorCode.INVALID_ARGUMENT,
+                        "the predicate names the column '" + column + "', which some files call '" + other
+                                + "'; read records with a component for it");
+            }
+        }
     }
 
     /** Prunes the files by their paths. */
@@ -172,7 +195,7 @@ final class Headers {
         for (FilePiece file : read) {
             try {
                 if (checked.add(List.of(schemaOf(file), file.file().columns()))) {
-                    new RowBinding(rows, schemaOf(file), file.file().columns(), new ValueReaders(null));
+                    new RowBinding(rows, schemaOf(file), file.file().columns(), new ValueReaders(null, Widening.NONE));
                 }
             } catch (FieldException e) {
                 throw Container.failed(file, e);

@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -54,7 +56,7 @@ final class RowBinding {
             if (fixed.isPresent() || field == null) {
                 tested.put(name, record -> fixed.orElse(Values.NONE));
             } else {
-                ValueReaders.Reader reader = readers.of(new ValueType.Any(), field.schema(), name);
+                ValueReaders.Reader reader = readers.of(comparedType(field), field.schema(), name);
                 tested.put(name, record -> Values.of(reader.read(record.get(field.pos()))));
             }
         }
@@ -106,13 +108,29 @@ final class RowBinding {
         }
     }
 
+    /** Returns the type in which a predicate reads a field: its own, unless the rows have a UUID as a string. */
+    private ValueType comparedType(Schema.Field field) {
+        OptionalInt index = RecordColumns.of(rows.rowClass()).componentOf(field.name());
+        if (rows.form() == AvroRows.Form.RECORDS
+                && index.isPresent()
+                && AvroTypes.columnType(field.schema()).javaClass() == UUID.class) {
+            ValueType declared = rows.rowClass().properties().get(index.getAsInt()).type();
+            if (declared.javaClass() == String.class) {
+                return declared;
+            }
+        }
+        return new ValueType.Any();
+    }
+
     private ConditionNode comparable(ConditionNode leaf, List<PathColumn> path) {
         if (leaf instanceof ConditionNode.Compared compared
                 && Outcomes.ofPath(path, compared.column()).isEmpty()) {
             Schema.Field field = projection.getField(compared.column());
             Class<?> type = field == null
                     ? Void.class
-                    : AvroTypes.columnType(field.schema()).javaClass();
+                    : comparedType(field).javaClass() == String.class
+                            ? String.class
+                            : AvroTypes.columnType(field.schema()).javaClass();
             return new ConditionNode.Compared(
                     compared.column(),
                     compared.comparison(),

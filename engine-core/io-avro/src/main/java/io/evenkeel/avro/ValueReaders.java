@@ -35,10 +35,12 @@ final class ValueReaders {
     /** The conversions of records to maps, which are created on first use because a record may contain itself. */
     private final IdentityHashMap<Schema, List<Reader>> recordFields = new IdentityHashMap<>();
 
+    private final Widening widening;
     private final @Nullable ZoneId legacyZone;
 
     /** Takes the writer's time zone if the file has Spark's legacy calendar. */
-    ValueReaders(@Nullable ZoneId legacyZone) {
+    ValueReaders(@Nullable ZoneId legacyZone, Widening widening) {
+ this.widening = widening;
         this.legacyZone = legacyZone;
     }
 
@@ -69,9 +71,12 @@ final class ValueReaders {
     private UnaryOperator<Object> ofBranch(ValueType wanted, Schema type, String place) {
         boolean isAny = wanted instanceof ValueType.Any;
         Optional<AvroTypes.Scalar> scalar = AvroTypes.scalar(type);
-        if (scalar.isPresent()) {
+        if (type.getType() == Schema.Type.STRING && wanted.javaClass() == String.class) {
+            return Object::toString; // also a UUID, in its stored spelling
+        } else if (scalar.isPresent()) {
             UnaryOperator<Object> convert = isAny
-                    ? value -> value
+                            || (wanted.javaClass() == BigDecimal.class && scalar.get().javaClass() == BigDecimal.class)
+                    ? widening.at(place)
                     : wanted instanceof ValueType.Scalar target
                             ? conversion(scalar.get().javaClass(), target)
                             : null;
@@ -87,7 +92,10 @@ final class ValueReaders {
         } else if (type.getType() == Schema.Type.MAP && (isAny || wanted instanceof ValueType.MapOf)) {
             return map(isAny ? new ValueType.MapOf(ANY, ANY) : (ValueType.MapOf) wanted, type, place);
         } else if (type.getType() == Schema.Type.RECORD && isAny) {
-            return value -> recordAsMap((GenericRecord) value, type, place);
+            // Conversions that depend on the path are not shared with other fields of the same type.
+            IdentityHashMap<Schema, List<Reader>> cache =
+                    widening.appliesBelow(place) ? new IdentityHashMap<>() : recordFields;
+            return value -> recordAsMap((GenericRecord) value, type, place, cache);
         } else if (type.getType() == Schema.Type.RECORD && wanted instanceof ValueType.Row row) {
             RowBinding.Columns columns = new RowBinding.Columns(row.rowClass(), true, type, List.of(), place, this);
             return value -> columns.create((GenericRecord) value);
@@ -148,8 +156,8 @@ final class ValueReaders {
         };
     }
 
-    private Object recordAsMap(GenericRecord record, Schema type, String place) {
-        List<Reader> readers = recordFields.computeIfAbsent(
+    private Object recordAsMap(GenericRecord record, Schema type, String place, IdentityHashMap<Schema, List<Reader>> cache) {
+        List<Reader> readers = cache.computeIfAbsent(
                 type,
                 unused -> type.getFields().stream()
                         .map(field -> of(ANY, field.schema(), FieldException.below(place, field.name())))
@@ -200,8 +208,12 @@ final class ValueReaders {
                 : null;
     }
 
+    static boolean isExactDouble(long number) {
+        return new BigDecimal((double) number).compareTo(BigDecimal.valueOf(number)) == 0;
+    }
+
     private static double exactDouble(long number) {
-        if (new BigDecimal((double) number).compareTo(BigDecimal.valueOf(number)) != 0) {
+        if (!isExactDouble(number)) {
             throw new ArithmeticException("a double can't hold it exactly");
         }
         return (double) number;

@@ -110,15 +110,24 @@ record ValueWriter(Schema schema, UnaryOperator<Object> datum) {
                 if (key == null) {
                     throw new FieldException(place, "a key is null, which a map in Avro can't have");
                 }
-                entries.put(ScalarText.of(key).orElseThrow(), values.convert(each));
+                String text = ScalarText.of(key).orElseThrow();
+                if (hasUnpairedSurrogate(text)) {
+                    throw new FieldException(place, "the key '" + text + "' has an unpaired surrogate");
+                } else if (entries.containsKey(text)) {
+                    throw new FieldException(place, "two of its keys are stored as '" + text + "'");
+                }
+                entries.put(text, values.convert(each));
             });
             return entries;
         });
     }
 
+    private static boolean hasUnpairedSurrogate(String text) {
+        return text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE);
+    }
+
     private static Object datum(Object stored) {
-        if (stored instanceof String text
-                && text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
+        if (stored instanceof String text && hasUnpairedSurrogate(text)) {
             throw new IllegalArgumentException("it has an unpaired surrogate");
         } else if (stored instanceof BigDecimal decimal) {
             return ByteBuffer.wrap(decimal.unscaledValue().toByteArray());

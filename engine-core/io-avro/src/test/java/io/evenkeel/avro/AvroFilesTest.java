@@ -58,6 +58,10 @@ class AvroFilesTest {
 
     record Counts(Map<Integer, Long> counts) {}
 
+    record Labels(Map<String, Integer> texts, Map<byte[], Integer> bytes) {}
+
+    record Price(BigDecimal price) {}
+
     record Mixed(
             byte tiny,
             char letter,
@@ -212,6 +216,68 @@ class AvroFilesTest {
     }
 
     @Test
+    void numbersAreEqualWhicheverFileTheyComeFrom() throws IOException {
+        String fields = "{'name':'price','type':{'type':'bytes','logicalType':'decimal','precision':9,'scale':%d}},"
+                + "{'name':'list','type':{'type':'array','items':'%s'}},"
+                + "{'name':'map','type':{'type':'map','values':'%s'}}";
+        write(
+                "widened/a.avro",
+                fields.formatted(1, "int", "float"),
+                List.of(List.of(ByteBuffer.wrap(new byte[] {5}), List.of(1), Map.of("k", 2f))));
+        write(
+                "widened/b.avro",
+                fields.formatted(2, "long", "double"),
+                List.of(List.of(ByteBuffer.wrap(new byte[] {50}), List.of(1L), Map.of("k", 2d))));
+        AvroInput input = AvroFiles.read(session, root + "/widened");
+        BigDecimal price = new BigDecimal("0.50");
+        List<Object> row = List.of(price, List.of(1L), Map.of("k", 2d));
+        assertThat(input.rows().collect()).containsExactly(row, row);
+        assertThat(input.records(Price.class).collect()).containsExactly(new Price(price), new Price(price));
+        AvroFiles.write(input.records().distinct(), root + "/widenedCopy").saveRecords();
+        assertThat(AvroFiles.read(session, root + "/widenedCopy")
+                        .rows("list", "map")
+                        .collect())
+                .containsExactly(row.subList(1, 3));
+    }
+
+    @Test
+    void aFieldOfTheNullTypeTakesTheTypeOfOtherFiles() throws IOException {
+        write("untyped/a.avro", "{'name':'id','type':'null'}", List.of(Arrays.asList((Object) null)));
+        write("untyped/b.avro", "{'name':'id','type':'int'}", List.of(List.of(1)));
+        write("untyped/c.avro", "{'name':'id','type':'long'}", List.of(List.of(1L)));
+        assertThat(AvroFiles.read(session, root + "/untyped")
+                        .where(column("id").equalTo(1))
+                        .rows()
+                        .collect())
+                .containsExactly(List.of(1L), List.of(1L));
+    }
+
+    @Test
+    void aUuidThatIsReadAsAStringKeepsItsSpelling() throws IOException {
+        String upper = "ABCDEF00-0000-0000-0000-00000000000A";
+        String lower = "abcdef00-0000-0000-0000-00000000000a";
+        AvroInput input = AvroFiles.read(
+                session,
+                write(
+                        "uuids.avro",
+                        "{'name':'id','type':'long'},{'name':'shop','type':{'type':'string','logicalType':'uuid'}}",
+                        List.of(List.of(1L, upper), List.of(2L, lower))));
+        assertThat(input.where(column("shop").equalTo(upper)).records(Sale.class).collect())
+                .containsExactly(new Sale(1, upper));
+        assertThat(input.where(column("shop").equalTo(upper)).rows().count()).isEqualTo(2);
+    }
+
+    @Test
+    void mapKeysThatCannotBeStoredFailTheWrite() {
+        Map.of(
+                        "unpaired surrogate", new Labels(Map.of("a\uD83D", 1), Map.of()),
+                        "two of its keys", new Labels(Map.of(), Map.of(new byte[] {1}, 1, new byte[] {1}, 2)))
+                .forEach((message, row) -> assertThatThrownBy(() -> AvroFiles.write(session.of(List.of(row)), root + "/labels")
+                                .saveRecords(Labels.class))
+                        .hasMessageContaining(message));
+    }
+
+    @Test
     void aReaderSchemaMustNotChangeAUnitOrScale() throws IOException {
         String millis = "{'type':'long','logicalType':'timestamp-millis'}";
         String cents = "{'type':'bytes','logicalType':'decimal','precision':9,'scale':2}";
@@ -268,6 +334,11 @@ class AvroFilesTest {
                         .records(Sale.class)
                         .count())
                 .isEqualTo(2);
+
+        assertThatThrownBy(() -> AvroFiles.read(session, root + "/spelled")
+                        .where(column("shop").equalTo("a"))
+                        .records(Id.class))
+                .hasMessageContainingAll("'shop'", "some files call 'SHOP'");
 
         write("spelledPath/SHOP=a/a.avro", id, List.of(List.of(1L)));
         write("spelledPath/SHOP=b/a.avro", id, List.of(List.of(2L)));
