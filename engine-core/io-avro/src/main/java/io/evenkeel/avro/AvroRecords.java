@@ -10,8 +10,6 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.function.LongConsumer;
 import org.apache.avro.file.DataFileReader;
-import org.apache.avro.generic.GenericData;
-import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -70,8 +68,7 @@ final class AvroRecords<R> implements Iterator<R>, Closeable {
 
     private final class OpenPiece {
         private final FilePiece piece;
-        private final GenericDatumReader<GenericRecord> records =
-                new GenericDatumReader<>(null, null, new GenericData());
+        private final RecordDecoder records = new RecordDecoder();
         private final DataFileReader<GenericRecord> reader;
         private @Nullable RowBinding binding;
         private @Nullable GenericRecord record;
@@ -95,9 +92,10 @@ final class AvroRecords<R> implements Iterator<R>, Closeable {
                         new ValueReaders(
                                 LegacyCalendar.isUsed(reader::getMetaString)
                                         ? LegacyCalendar.zone(reader::getMetaString)
-                                        : null, rows.widening()));
+                                        : null,
+                                rows.widening()));
                 binding = bound;
-                records.setExpected(bound.projection());
+                records.project(bound.projection());
                 reader.sync(piece.start());
             }
             while (!reader.pastSync(piece.end())) {

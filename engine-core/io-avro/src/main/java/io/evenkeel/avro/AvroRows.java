@@ -17,7 +17,8 @@ record AvroRows(
         AvroRows.Form form,
         @Nullable ConditionNode where,
         @Nullable String readerSchema,
- Widening widening) implements Serializable {
+        Widening widening)
+        implements Serializable {
 
     /** What a row is. */
     enum Form {

@@ -86,9 +86,12 @@ final class AvroTypes {
         } else if (one.javaClass() != other.javaClass()) {
             return ColumnType.ANY;
         } else if (one.javaClass() == List.class) {
-            return ColumnType.list(merged(one.arguments().get(0), other.arguments().get(0)));
+            return ColumnType.list(
+                    merged(one.arguments().get(0), other.arguments().get(0)));
         } else if (one.javaClass() == Map.class) {
-            return ColumnType.map(ColumnType.STRING, merged(one.arguments().get(1), other.arguments().get(1)));
+            return ColumnType.map(
+                    ColumnType.STRING,
+                    merged(one.arguments().get(1), other.arguments().get(1)));
         }
         return one.javaClass() == BigDecimal.class ? ColumnType.DECIMAL : ColumnType.ANY;
     }

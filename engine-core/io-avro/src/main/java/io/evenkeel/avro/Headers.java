@@ -77,7 +77,7 @@ final class Headers {
     }
 
     Widening widening() {
-        return Widening.of(Set.copyOf(schemas.values()));
+        return Widening.of(files.stream().map(this::schemaOf).distinct().toList());
     }
 
     /** Returns the merged types of some columns, or of all if none is named. */
@@ -104,7 +104,9 @@ final class Headers {
             Schema.Field field = schemaOf(file).getField(name);
             if (file.file().column(name).isPresent()) {
                 return ColumnType.STRING;
-            } else if (field != null && seen.add(field.schema()) && !AvroTypes.branches(field.schema()).isEmpty()) {
+            } else if (field != null
+                    && seen.add(field.schema())
+                    && !AvroTypes.branches(field.schema()).isEmpty()) {
                 types.add(AvroTypes.columnType(field.schema()));
             }
         }
@@ -161,7 +163,8 @@ final class Headers {
             if (other.equalsIgnoreCase(column)
                     && names.contains(column)
                     && files.stream()
-                            .map(file -> RowBinding.names(schemaOf(file), file.file().columns()))
+                            .map(file ->
+                                    RowBinding.names(schemaOf(file), file.file().columns()))
                             .noneMatch(own -> own.contains(column) && own.contains(other))) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,

@@ -114,7 +114,8 @@ final class RowBinding {
         if (rows.form() == AvroRows.Form.RECORDS
                 && index.isPresent()
                 && AvroTypes.columnType(field.schema()).javaClass() == UUID.class) {
-            ValueType declared = rows.rowClass().properties().get(index.getAsInt()).type();
+            ValueType declared =
+                    rows.rowClass().properties().get(index.getAsInt()).type();
             if (declared.javaClass() == String.class) {
                 return declared;
             }

@@ -40,7 +40,7 @@ final class ValueReaders {
 
     /** Takes the writer's time zone if the file has Spark's legacy calendar. */
     ValueReaders(@Nullable ZoneId legacyZone, Widening widening) {
- this.widening = widening;
+        this.widening = widening;
         this.legacyZone = legacyZone;
     }
 
@@ -75,7 +75,8 @@ final class ValueReaders {
             return Object::toString; // also a UUID, in its stored spelling
         } else if (scalar.isPresent()) {
             UnaryOperator<Object> convert = isAny
-                            || (wanted.javaClass() == BigDecimal.class && scalar.get().javaClass() == BigDecimal.class)
+                            || (wanted.javaClass() == BigDecimal.class
+                                    && scalar.get().javaClass() == BigDecimal.class)
                     ? widening.at(place)
                     : wanted instanceof ValueType.Scalar target
                             ? conversion(scalar.get().javaClass(), target)
@@ -156,13 +157,15 @@ final class ValueReaders {
         };
     }
 
-    private Object recordAsMap(GenericRecord record, Schema type, String place, IdentityHashMap<Schema, List<Reader>> cache) {
+    private Object recordAsMap(
+            GenericRecord record, Schema type, String place, IdentityHashMap<Schema, List<Reader>> cache) {
         List<Reader> readers = cache.computeIfAbsent(
                 type,
                 unused -> type.getFields().stream()
                         .map(field -> of(ANY, field.schema(), FieldException.below(place, field.name())))
                         .toList());
         Map<String, @Nullable Object> map = new LinkedHashMap<>();
+        widening.fields().getOrDefault(place, List.of()).forEach(name -> map.put(name, null));
         type.getFields()
                 .forEach(field -> map.put(field.name(), readers.get(field.pos()).read(record.get(field.pos()))));
         return Collections.unmodifiableMap(map);

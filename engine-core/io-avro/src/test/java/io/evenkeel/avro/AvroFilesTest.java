@@ -241,6 +241,34 @@ class AvroFilesTest {
     }
 
     @Test
+    void aNestedRecordHasTheFieldsOfAllFiles() throws IOException {
+        String fields = "{'name':'v','type':{'type':'record','name':'V','fields':[%s]}}";
+        Map<String, Object> numbers = Map.of("int", 1, "long", 1L);
+        for (String type : numbers.keySet()) {
+            String own = fields.formatted("{'name':'x','type':'%s'},{'name':'%s','type':'null'}".formatted(type, type));
+            GenericRecord nested = new GenericData.Record(
+                    new Schema.Parser().parse(record(own)).getField("v").schema());
+            nested.put("x", numbers.get(type));
+            write("nested/" + type + ".avro", own, List.of(List.of(nested)));
+        }
+        assertThat(AvroFiles.read(session, root + "/nested").rows().collect().stream()
+                        .distinct())
+                .singleElement()
+                .hasToString("[{x=1, int=null, long=null}]");
+    }
+
+    @Test
+    void aReaderSchemaMayEnlargeTheElementsOfAnArray() throws IOException {
+        String fields = "{'name':'list','type':{'type':'array','items':'int'}},{'name':'shop','type':'string'}";
+        String file = write("small.avro", fields, List.of(List.of(List.of(1, 2), "a"), List.of(List.of(3), "b")));
+        assertThat(AvroFiles.read(session, file)
+                        .readerSchema(record(fields.replace("'int'", "'double'")))
+                        .rows("list")
+                        .collect())
+                .containsExactly(List.of(List.of(1d, 2d)), List.of(List.of(3d)));
+    }
+
+    @Test
     void aFieldOfTheNullTypeTakesTheTypeOfOtherFiles() throws IOException {
         write("untyped/a.avro", "{'name':'id','type':'null'}", List.of(Arrays.asList((Object) null)));
         write("untyped/b.avro", "{'name':'id','type':'int'}", List.of(List.of(1)));
@@ -262,18 +290,22 @@ class AvroFilesTest {
                         "uuids.avro",
                         "{'name':'id','type':'long'},{'name':'shop','type':{'type':'string','logicalType':'uuid'}}",
                         List.of(List.of(1L, upper), List.of(2L, lower))));
-        assertThat(input.where(column("shop").equalTo(upper)).records(Sale.class).collect())
+        assertThat(input.where(column("shop").equalTo(upper))
+                        .records(Sale.class)
+                        .collect())
                 .containsExactly(new Sale(1, upper));
         assertThat(input.where(column("shop").equalTo(upper)).rows().count()).isEqualTo(2);
     }
 
     @Test
     void mapKeysThatCannotBeStoredFailTheWrite() {
+        byte[] key = {1};
         Map.of(
                         "unpaired surrogate", new Labels(Map.of("a\uD83D", 1), Map.of()),
-                        "two of its keys", new Labels(Map.of(), Map.of(new byte[] {1}, 1, new byte[] {1}, 2)))
-                .forEach((message, row) -> assertThatThrownBy(() -> AvroFiles.write(session.of(List.of(row)), root + "/labels")
-                                .saveRecords(Labels.class))
+                        "two of its keys", new Labels(Map.of(), Map.of(key, 1, key.clone(), 2)))
+                .forEach((message, row) -> assertThatThrownBy(
+                                () -> AvroFiles.write(session.of(List.of(row)), root + "/labels")
+                                        .saveRecords(Labels.class))
                         .hasMessageContaining(message));
     }
 

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -55,6 +56,10 @@ class DeltaTablesTest {
             double price,
             Map<String, List<Sale>> sales) {}
 
+    record Counts(Map<String, Integer> counts) {}
+
+    record CountsByDuration(Map<Duration, Integer> counts) {}
+
     record Times(long id, LocalDate day, LocalDateTime local, Instant at) {}
 
     private EngineSession session;
@@ -85,6 +90,17 @@ class DeltaTablesTest {
 
     private static List<Sale> sales(long from, long to) {
         return LongStream.range(from, to).mapToObj(DeltaTablesTest::sale).toList();
+    }
+
+    @Test
+    void mapKeysThatAreParsedToOneValueAreRejected() {
+        String table = newLocation();
+        DeltaTables.write(session.of(List.of(new Counts(Map.of("PT1H", 1, "PT60M", 2)))), table)
+                .saveRecords(Counts.class);
+        assertThatThrownBy(() -> DeltaTables.read(session, table)
+                        .records(CountsByDuration.class)
+                        .collect())
+                .hasMessageContainingAll("counts", "the same Duration");
     }
 
     @Test

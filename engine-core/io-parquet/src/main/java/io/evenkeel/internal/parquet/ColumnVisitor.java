@@ -46,7 +46,8 @@ interface ColumnVisitor {
         } else if (reading instanceof MapReading map) {
             return new MapReading(
                     map.projection(),
-                    each(map.entry(), i -> visit(entry.get(i), map.entry().get(i), path, Integer.toString(i))));
+                    each(map.entry(), i -> visit(entry.get(i), map.entry().get(i), path, Integer.toString(i))),
+                    map.place());
         } else if (reading instanceof GroupReading group) {
             if (type instanceof ValueType.Row row) {
                 return visitRow(typesOf(row.rowClass()), group, path);

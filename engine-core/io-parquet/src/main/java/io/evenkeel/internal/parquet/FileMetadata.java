@@ -56,7 +56,7 @@ record FileMetadata(Map<String, String> entries) {
         } else if (reading instanceof RepeatedReading list) {
             return new RepeatedReading(list.projection(), adjusted(list.element()));
         } else if (reading instanceof MapReading map) {
-            return new MapReading(map.projection(), applyTo(map.entry()));
+            return new MapReading(map.projection(), applyTo(map.entry()), map.place());
         }
         return reading;
     }

@@ -12,14 +12,15 @@ import org.apache.parquet.io.api.GroupConverter;
 import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.LogicalTypeAnnotation.MapKeyValueTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.MapLogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.StringLogicalTypeAnnotation;
 import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a map: a group with a repeated group of a key and an optional value, which is null if absent. For a duplicate
- * key the last value wins. Immutable.
+ * key the last value wins, unless keys are parsed from strings, where two different ones may give one value. Immutable.
  */
-record MapReading(GroupType projection, List<ColumnReading> entry) implements ColumnReading {
+record MapReading(GroupType projection, List<ColumnReading> entry, String place) implements ColumnReading {
 
     static MapReading of(ValueType wantedKey, ValueType wantedValue, Type stored, String place) {
         return bind(
@@ -45,7 +46,8 @@ record MapReading(GroupType projection, List<ColumnReading> entry) implements Co
             entry.add(values.apply(entries.getType(1), place + ".value"));
         }
         List<Type> read = entry.stream().map(ColumnReading::projection).toList();
-        return new MapReading(stored.asGroupType().withNewFields(entries.withNewFields(read)), List.copyOf(entry));
+        return new MapReading(
+                stored.asGroupType().withNewFields(entries.withNewFields(read)), List.copyOf(entry), place);
     }
 
     /** Returns whether a group is a map. A map without values is a set. */
@@ -78,7 +80,19 @@ record MapReading(GroupType projection, List<ColumnReading> entry) implements Co
         }
 
         private void put(@Nullable Object[] found) {
-            map.put(found[0], found.length == 1 ? null : found[1]);
+            int size = map.size();
+            Object key = found[0];
+            map.put(key, found.length == 1 ? null : found[1]);
+            if (map.size() == size && key != null && isParsed(key)) {
+                throw new BadValueException(
+                        place,
+                        "two of its keys are the same " + key.getClass().getSimpleName() + "; declare them as String");
+            }
+        }
+
+        private boolean isParsed(Object key) {
+            return entry.get(0).projection().getLogicalTypeAnnotation() instanceof StringLogicalTypeAnnotation
+                    && !(key instanceof String || key instanceof Character || key instanceof Enum<?>);
         }
 
         @Override
