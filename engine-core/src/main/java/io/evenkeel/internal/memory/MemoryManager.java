@@ -7,6 +7,7 @@ import io.evenkeel.id.TaskAttemptId;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The memory of one executor, on the heap and outside it: what tasks hold to compute with, and what stored blocks take.
@@ -41,6 +42,9 @@ public final class MemoryManager {
     /** Evicts for execution; set once, before tasks run, which then see it whole. */
     private volatile StorageEvictor evictor = StorageEvictor.NONE;
 
+    /** Set once, before tasks run. */
+    private volatile Function<TaskAttemptId, MemoryLender> lenders = task -> MemoryLender.NONE;
+
     /** Memory on the heap for execution only. */
     public MemoryManager(long executionBytes) {
         this(PoolLayout.ofExecution(executionBytes), PoolLayout.EMPTY);
@@ -55,6 +59,11 @@ public final class MemoryManager {
     /** Says who evicts stored blocks when execution takes back what they borrowed. */
     public void evictBy(StorageEvictor storage) {
         evictor = storage;
+    }
+
+    /** Sets where each task borrows heap memory when the pool grants no more. */
+    public void borrowFrom(Function<TaskAttemptId, MemoryLender> lenderOfTask) {
+        lenders = lenderOfTask;
     }
 
     /** Where memory outside the heap is taken that was granted. */
@@ -79,7 +88,7 @@ public final class MemoryManager {
             throw new IllegalStateException("task is already registered: " + task);
         }
         wakeAll();
-        return new TaskMemory(this, task);
+        return new TaskMemory(this, task, lenders.apply(task));
     }
 
     /**

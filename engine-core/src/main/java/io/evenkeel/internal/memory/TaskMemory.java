@@ -25,6 +25,7 @@ public final class TaskMemory implements AutoCloseable {
 
     private final MemoryManager manager;
     private final TaskAttemptId task;
+    private final MemoryLender lender;
     private final Map<MemoryConsumer, Long> held = new LinkedHashMap<>();
 
     /** Pages outside the heap that are in use. */
@@ -33,11 +34,13 @@ public final class TaskMemory implements AutoCloseable {
     private final TaskArrays arrays;
     private long heldBytes;
     private long peakBytes;
+    private long borrowedBytes;
     private @Nullable MemoryConsumer spilling;
     private boolean closed;
 
-    TaskMemory(MemoryManager manager, TaskAttemptId task) {
+    TaskMemory(MemoryManager manager, TaskAttemptId task, MemoryLender lender) {
         this.manager = manager;
+        this.lender = lender;
         this.task = task;
         this.arrays = new TaskArrays(manager.spares());
     }
@@ -63,18 +66,44 @@ public final class TaskMemory implements AutoCloseable {
         long granted = 0;
         boolean complete = false;
         try {
-            granted = manager.acquireExecution(task, consumer.mode(), bytes);
+            granted = take(consumer.mode(), bytes);
             while (granted < bytes && spillOne(bytes - granted, consumer)) {
-                granted += manager.acquireExecution(task, consumer.mode(), bytes - granted);
+                granted += take(consumer.mode(), bytes - granted);
             }
             complete = true;
         } finally {
             if (!complete) {
-                manager.releaseExecution(task, consumer.mode(), granted);
+                giveBack(consumer.mode(), granted);
             }
         }
         record(granted, consumer);
         return granted;
+    }
+
+    /** Takes what the pool grants, and borrows the rest if it can. */
+    private long take(MemoryMode mode, long bytes) {
+        long granted = manager.acquireExecution(task, mode, bytes);
+        if (granted == bytes || mode != MemoryMode.ON_HEAP) {
+            return granted;
+        }
+        long borrowed = lender.lend(bytes - granted);
+        borrowedBytes += borrowed;
+        return granted + borrowed;
+    }
+
+    /** Repays loans first. */
+    private void giveBack(MemoryMode mode, long bytes) {
+        long repaid = mode == MemoryMode.ON_HEAP ? repay(bytes) : 0;
+        manager.releaseExecution(task, mode, bytes - repaid);
+    }
+
+    private long repay(long most) {
+        long repaid = Math.min(most, borrowedBytes);
+        if (repaid > 0) {
+            borrowedBytes -= repaid;
+            lender.repay(repaid);
+        }
+        return repaid;
     }
 
     private void record(long granted, MemoryConsumer consumer) {
@@ -224,7 +253,7 @@ public final class TaskMemory implements AutoCloseable {
             held.put(consumer, rest);
         }
         heldBytes -= bytes;
-        manager.releaseExecution(task, consumer.mode(), bytes);
+        giveBack(consumer.mode(), bytes);
     }
 
     /** Bytes held now, by all consumers. */
@@ -289,6 +318,7 @@ public final class TaskMemory implements AutoCloseable {
         closed = true;
         outside.forEach(Pages::dropBlocks);
         outside.clear();
+        repay(borrowedBytes);
         manager.endTask(task);
         held.clear();
         heldBytes = 0;

@@ -70,6 +70,40 @@ final class TaskMemoryTest {
     }
 
     @Test
+    void borrowsBeforeItSpillsAndRepaysFirst() throws IOException {
+        long[] lent = {0};
+        MemoryManager lending = new MemoryManager(1000);
+        lending.borrowFrom(task -> new MemoryLender() {
+            @Override
+            public long lend(long bytes) {
+                long granted = Math.min(bytes, 500 - lent[0]);
+                lent[0] += granted;
+                return granted;
+            }
+
+            @Override
+            public void repay(long bytes) {
+                lent[0] -= bytes;
+            }
+        });
+        Scripted consumer = fixed("sorter");
+        try (TaskMemory borrower = lending.forTask(task(0))) {
+            assertThat(borrower.acquire(1300, consumer)).isEqualTo(1300);
+            assertThat(lent[0]).isEqualTo(300);
+            assertThat(consumer.asked).isZero();
+
+            borrower.release(400, consumer);
+            assertThat(lent[0]).isZero();
+            assertThat(lending.heldBytes()).isEqualTo(900);
+
+            assertThat(borrower.acquire(1000, consumer)).isEqualTo(600);
+            assertThat(consumer.asked).isEqualTo(1);
+        }
+        assertThat(lent[0]).isZero();
+        assertThat(lending.heldBytes()).isZero();
+    }
+
+    @Test
     void asksOthersLargestFirstAndTheAskingOneLast() throws IOException {
         Scripted small = givingBack("small", 1000);
         Scripted large = givingBack("large", 1000);

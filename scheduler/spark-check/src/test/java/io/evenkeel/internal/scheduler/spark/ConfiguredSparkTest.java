@@ -12,6 +12,7 @@ import io.evenkeel.record.Pair;
 import io.evenkeel.storage.StorageLevel;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,7 +129,7 @@ class ConfiguredSparkTest {
 
     @Test
     void spillsAreEncrypted() {
-        List<Boolean> filesInClear = session.range(0, 100_000)
+        List<Boolean> filesInClear = session.range(0, 200_000)
                 .map(row -> SECRET
                         + new UUID(row * 0x9E3779B97F4A7C15L, row).toString().repeat(3))
                 .sortBy(row -> row)
@@ -142,6 +143,28 @@ class ConfiguredSparkTest {
                 .collect();
 
         assertThat(filesInClear).isNotEmpty().containsOnly(false);
+    }
+
+    /** A single task has the whole pool of the engine, and may borrow half as much again. */
+    @Test
+    void aSortBorrowsUnusedStorageMemoryInsteadOfSpilling() {
+        long pool = SparkEnv.get().memoryManager().maxOnHeapStorageMemory() * 2 / 5;
+        List<Long> heldAndSpilled = session.range(0, pool * 11 / 10 / 10_000)
+                .map(row -> new Pair<>(
+                        row * 0x9E3779B97F4A7C15L,
+                        ByteBuffer.allocate(10_000).putLong(row).array()))
+                .sortBy(Pair::key)
+                .withPartitions(1)
+                .mapPartitions(rows -> {
+                    rows.next();
+                    long held = SparkEnv.get().memoryManager().executionMemoryUsed();
+                    return List.of(held, (long) filesOfTheEngine().size()).iterator();
+                })
+                .collect();
+
+        assertThat(heldAndSpilled.get(0)).as("more than the slot's share").isGreaterThan(pool * 55 / 100);
+        assertThat(heldAndSpilled.get(1)).isZero();
+        assertThat(SparkEnv.get().memoryManager().executionMemoryUsed()).isZero();
     }
 
     /** Returns the contents of the engine's files in Spark's local directories. */

@@ -8,6 +8,7 @@ import io.evenkeel.internal.cache.BlockTransfer;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
 import io.evenkeel.internal.codec.ExecutorKeys;
+import io.evenkeel.internal.memory.MemoryLender;
 import io.evenkeel.internal.memory.MemorySettings;
 import io.evenkeel.internal.shuffle.ShuffleSettings;
 import io.evenkeel.internal.storage.BlockFiles;
@@ -85,6 +86,13 @@ final class ExecutorSide implements Closeable {
                         BlockTransfer.keepingNothing(),
                         broadcasts,
                         attempt -> running(attempt).mayCommit()));
+        services.memory().borrowFrom(this::lender);
+    }
+
+    /** Subtasks of stragglers are unknown to Spark, and borrow nothing. */
+    private MemoryLender lender(TaskAttemptId attempt) {
+        RunningTask task = running.get(attempt);
+        return task == null ? MemoryLender.NONE : task.lender();
     }
 
     /** Local directories, memory and encryption follow Spark's settings. */
@@ -146,6 +154,10 @@ final class ExecutorSide implements Closeable {
 
     ExecutorServices services() {
         return services;
+    }
+
+    int slots() {
+        return size.slots();
     }
 
     /** Returns one slot's share of the engine's memory. */

@@ -3,6 +3,7 @@ package io.evenkeel.internal.scheduler.spark;
 import io.evenkeel.internal.cache.BlockId;
 import io.evenkeel.internal.cache.DeserializedRows;
 import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.memory.MemoryLender;
 import io.evenkeel.internal.record.Records;
 import org.apache.spark.SparkEnv;
 import org.apache.spark.TaskContext;
@@ -14,9 +15,15 @@ import org.apache.spark.TaskContext;
  * @param kept the persisted datasets that it reads
  * @param output takes the rows of the dataset that it makes for Spark to keep, if it makes one
  * @param partition what it computes
+ * @param lender where it borrows memory
  */
 record RunningTask(
-        StagePartition partition, TaskContext context, CachedInputs kept, FrameStore output, CodecRegistry codecs) {
+        StagePartition partition,
+        TaskContext context,
+        CachedInputs kept,
+        FrameStore output,
+        CodecRegistry codecs,
+        MemoryLender lender) {
 
     /** The rows of a persisted dataset. */
     Records<Object> kept(BlockId.DatasetBlock block) {

@@ -58,7 +58,7 @@ final class TaskAttempt {
                 stage.stage(), new StageAttempt(spark.stageAttemptNumber()), task, new AttemptNumber((int)
                         (spark.taskAttemptId() & Integer.MAX_VALUE)));
         this.thread = new TaskThread(spark);
-        this.memory = new SparkMemory(spark);
+        this.memory = new SparkMemory(spark, side.taskBytes(), side.slots());
         this.cachedInput = side.newStore(CACHED_BYTES_IN_MEMORY);
         this.rowsToCache = side.newStore(CACHED_BYTES_IN_MEMORY);
     }
@@ -92,8 +92,8 @@ final class TaskAttempt {
                 0);
         ShuffleWriterSelector writer =
                 new FrameWriterFactory(bufferBytes(), thread::emit).selector(services.shuffleSettings());
-        memory.acquireMemory(side.taskBytes());
-        side.begin(id, new RunningTask(partition, spark, cached, rowsToCache, services.codecs()));
+        memory.reserve();
+        side.begin(id, new RunningTask(partition, spark, cached, rowsToCache, services.codecs(), memory));
         thread.start(new TaskRun(description, services.withShuffles(this::openReader, writer)), stage.stackBytes());
     }
 
@@ -164,7 +164,7 @@ final class TaskAttempt {
     private void stop() {
         thread.stop();
         side.end(id);
-        memory.freeMemory(memory.getUsed());
+        memory.release();
     }
 
     private void close() {
