@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Rejects inputs inside Delta Lake, Hudi and Iceberg tables, whose files include replaced and deleted rows. It looks for
@@ -24,9 +23,6 @@ final class TableDirectories {
 
     /** The directories that list the valid files of a table. */
     static final List<String> LOGS = List.of(DELTA_LOG, HUDI_LOG);
-
-    /** A Delta table with column mapping has directories with such random names, and none for partitions. */
-    private static final Pattern RANDOM_PREFIX = Pattern.compile("[A-Za-z0-9]{2}");
 
     private final Set<FilePath> matchedDirectories = new HashSet<>();
     private final Set<FilePath> absentLogs = new HashSet<>();
@@ -49,7 +45,7 @@ final class TableDirectories {
         if (matchedDirectories.add(directory)) {
             for (FilePath alias : PathAliases.of(directory)) {
                 rejectData(alias, alias);
-                if (!match.isDirectory() && !isPartition(alias)) {
+                if (!match.isDirectory()) {
                     rejectLog(Optional.of(alias), DELTA_LOG);
                 }
             }
@@ -61,11 +57,16 @@ final class TableDirectories {
         if (top.isPresent() && plainDataDirectories.add(top.get())) {
             IcebergTables.rejectData(top.get(), input);
         }
-        if (isPartition(absolute)) {
-            rejectLog(top, DELTA_LOG);
-        } else if (RANDOM_PREFIX.matcher(absolute.name()).matches()) {
-            rejectLog(absolute.parent(), DELTA_LOG);
+        // Data files of Delta Lake may be in any directory below the table that is not hidden, as its log is.
+        for (Optional<FilePath> below = Optional.of(absolute);
+                below.filter(directory -> !isHidden(directory)).isPresent();
+                below = below.flatMap(FilePath::parent)) {
+            rejectLog(below.flatMap(FilePath::parent), DELTA_LOG);
         }
+    }
+
+    private static boolean isHidden(FilePath directory) {
+        return PathPattern.isHidden(directory.name()) && !isPartition(directory);
     }
 
     private void rejectLog(Optional<FilePath> table, String log) throws IOException {

@@ -186,6 +186,11 @@ class InputListingTest {
                 "delta/a.txt",
                 "delta/dt=1/city=a/b.txt",
                 "delta/Xy/c.txt",
+                "delta/Xy3kQ/d.txt",
+                "delta/7/more/e.txt",
+                "delta/_exports/today/f.txt",
+                "dated/dt=1/_delta_log/0.json",
+                "dated/dt=1/g.txt",
                 "iceberg/metadata/v1.metadata.json",
                 "iceberg/data/a.txt",
                 "iceberg/data/dt=1/b.txt",
@@ -198,6 +203,10 @@ class InputListingTest {
                 "delta/*", "d*/*.txt", "delta/dt=*", "delta/*/*/b.txt", "delta/*/c.txt", "delta/Xy", "link/*/*")) {
             assertFails(directory + "/" + input, ErrorCode.INPUT_UNREADABLE, "DeltaTables.read");
         }
+        for (String input : List.of("delta/*/d.txt", "delta/Xy3kQ", "delta/7/*/*", "delta/7/more", "dated/*/*.txt")) {
+            assertFails(directory + "/" + input, ErrorCode.INPUT_UNREADABLE, "DeltaTables.read");
+        }
+        assertThat(readBelow("delta/_exports/today")).hasSize(1);
         for (String input : List.of("*", "*.txt", "dt=1/*", "*/b.txt", "*/*/*/c.txt", "0101/0110")) {
             assertFails(directory + "/iceberg/data/" + input, ErrorCode.INPUT_UNREADABLE, "IcebergTables.read");
         }
