@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.IMarkerFactory;
@@ -22,6 +23,10 @@ import org.slf4j.spi.SLF4JServiceProvider;
  * them. Thread-safe.
  */
 public final class PlainLoggers implements SLF4JServiceProvider {
+
+    /** Loggers that warn on ordinary runs: that Hadoop has no native code, and that a Delta table has no checkpoint yet. */
+    private static final Set<String> ERRORS_ONLY =
+            Set.of("org.apache.hadoop.util.NativeCodeLoader", "io.delta.kernel.internal.snapshot.SnapshotManager");
 
     private final IMarkerFactory markers = new BasicMarkerFactory();
     private final MDCAdapter contexts = new NOPMDCAdapter();
@@ -110,7 +115,7 @@ public final class PlainLoggers implements SLF4JServiceProvider {
 
         @Override
         public boolean isWarnEnabled() {
-            return true;
+            return !ERRORS_ONLY.contains(name);
         }
 
         @Override

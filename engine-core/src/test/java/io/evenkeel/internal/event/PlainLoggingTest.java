@@ -52,6 +52,14 @@ class PlainLoggingTest {
     }
 
     @Test
+    void aDeltaTableWithoutACheckpointIsNoWarning() {
+        Logger log =
+                new PlainLoggers().getLoggerFactory().getLogger("io.delta.kernel.internal.snapshot.SnapshotManager");
+        assertThat(log.isWarnEnabled()).isFalse();
+        assertThat(log.isErrorEnabled()).isTrue();
+    }
+
+    @Test
     void warningsAndErrorsAreWritten() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Logger log = new PlainLoggers(new PrintStream(bytes, true, StandardCharsets.UTF_8))
