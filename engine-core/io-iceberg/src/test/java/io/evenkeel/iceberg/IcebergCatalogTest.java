@@ -111,7 +111,9 @@ class IcebergCatalogTest extends TableFixture {
         Map<String, String> backend = new HashMap<>(jdbc("rest"));
         backend.put("io-impl", StoreFileIO.class.getName());
         try (RestServer server = new RestServer(CatalogUtil.buildIcebergCatalog("backend", backend, null))) {
-            createsUpsertsAndReads(IcebergCatalog.of("lake", Map.of("type", "rest", "uri", server.uri())));
+            createsUpsertsAndReads(
+                    IcebergCatalog.of("lake", Map.of("type", "rest", "uri", server.uri(), "token", RestServer.TOKEN)));
+            assertThat(server.commits()).isEqualTo(2);
         }
     }
 }

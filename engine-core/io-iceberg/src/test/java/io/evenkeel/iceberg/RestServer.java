@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.iceberg.catalog.Catalog;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.SupportsNamespaces;
@@ -28,9 +29,15 @@ import org.apache.iceberg.rest.requests.UpdateTableRequest;
 import org.apache.iceberg.rest.responses.ConfigResponse;
 import org.apache.iceberg.rest.responses.ErrorResponse;
 
-/** A REST catalog on loopback, which serves another catalog with the library's own handlers. Its creator closes it. */
+/**
+ * A REST catalog on loopback, which serves another catalog with the library's own handlers. It requires a token, and
+ * answers the first commit to an existing table with a conflict. Its creator closes it.
+ */
 final class RestServer implements Closeable {
 
+    static final String TOKEN = "test-token";
+
+    private final AtomicInteger commits = new AtomicInteger();
     private final Catalog catalog;
     private final HttpServer server;
     private final ObjectMapper json = new ObjectMapper()
@@ -47,6 +54,11 @@ final class RestServer implements Closeable {
 
     String uri() {
         return "http://localhost:" + server.getAddress().getPort();
+    }
+
+    /** Returns the number of attempts to commit to an existing table. */
+    int commits() {
+        return commits.get();
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -75,7 +87,9 @@ final class RestServer implements Closeable {
         String[] path = exchange.getRequestURI().getPath().split("/");
         InputStream body = exchange.getRequestBody();
         SupportsNamespaces namespaces = (SupportsNamespaces) catalog;
-        if (path[2].equals("config")) {
+        if (!("Bearer " + TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+            throw new IllegalArgumentException("the token is missing");
+        } else if (path[2].equals("config")) {
             return ConfigResponse.builder().build();
         } else if (path.length == 3) {
             return CatalogHandlers.createNamespace(namespaces, json.readValue(body, CreateNamespaceRequest.class));
@@ -88,9 +102,12 @@ final class RestServer implements Closeable {
             return Map.of();
         }
         TableIdentifier table = TableIdentifier.of(path[3], path[5]);
-        return exchange.getRequestMethod().equals("GET")
-                ? CatalogHandlers.loadTable(catalog, table, RESTCatalogProperties.SnapshotMode.ALL)
-                : CatalogHandlers.updateTable(catalog, table, json.readValue(body, UpdateTableRequest.class));
+        if (exchange.getRequestMethod().equals("GET")) {
+            return CatalogHandlers.loadTable(catalog, table, RESTCatalogProperties.SnapshotMode.ALL);
+        } else if (catalog.tableExists(table) && commits.incrementAndGet() == 1) {
+            throw new CommitFailedException("another writer was first");
+        }
+        return CatalogHandlers.updateTable(catalog, table, json.readValue(body, UpdateTableRequest.class));
     }
 
     @Override
