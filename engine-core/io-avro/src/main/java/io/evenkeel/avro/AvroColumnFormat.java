@@ -54,8 +54,9 @@ public final class AvroColumnFormat implements ColumnFormat, InputFormat {
         ColumnPath path = column == null ? null : ColumnPath.of(column, header.names(), file.name());
         RowClass first = RowClass.of(
                 header.scalarSchema(List.of(path == null ? header.names().get(0) : path.column())));
-        try (AvroRecords<List<Object>> rows = new AvroRecords<>(
-                new AvroRows(first, AvroRows.Form.LISTS, null, null, Widening.NONE), List.of(file), bytes -> {})) {
+        AvroRows lists =
+                new AvroRows(first, AvroRows.Form.LISTS, null, null, header.commonTypes(first, AvroRows.Form.LISTS));
+        try (AvroRecords<List<Object>> rows = new AvroRecords<>(lists, List.of(file), bytes -> {})) {
             rows.forEachRemaining(row -> values.accept(path == null ? null : path.valueIn(row.get(0))));
         }
     }

@@ -120,7 +120,7 @@ public final class AvroInput {
     }
 
     private <R> Dataset<R> records(Headers headers, RowClass rows) {
-        return read(headers, DataFormat.PARQUET.requireReadable(rows), AvroRows.Form.RECORDS);
+        return read(headers, DataFormat.JSON.requireReadable(rows, "Avro"), AvroRows.Form.RECORDS);
     }
 
     private <R> Dataset<R> values(AvroRows.Form form, String... columns) {
@@ -131,7 +131,8 @@ public final class AvroInput {
     private <R> Dataset<R> read(Headers headers, RowClass rowClass, AvroRows.Form form) {
         Optional<ConditionNode> typed = where.map(
                 condition -> headers.typed(condition, rowClass, form, TimeFormats.from(session.configuration())));
-        AvroRows rows = new AvroRows(rowClass, form, typed.orElse(null), readerSchema, headers.widening());
+        AvroRows rows =
+                new AvroRows(rowClass, form, typed.orElse(null), readerSchema, headers.commonTypes(rowClass, form));
         PrunedFiles files = headers.wanted(rows);
         headers.check(rows, files.read());
         TextSettings settings = TextSettings.from(session.configuration());

@@ -68,15 +68,14 @@ final class AvroRecords<R> implements Iterator<R>, Closeable {
 
     private final class OpenPiece {
         private final FilePiece piece;
-        private final RecordDecoder records = new RecordDecoder();
         private final DataFileReader<GenericRecord> reader;
         private @Nullable RowBinding binding;
-        private @Nullable GenericRecord record;
+        private long remainingRecords;
         private long position;
 
         OpenPiece(FilePiece piece) {
             this.piece = piece;
-            this.reader = Container.open(piece, records);
+            this.reader = Container.open(piece);
             this.position = piece.start();
         }
 
@@ -87,34 +86,44 @@ final class AvroRecords<R> implements Iterator<R>, Closeable {
                 String expected = rows.readerSchema();
                 bound = new RowBinding(
                         rows,
+                        reader.getSchema(),
                         expected == null ? reader.getSchema() : Container.parse(expected),
                         piece.file().columns(),
-                        new ValueReaders(
-                                LegacyCalendar.isUsed(reader::getMetaString)
-                                        ? LegacyCalendar.zone(reader::getMetaString)
-                                        : null,
-                                rows.widening()));
+                        LegacyCalendar.isUsed(reader::getMetaString)
+                                ? LegacyCalendar.zone(reader::getMetaString)
+                                : null);
                 binding = bound;
-                records.project(bound.projection());
                 reader.sync(piece.start());
             }
-            while (!reader.pastSync(piece.end())) {
-                if (!reader.hasNext()) {
-                    if (reader.getBlockCount() != 0) {
-                        throw new IOException("a block after byte " + reader.previousSync() + " is incomplete");
-                    }
-                    reader.sync(reader.previousSync()); // the library takes a block without records for the end
-                    continue;
-                }
-                record = reader.next(record);
+            while (remainingRecords > 0 || nextBlock(bound)) {
+                remainingRecords--;
                 progress.accept(Math.max(0, reader.previousSync() - position));
                 position = Math.max(position, reader.previousSync());
-                Object row = bound.row(record);
+                Object row = bound.next();
                 if (row != null) {
                     return row;
                 }
             }
             return null;
+        }
+
+        /** Starts the next block that has records; returns false at the end of the piece. */
+        private boolean nextBlock(RowBinding bound) throws IOException {
+            while (remainingRecords <= 0) {
+                if (remainingRecords < 0 || !bound.isAtEnd()) {
+                    throw new IOException("the block before byte " + reader.previousSync() + " has a wrong count");
+                } else if (reader.pastSync(piece.end())) {
+                    return false;
+                } else if (reader.hasNext()) {
+                    remainingRecords = reader.getBlockCount();
+                    bound.start(reader.nextBlock());
+                } else if (reader.getBlockCount() != 0) {
+                    throw new IOException("a block after byte " + reader.previousSync() + " is incomplete");
+                } else {
+                    reader.sync(reader.previousSync()); // the library takes a block without records for the end
+                }
+            }
+            return true;
         }
     }
 }

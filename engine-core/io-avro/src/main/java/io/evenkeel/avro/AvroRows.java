@@ -3,6 +3,7 @@ package io.evenkeel.avro;
 import io.evenkeel.internal.format.predicate.ConditionNode;
 import io.evenkeel.internal.record.RowClass;
 import java.io.Serializable;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,13 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param rowClass the class of records, or the columns of lists and maps
  * @param where a predicate with typed constants
  * @param readerSchema in JSON
+ * @param types what the files have in common, by position
  */
 record AvroRows(
         RowClass rowClass,
         AvroRows.Form form,
         @Nullable ConditionNode where,
         @Nullable String readerSchema,
-        Widening widening)
+        List<CommonType> types)
         implements Serializable {
 
     /** What a row is. */

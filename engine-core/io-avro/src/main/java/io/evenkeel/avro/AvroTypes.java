@@ -11,7 +11,9 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,66 +36,84 @@ final class AvroTypes {
 
     private AvroTypes() {}
 
-    /** Returns the branches of a union other than null, or else the type itself. */
-    static List<Schema> branches(Schema type) {
-        return (type.isUnion() ? type.getTypes() : List.of(type))
-                .stream().filter(each -> each.getType() != Schema.Type.NULL).toList();
+    /** Returns the types other than null, with the branches of each union in its place. */
+    static List<Schema> branches(List<Schema> types) {
+        return types.stream()
+                .flatMap(type -> type.isUnion() ? type.getTypes().stream() : Stream.of(type))
+                .filter(type -> type.getType() != Schema.Type.NULL)
+                .toList();
     }
 
-    /** Returns the type of a column. That of a recursive record, and of most unions, is {@code Object}. */
-    static ColumnType columnType(Schema type) {
-        return columnType(type, Set.of());
+    /** Returns the types of the fields of some records by name, in order of first occurrence. */
+    static Map<String, List<Schema>> fields(List<Schema> records) {
+        Map<String, List<Schema>> fields = new LinkedHashMap<>();
+        Set<Schema> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        records.stream()
+                .filter(seen::add)
+                .flatMap(record -> record.getFields().stream())
+                .forEach(field -> fields.computeIfAbsent(field.name(), unused -> new ArrayList<>())
+                        .add(field.schema()));
+        return fields;
     }
 
-    private static ColumnType columnType(Schema type, Set<String> enclosing) {
-        if (type.isUnion()) {
-            return branches(type).stream()
-                    .map(each -> columnType(each, enclosing))
-                    .reduce(AvroTypes::merged)
-                    .orElse(ColumnType.ANY);
-        } else if (type.getLogicalType() instanceof LogicalTypes.Decimal decimal && decimal.getPrecision() <= 38) {
-            return ColumnType.decimal(decimal.getPrecision(), decimal.getScale());
-        } else if (type.getType() == Schema.Type.ARRAY) {
-            return ColumnType.list(columnType(type.getElementType(), enclosing));
-        } else if (type.getType() == Schema.Type.MAP) {
-            return ColumnType.map(ColumnType.STRING, columnType(type.getValueType(), enclosing));
-        } else if (type.getType() == Schema.Type.RECORD && !enclosing.contains(type.getFullName())) {
-            Set<String> inner = new HashSet<>(enclosing);
-            inner.add(type.getFullName());
-            return ColumnType.struct(io.evenkeel.record.Schema.of(type.getFields().stream()
-                    .map(field -> new io.evenkeel.record.Schema.Column(field.name(), columnType(field.schema(), inner)))
-                    .toList()));
-        }
-        return ColumnType.of(scalar(type).map(Scalar::javaClass).orElse(Object.class));
+    /** Returns whether a type is an int, long, float or double without a known logical type. */
+    static boolean isNumber(Schema type) {
+        return scalar(type).filter(known -> NUMBERS.contains(known.javaClass())).isPresent();
     }
 
-    /** Returns a type that holds the values of two. */
-    static ColumnType merged(ColumnType one, ColumnType other) {
-        if (one.equals(other)) {
-            return one;
-        } else if (NUMBERS.contains(one.javaClass()) && NUMBERS.contains(other.javaClass())) {
-            return NUMBERS.subList(0, 2).containsAll(List.of(one.javaClass(), other.javaClass()))
-                    ? ColumnType.LONG
-                    : ColumnType.DOUBLE;
-        } else if (one.fields().isPresent() && other.fields().isPresent()) {
-            Map<String, ColumnType> fields = new LinkedHashMap<>();
-            Stream.of(one, other)
-                    .flatMap(struct -> struct.fields().orElseThrow().columns().stream())
-                    .forEach(field -> fields.merge(field.name(), field.type(), AvroTypes::merged));
-            return ColumnType.struct(io.evenkeel.record.Schema.of(fields.entrySet().stream()
-                    .map(field -> new io.evenkeel.record.Schema.Column(field.getKey(), field.getValue()))
-                    .toList()));
-        } else if (one.javaClass() != other.javaClass()) {
-            return ColumnType.ANY;
-        } else if (one.javaClass() == List.class) {
+    /**
+     * Returns the type of a column that holds the values of several types. It is {@code Object} if they have no other in
+     * common, and for a record inside itself.
+     */
+    static ColumnType columnType(List<Schema> types) {
+        return columnType(types, List.of());
+    }
+
+    private static ColumnType columnType(List<Schema> types, List<Schema> enclosing) {
+        List<Schema> branches = branches(types);
+        List<Schema.Type> kinds =
+                branches.stream().map(Schema::getType).distinct().toList();
+        if (kinds.equals(List.of(Schema.Type.ARRAY))) {
             return ColumnType.list(
-                    merged(one.arguments().get(0), other.arguments().get(0)));
-        } else if (one.javaClass() == Map.class) {
+                    columnType(branches.stream().map(Schema::getElementType).toList(), enclosing));
+        } else if (kinds.equals(List.of(Schema.Type.MAP))) {
             return ColumnType.map(
                     ColumnType.STRING,
-                    merged(one.arguments().get(1), other.arguments().get(1)));
+                    columnType(branches.stream().map(Schema::getValueType).toList(), enclosing));
+        } else if (kinds.equals(List.of(Schema.Type.RECORD))) {
+            Set<Schema> outer = Collections.newSetFromMap(new IdentityHashMap<>());
+            outer.addAll(enclosing);
+            if (branches.stream().noneMatch(outer::contains)) {
+                List<Schema> inner =
+                        Stream.concat(enclosing.stream(), branches.stream()).toList();
+                return ColumnType.struct(io.evenkeel.record.Schema.of(fields(branches).entrySet().stream()
+                        .map(field -> new io.evenkeel.record.Schema.Column(
+                                field.getKey(), columnType(field.getValue(), inner)))
+                        .toList()));
+            }
         }
-        return one.javaClass() == BigDecimal.class ? ColumnType.DECIMAL : ColumnType.ANY;
+        return scalarType(branches);
+    }
+
+    /** Works like {@link #columnType(List)}, but returns {@code Object} for nested types. */
+    static ColumnType scalarType(List<Schema> types) {
+        return branches(types).stream()
+                .map(type -> type.getLogicalType() instanceof LogicalTypes.Decimal decimal
+                                && decimal.getPrecision() <= 38
+                        ? ColumnType.decimal(decimal.getPrecision(), decimal.getScale())
+                        : ColumnType.of(scalar(type).map(Scalar::javaClass).orElse(Object.class)))
+                .reduce(AvroTypes::merged)
+                .orElse(ColumnType.ANY);
+    }
+
+    private static ColumnType merged(ColumnType one, ColumnType other) {
+        List<Class<?>> classes = List.of(one.javaClass(), other.javaClass());
+        if (one.equals(other)) {
+            return one;
+        } else if (NUMBERS.containsAll(classes)) {
+            return NUMBERS.subList(0, 2).containsAll(classes) ? ColumnType.LONG : ColumnType.DOUBLE;
+        }
+        return classes.stream().allMatch(BigDecimal.class::equals) ? ColumnType.DECIMAL : ColumnType.ANY;
     }
 
     /** How the library's values of a scalar type become Java values. */
@@ -157,7 +177,7 @@ final class AvroTypes {
 
     private static byte[] bytes(Object value) {
         if (value instanceof GenericFixed fixed) {
-            return fixed.bytes().clone();
+            return fixed.bytes();
         }
         byte[] bytes = new byte[((ByteBuffer) value).remaining()];
         ((ByteBuffer) value).duplicate().get(bytes);

@@ -43,12 +43,12 @@ final class Container {
      *
      * @throws EngineException if it has changed, is no Avro file of records, or is truncated
      */
-    static DataFileReader<GenericRecord> open(FilePiece piece, GenericDatumReader<GenericRecord> records) {
+    static DataFileReader<GenericRecord> open(FilePiece piece) {
         piece.requireUnchanged();
         try {
             Input input = new Input(piece.file().stored().open(), piece.size());
             try {
-                DataFileReader<GenericRecord> reader = new DataFileReader<>(input, records);
+                DataFileReader<GenericRecord> reader = new DataFileReader<>(input, new GenericDatumReader<>());
                 // The library takes the end of a truncated file for the end of its rows.
                 if (!Arrays.equals(input.marker(reader.previousSync()), input.marker(piece.size()))) {
                     throw new IOException("it does not end with a complete block");

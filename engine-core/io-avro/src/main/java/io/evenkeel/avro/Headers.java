@@ -15,11 +15,8 @@ import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.record.ColumnType;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,10 +24,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.file.DataFileReader;
-import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -38,85 +35,97 @@ import org.jspecify.annotations.Nullable;
 final class Headers {
 
     private final List<FilePiece> files;
-    private final Map<InputFile, Schema> schemas = new HashMap<>();
+    private final Map<InputFile, Schema> stored = new HashMap<>();
+    private final @Nullable Schema readerSchema;
+
+    /** The distinct schemas that the files are read with. */
+    private final List<Schema> schemas;
+
+    private final List<String> partitionColumns;
 
     /** Reads the headers. An empty file has no rows. */
     Headers(List<FilePiece> listed, @Nullable String readerSchema) {
         this.files = listed.stream().filter(file -> file.size() > 0).toList();
-        Schema expected = readerSchema == null ? null : Container.parse(readerSchema);
+        this.readerSchema = readerSchema == null ? null : Container.parse(readerSchema);
         Map<Schema, Schema> distinct = new ConcurrentHashMap<>();
         List<Schema> found = files.parallelStream()
-                .map(file -> distinct.computeIfAbsent(schemaOf(file, expected), same -> same))
+                .map(file -> distinct.computeIfAbsent(read(file), same -> same))
                 .toList();
         for (int i = 0; i < files.size(); i++) {
-            schemas.put(files.get(i).file(), found.get(i));
+            stored.put(files.get(i).file(), found.get(i));
         }
-    }
-
-    private static Schema schemaOf(FilePiece file, @Nullable Schema expected) {
-        try (DataFileReader<GenericRecord> reader = Container.open(file, new GenericDatumReader<>())) {
-            if (expected == null) {
-                return reader.getSchema();
-            }
-            LogicalTypeCheck.requireSameUnits(reader.getSchema(), expected);
-            return expected;
-        } catch (IOException | FieldException e) {
-            throw Container.failed(file, e);
-        }
-    }
-
-    private Schema schemaOf(FilePiece file) {
-        return Objects.requireNonNull(schemas.get(file.file()));
-    }
-
-    List<String> names() {
-        return files.stream()
-                .flatMap(file -> RowBinding.names(schemaOf(file), file.file().columns()).stream())
+        this.schemas = files.stream().map(this::schemaOf).distinct().toList();
+        this.partitionColumns = files.stream()
+                .flatMap(file -> file.file().columns().stream().map(PathColumn::name))
                 .distinct()
                 .toList();
     }
 
-    Widening widening() {
-        return Widening.of(files.stream().map(this::schemaOf).distinct().toList());
+    private static Schema read(FilePiece file) {
+        try (DataFileReader<GenericRecord> reader = Container.open(file)) {
+            return reader.getSchema();
+        } catch (IOException e) {
+            throw Container.failed(file, e);
+        }
+    }
+
+    private Schema storedSchemaOf(FilePiece file) {
+        return Objects.requireNonNull(stored.get(file.file()));
+    }
+
+    /** Returns the schema that a file is read with. */
+    private Schema schemaOf(FilePiece file) {
+        return readerSchema != null ? readerSchema : storedSchemaOf(file);
+    }
+
+    List<String> names() {
+        return files.stream()
+                .flatMap(file -> RowDecoder.names(schemaOf(file), file.file().columns()).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns what the files have in common at each position of the rows, and rejects a property that none has. */
+    List<CommonType> commonTypes(RowClass rows, AvroRows.Form form) {
+        try {
+            return CommonTypes.of(rows, form == AvroRows.Form.RECORDS, schemas, partitionColumns);
+        } catch (FieldException e) {
+            throw Container.failed(files.get(0), e);
+        }
     }
 
     /** Returns the merged types of some columns, or of all if none is named. */
     io.evenkeel.record.Schema schema(List<String> columns) {
-        return schema(columns, UnaryOperator.identity());
+        return schema(columns, AvroTypes::columnType);
     }
 
     /** The same with {@code Object} for nested types, which are then read as lists and maps. */
     io.evenkeel.record.Schema scalarSchema(List<String> columns) {
-        return schema(columns, type -> ScalarType.of(type.javaClass()).isPresent() ? type : ColumnType.ANY);
+        return schema(columns, AvroTypes::scalarType);
     }
 
-    private io.evenkeel.record.Schema schema(List<String> columns, UnaryOperator<ColumnType> change) {
+    private io.evenkeel.record.Schema schema(List<String> columns, Function<List<Schema>, ColumnType> merge) {
         return io.evenkeel.record.Schema.of((columns.isEmpty() ? names() : columns)
                 .stream()
-                        .map(name -> new io.evenkeel.record.Schema.Column(name, change.apply(typeOf(name))))
+                        .map(name -> new io.evenkeel.record.Schema.Column(name, typeOf(name, merge)))
                         .toList());
     }
 
-    private ColumnType typeOf(String name) {
-        List<ColumnType> types = new ArrayList<>();
-        Set<Schema> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (FilePiece file : files) {
-            Schema.Field field = schemaOf(file).getField(name);
-            if (file.file().column(name).isPresent()) {
-                return ColumnType.STRING;
-            } else if (field != null
-                    && seen.add(field.schema())
-                    && !AvroTypes.branches(field.schema()).isEmpty()) {
-                types.add(AvroTypes.columnType(field.schema()));
-            }
+    private ColumnType typeOf(String name, Function<List<Schema>, ColumnType> merge) {
+        if (partitionColumns.contains(name)) {
+            return ColumnType.STRING;
         }
-        if (seen.isEmpty() && !files.isEmpty()) {
+        List<Schema> types = schemas.stream()
+                .flatMap(schema -> Stream.ofNullable(schema.getField(name)))
+                .map(Schema.Field::schema)
+                .toList();
+        if (types.isEmpty() && !files.isEmpty()) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
                     files.get(0).name() + " has no column '" + name + "'; its columns are "
                             + RecordColumns.shown(names()));
         }
-        return types.stream().reduce(AvroTypes::merged).orElse(ColumnType.ANY);
+        return merge.apply(types);
     }
 
     /**
@@ -141,7 +150,7 @@ final class Headers {
             if ((form == AvroRows.Form.RECORDS ? index : components.exactly(name)).isEmpty()) {
                 requireOneCase(name, names);
             }
-            Class<?> stored = typeOf(spelling).javaClass();
+            Class<?> stored = typeOf(spelling, AvroTypes::scalarType).javaClass();
             if (!files.isEmpty() && ScalarType.of(stored).isEmpty()) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
@@ -164,7 +173,7 @@ final class Headers {
                     && names.contains(column)
                     && files.stream()
                             .map(file ->
-                                    RowBinding.names(schemaOf(file), file.file().columns()))
+                                    RowDecoder.names(schemaOf(file), file.file().columns()))
                             .noneMatch(own -> own.contains(column) && own.contains(other))) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,
@@ -192,25 +201,21 @@ final class Headers {
         }
     }
 
-    /** Rejects rows that do not fit a file, or have a property that no file has, which is likely a typing error. */
+    /** Rejects rows that do not fit a file. */
     void check(AvroRows rows, List<FilePiece> read) {
         Set<List<Object>> checked = new HashSet<>();
         for (FilePiece file : read) {
             try {
-                if (checked.add(List.of(schemaOf(file), file.file().columns()))) {
-                    new RowBinding(rows, schemaOf(file), file.file().columns(), new ValueReaders(null, Widening.NONE));
+                if (checked.add(List.of(storedSchemaOf(file), file.file().columns()))) {
+                    new RowBinding(
+                            rows,
+                            storedSchemaOf(file),
+                            schemaOf(file),
+                            file.file().columns(),
+                            null);
                 }
             } catch (FieldException e) {
                 throw Container.failed(file, e);
-            }
-        }
-        List<String> names = names();
-        RecordColumns components = RecordColumns.of(rows.rowClass());
-        for (int i = 0; i < components.names().size() && !files.isEmpty(); i++) {
-            OptionalInt index = OptionalInt.of(i);
-            if (names.stream().noneMatch(name -> components.componentOf(name).equals(index))) {
-                throw new EngineException(
-                        ErrorCode.MALFORMED_INPUT, files.get(0).name() + ": it has " + components.missing(i, names));
             }
         }
     }

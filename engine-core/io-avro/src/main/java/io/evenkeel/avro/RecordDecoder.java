@@ -1,46 +1,79 @@
 package io.evenkeel.avro;
 
+import io.evenkeel.internal.record.ValueType;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.apache.avro.Resolver;
 import org.apache.avro.Schema;
-import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericDatumReader;
-import org.apache.avro.generic.GenericRecord;
-import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.Decoder;
-import org.apache.avro.io.DecoderFactory;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decodes the records of one file. The library checks the length of an array or map against the rest of its block, but
- * with the element size of the reader schema, so it rejects valid blocks if elements were promoted or got new fields.
- * Such records are decoded from a stream, whose length the library does not know. Confined to one thread.
- */
-final class RecordDecoder extends GenericDatumReader<GenericRecord> {
+/** Decodes some fields of a record into an array, and skips the others. Immutable. */
+final class RecordDecoder {
 
-    private boolean mayHaveLargerElements;
-    private @Nullable BinaryDecoder stream;
+    private static final int SKIPPED = -1;
 
-    RecordDecoder() {
-        super(null, null, new GenericData());
-    }
+    private final List<Step> steps = new ArrayList<>();
 
-    /** Sets the fields that are decoded, which are some of those of the file or of a reader schema. */
-    void project(Schema projection) {
-        mayHaveLargerElements = projection.getFields().stream().anyMatch(field -> {
-            Schema.Field stored = getSchema().getField(field.name());
-            String type = field.schema().toString();
-            return (stored == null || !stored.schema().equals(field.schema()))
-                    && (type.contains("\"items\":") || type.contains("\"values\":"));
-        });
-        setExpected(projection);
-    }
+    /**
+     * Where a field goes, and as what.
+     *
+     * @param index in the array of values
+     * @param position of its {@link CommonType}
+     */
+    record Target(int index, ValueType type, int position) {}
 
-    @Override
-    public GenericRecord read(@Nullable GenericRecord reuse, Decoder in) throws IOException {
-        if (mayHaveLargerElements && in instanceof BinaryDecoder block) {
-            stream = DecoderFactory.get().directBinaryDecoder(block.inputStream(), stream);
-            return super.read(reuse, stream);
+    private record Step(String name, int index, ValueDecoder decoder) {}
+
+    /**
+     * Takes the targets by the names that their fields have in the reader schema. Other names are ignored.
+     *
+     * @throws FieldException if a field cannot have the type of its target
+     */
+    RecordDecoder(Resolver.RecordAdjust record, Map<String, Target> targets, Resolution resolution) {
+        for (Schema.Field field : record.writer.getFields()) {
+            Target target = targets.get(field.name());
+            if (target == null || record.reader.getField(field.name()) == null) {
+                steps.add(new Step(field.name(), SKIPPED, in -> {
+                    GenericDatumReader.skip(field.schema(), in);
+                    return null;
+                }));
+            } else {
+                Resolver.Action action = record.fieldActions[field.pos()];
+                add(field, target, to -> resolution.decoder(action, to.type(), to.position()));
+            }
         }
-        return super.read(reuse, in);
+        for (Schema.Field field : record.reader.getFields()) {
+            Target target = targets.get(field.name());
+            if (target != null && record.writer.getField(field.name()) == null) {
+                add(field, target, to -> resolution.defaultOf(field, to.type(), to.position()));
+            }
+        }
+    }
+
+    private void add(Schema.Field field, Target target, Function<Target, ValueDecoder> decoder) {
+        try {
+            steps.add(new Step(field.name(), target.index(), decoder.apply(target)));
+        } catch (FieldException e) {
+            throw e.within(field.name());
+        }
+    }
+
+    /** Reads the next record. It leaves the values of targets without a field as they are. */
+    void read(Decoder in, @Nullable Object[] values) throws IOException {
+        for (Step step : steps) {
+            try {
+                Object value = step.decoder().read(in);
+                if (step.index() != SKIPPED) {
+                    values[step.index()] = value;
+                }
+            } catch (FieldException e) {
+                throw e.within(step.name());
+            }
+        }
     }
 }

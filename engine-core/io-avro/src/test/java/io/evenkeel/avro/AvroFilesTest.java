@@ -62,6 +62,12 @@ class AvroFilesTest {
 
     record Price(BigDecimal price) {}
 
+    record Nested(Price v) {}
+
+    record Misspelled(Sale v) {}
+
+    record Chain(long id, @Nullable Chain next) {}
+
     record Mixed(
             byte tiny,
             char letter,
@@ -257,6 +263,65 @@ class AvroFilesTest {
                 .hasToString("[{x=1, int=null, long=null}]");
     }
 
+    private void writeNested(String name, String field, Object value) throws IOException {
+        String fields = "{'name':'v','type':{'type':'record','name':'V','fields':[" + field + "]}}";
+        GenericRecord nested = new GenericData.Record(
+                new Schema.Parser().parse(record(fields)).getField("v").schema());
+        nested.put(0, value);
+        write(name, fields, List.of(List.of(nested)));
+    }
+
+    @Test
+    void aNestedComponentIsWidenedInEachSpellingOfItsName() throws IOException {
+        String field = "{'name':'%s','type':{'type':'bytes','logicalType':'decimal','precision':9,'scale':%d}}";
+        writeNested("prices/a.avro", field.formatted("PRICE", 1), ByteBuffer.wrap(new byte[] {10}));
+        writeNested("prices/b.avro", field.formatted("price", 2), ByteBuffer.wrap(new byte[] {100}));
+        writeNested("prices/c.avro", "{'name':'Price','type':'int'}", 1);
+        Nested one = new Nested(new Price(new BigDecimal("1.00")));
+        assertThat(AvroFiles.read(session, root + "/prices")
+                        .records(Nested.class)
+                        .collect())
+                .containsExactly(one, one, one);
+    }
+
+    @Test
+    void aNestedComponentNeedsAFieldInSomeFile() throws IOException {
+        writeNested("typo/a.avro", "{'name':'id','type':'long'}", 1L);
+        AvroInput input = AvroFiles.read(session, root + "/typo");
+        assertThatThrownBy(() -> input.records(Misspelled.class))
+                .hasMessageContainingAll("a.avro", "column 'v'", "no column 'shop'");
+
+        writeNested("typo/b.avro", "{'name':'id','type':'long'},{'name':'shop','type':['null','string']}", 2L);
+        assertThat(input.records(Misspelled.class).collect())
+                .containsExactly(new Misspelled(new Sale(1, null)), new Misspelled(new Sale(2, null)));
+    }
+
+    @Test
+    void rowsThatAPredicateDoesNotSelectAreNotConverted() throws IOException {
+        AvroInput input = AvroFiles.read(
+                session,
+                write(
+                        "nulls.avro",
+                        "{'name':'id','type':['null','long']}",
+                        List.of(Arrays.asList((Object) null), List.of(1L))));
+        assertThat(input.where(column("id").isNotNull()).records(Id.class).collect())
+                .containsExactly(new Id(1));
+        assertThatThrownBy(() -> input.records(Id.class).collect()).hasMessageContaining("column 'id': it is null");
+    }
+
+    @Test
+    void aBlockWithAWrongCountIsRejected() throws IOException {
+        for (byte count : new byte[] {1, 2, 6}) { // -1, 1 and 3 in zig-zag encoding
+            Path file = Path.of(write("count" + count + ".avro", "{'name':'id','type':'long'}", List.of()));
+            byte[] header = Files.readAllBytes(file);
+            Files.write(file, new byte[] {count, 4, 2, 4}, StandardOpenOption.APPEND);
+            Files.write(file, Arrays.copyOfRange(header, header.length - 16, header.length), StandardOpenOption.APPEND);
+            assertThatThrownBy(() ->
+                            AvroFiles.read(session, file.toString()).rows().collect())
+                    .hasMessageContaining("is not a complete Avro file");
+        }
+    }
+
     @Test
     void aReaderSchemaMayEnlargeTheElementsOfAnArray() throws IOException {
         String fields = "{'name':'list','type':{'type':'array','items':'int'}},{'name':'shop','type':'string'}";
@@ -439,6 +504,10 @@ class AvroFilesTest {
                 .containsExactly(first, first, List.of(LocalDate.of(0, 12, 30), Instant.parse("0000-12-30T00:00:00Z")));
         assertThat(input.where(column("day").equalTo(first.get(0))).rows().count())
                 .isEqualTo(2);
+
+        String added = "{'name':'since','type':{'type':'int','logicalType':'date'},'default':" + julianDay + "}";
+        assertThat(input.readerSchema(record(added)).rows().collect())
+                .containsOnly(List.of(LocalDate.ofEpochDay(julianDay)));
     }
 
     @Test
@@ -448,6 +517,27 @@ class AvroFilesTest {
                 "{'name':'id','type':'long'},{'name':'next','type':['null','R']}",
                 List.of(Arrays.asList(1L, null)));
         assertThat(AvroFiles.read(session, file).rows().collect()).containsExactly(Arrays.asList(1L, null));
+    }
+
+    @Test
+    void aRecordThatContainsItselfIsWidenedAndReadAsAClass() throws IOException {
+        Map<String, List<?>> ids = Map.of("int", List.of(1, 2, 3), "long", List.of(1L, 2L, 3L));
+        for (Map.Entry<String, List<?>> type : ids.entrySet()) {
+            String fields = "{'name':'id','type':'" + type.getKey() + "'},{'name':'next','type':['null','R']}";
+            GenericRecord second = new GenericData.Record(new Schema.Parser().parse(record(fields)));
+            GenericRecord third = new GenericData.Record(second.getSchema());
+            second.put("id", type.getValue().get(1));
+            second.put("next", third);
+            third.put("id", type.getValue().get(2));
+            write(
+                    "chains/" + type.getKey() + ".avro",
+                    fields,
+                    List.of(List.of(type.getValue().get(0), second)));
+        }
+        AvroInput input = AvroFiles.read(session, root + "/chains");
+        assertThat(input.rows().collect().stream().distinct()).hasSize(1);
+        Chain chain = new Chain(1, new Chain(2, new Chain(3, null)));
+        assertThat(input.records(Chain.class).collect()).containsExactly(chain, chain);
     }
 
     @Test

@@ -35,7 +35,12 @@ public enum DataFormat {
 
     /** Works like {@link #requireReadable(Class)} for rows that are already described. */
     public RowClass requireReadable(RowClass rows) {
-        require(rows, true, new ArrayList<>());
+        return requireReadable(rows, title);
+    }
+
+    /** Works like {@link #requireReadable(RowClass)} for another format that holds the same types as this one. */
+    public RowClass requireReadable(RowClass rows, String format) {
+        require(rows, true, format, new ArrayList<>());
         return rows;
     }
 
@@ -51,7 +56,7 @@ public enum DataFormat {
 
     /** Works like {@link #requireWritable(Class, Collection)} for rows that are already described. */
     public RowClass requireWritable(RowClass rows, Collection<String> partitionColumns) {
-        require(rows, false, new ArrayList<>());
+        require(rows, false, title, new ArrayList<>());
         List<String> columns = RecordColumns.of(rows).names();
         for (String column : partitionColumns) {
             if (!columns.contains(column)) {
@@ -91,19 +96,19 @@ public enum DataFormat {
         return !isRead && hasText && (this == CSV || this == JSON);
     }
 
-    private void require(RowClass rows, boolean isRead, List<ValueType> enclosing) {
+    private void require(RowClass rows, boolean isRead, String format, List<ValueType> enclosing) {
         RecordColumns.of(rows); // rejects two properties with one column
         for (Property property : rows.properties()) {
             if (!holds(property.type(), isRead)) {
-                throw refused(property, (isRead ? "can't be read from " : "can't be written to ") + title);
+                throw refused(property, (isRead ? "can't be read from " : "can't be written to ") + format);
             }
             nestedRows(property.type()).forEach(nested -> {
                 boolean isRecursive = enclosing.contains(nested) || enclosing.size() > MAX_DEPTH;
                 if (isRecursive && this != JSON) {
-                    throw refused(property, "contains itself, and " + title + " has no recursive types");
+                    throw refused(property, "contains itself, and " + format + " has no recursive types");
                 } else if (!isRecursive) {
                     enclosing.add(nested);
-                    require(nested.rowClass(), isRead, enclosing);
+                    require(nested.rowClass(), isRead, format, enclosing);
                     if (this != JSON) { // There, each class is checked once, however many paths lead to it.
                         enclosing.remove(enclosing.size() - 1);
                     }
