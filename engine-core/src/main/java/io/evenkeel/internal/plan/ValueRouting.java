@@ -1,6 +1,10 @@
 package io.evenkeel.internal.plan;
 
+import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.aggregate.DecimalCombiner;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
+import io.evenkeel.internal.exec.aggregate.NumberCombiner;
+import io.evenkeel.internal.exec.aggregate.PartsCombiner;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -28,12 +32,9 @@ public final class ValueRouting {
         return false;
     }
 
-    /**
-     * Returns whether the keys of an exchange may be such values, as in a sort by a sum, and its record counts show a moved row.
-     * Those of an exchange that combines depend on memory, so they do not.
-     */
+    /** Returns whether the keys of an exchange may be such values, as in a sort or an aggregation by a sum. */
     public static boolean hasCheckedKeys(ExchangeNode exchange) {
-        if (exchange.combiner().isPresent()
+        if (exchange.partitions() == 1
                 || exchange.partitioning() instanceof Partitioning.RoundRobin
                 || exchange.determinism() != Determinism.UNORDERED) {
             return false;
@@ -54,9 +55,7 @@ public final class ValueRouting {
 
     private static boolean routesByValue(PlanNode node) {
         if (node instanceof ExchangeNode exchange) {
-            return exchange.partitioning() instanceof Partitioning.RoundRobin
-                    && exchange.partitions() > 1
-                    && exchange.input().determinism() == Determinism.UNORDERED;
+            return exchange.partitions() > 1 && exchange.input().determinism() == Determinism.UNORDERED;
         }
         return node instanceof PipeNode pipe && pipe.operator().routesByValue();
     }
@@ -72,12 +71,21 @@ public final class ValueRouting {
 
     private static boolean computesFromOrder(ReduceOperator operator, PlanNode node) {
         if (operator instanceof ReduceOperator.Aggregate aggregate) {
-            return !LongCombiner.class.isInstance(aggregate.combiner());
+            return !isExact(aggregate.combiner());
         }
         boolean keepsValues = operator instanceof ReduceOperator.Rows
                 || operator instanceof ReduceOperator.Pairs
                 || operator instanceof ReduceOperator.Sort
                 || operator instanceof ReduceOperator.Join;
         return !keepsValues && node.determinism() != Determinism.DETERMINATE;
+    }
+
+    private static boolean isExact(Combiner<?, ?> combiner) {
+        if (combiner instanceof PartsCombiner<?> several) {
+            return several.parts().stream().allMatch(part -> isExact(part.combiner()));
+        }
+        return combiner instanceof LongCombiner
+                || combiner instanceof DecimalCombiner
+                || (combiner instanceof NumberCombiner numbers && numbers.kind() == NumberCombiner.Kind.LONG_SUM);
     }
 }

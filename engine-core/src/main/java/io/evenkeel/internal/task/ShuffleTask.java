@@ -6,6 +6,7 @@ import io.evenkeel.internal.exec.aggregate.AggregationContext;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.PartialAggregation;
 import io.evenkeel.internal.exec.exchange.ExchangeWriter;
+import io.evenkeel.internal.exec.exchange.KeyChecksum;
 import io.evenkeel.internal.exec.exchange.KeyTracker;
 import io.evenkeel.internal.exec.exchange.LaneWriter;
 import io.evenkeel.internal.exec.exchange.PartitionFunction;
@@ -108,9 +109,8 @@ final class ShuffleTask {
             throws Exception {
         ShuffleWriter writer = writer(output.spec(), context, services, spills);
         boolean isKeyless = output.rule() instanceof PartitionRule.ByOrdinal;
-        KeyTracker keys = isKeyless
-                ? KeyTracker.none()
-                : new KeyTracker(services.sketches().keys());
+        KeyChecksum checksum = checksum(output);
+        KeyTracker keys = isKeyless ? KeyTracker.none() : tracker(output, checksum, services);
         int start = output.rule() instanceof PartitionRule.InPlace
                 ? planned
                 : context.partition().value();
@@ -124,14 +124,14 @@ final class ShuffleTask {
                     spills.memory(),
                     bytes / (output.combiner() == null ? 2 : 4));
             SubtaskBatches subtasks = new SubtaskBatches(exchange, services, output.combiner() == null);
-            encode(rows, output, exchange, context, spills, bytes);
+            encode(rows, output, exchange, checksum, context, spills, bytes);
             while (context instanceof TaskRun task && task.splitter().isSplit()) {
                 subtasks.writeSplit(task.splitter(), keys);
-                encode(rows, output, exchange, context, spills, bytes);
+                encode(rows, output, exchange, checksum, context, spills, bytes);
             }
             MapOutput written = commit(writer, context);
-            if (output.hasCheckedKeys()) {
-                RoutingChecksum.of(context).addCounts(written.reducerRecords());
+            if (checksum != null) {
+                RoutingChecksum.of(context).addToChecksum(checksum.value() + subtasks.checksum());
             }
             KeySketch sketch = subtasks.sketchWith(keys.sketch());
             double share = 0.99
@@ -143,16 +143,27 @@ final class ShuffleTask {
         }
     }
 
+    /** Returns a new checksum, or null if the keys of the output are not checked. */
+    static @Nullable KeyChecksum checksum(StageOutput.ToShuffle output) {
+        return output.hasCheckedKeys() ? new KeyChecksum(output.rule()) : null;
+    }
+
+    /** Returns a new tracker. If the output combines, the checksum gets its rows earlier, from the aggregation. */
+    static KeyTracker tracker(StageOutput.ToShuffle output, @Nullable KeyChecksum checksum, ExecutorServices services) {
+        return new KeyTracker(services.sketches().keys(), output.combiner() == null ? checksum : null);
+    }
+
     /** Writes rows to an exchange and flushes it. */
     static void encode(
             Records<Object> rows,
             StageOutput.ToShuffle output,
             ExchangeWriter exchange,
+            @Nullable KeyChecksum checksum,
             TaskContext context,
             SpillContext spills,
             long combineBytes)
             throws Exception {
-        try (RowOutput encoding = open(output, exchange, context, spills, combineBytes)) {
+        try (RowOutput encoding = open(output, exchange, checksum, context, spills, combineBytes)) {
             rows.forEachRemaining(new Checked(encoding, context));
             encoding.finish();
         }
@@ -199,6 +210,7 @@ final class ShuffleTask {
     private static RowOutput open(
             StageOutput.ToShuffle output,
             ExchangeWriter exchange,
+            @Nullable KeyChecksum checksum,
             TaskContext context,
             SpillContext spills,
             long combineBytes) {
@@ -208,7 +220,8 @@ final class ShuffleTask {
         }
         if (combiner != null) {
             AggregationContext aggregation = AggregationContext.of(context, spills);
-            return new PartialAggregation(output.key(), output.value(), combiner, aggregation, exchange, combineBytes);
+            return new PartialAggregation(
+                    output.key(), output.value(), combiner, aggregation, exchange, combineBytes, checksum);
         }
         return new PartitionedOutput(output.key(), output.value(), exchange);
     }

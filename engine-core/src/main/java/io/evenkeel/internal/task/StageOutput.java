@@ -16,6 +16,7 @@ public sealed interface StageOutput extends Serializable {
      * A shuffle.
      *
      * @param combiner combines values of one key before they are written; null if there is none
+     * @param hasCheckedKeys whether a recomputed key may differ, so that the keys are part of the routing checksum
      */
     record ToShuffle(
             ShuffleSpec spec,
@@ -26,7 +27,7 @@ public sealed interface StageOutput extends Serializable {
             boolean hasCheckedKeys)
             implements StageOutput {
 
-        /** Creates an output whose record counts are not part of the routing checksum. */
+        /** Creates an output whose keys are not part of the routing checksum. */
         public ToShuffle(
                 ShuffleSpec spec,
                 SerializableFunction<Object, Object> key,

@@ -20,6 +20,8 @@ final class SubtaskBatches {
     /** The keys that the subtasks have counted. */
     private final List<KeySketch> sketches = new ArrayList<>();
 
+    private long checksum;
+
     SubtaskBatches(ExchangeWriter exchange, ExecutorServices services, boolean keepsOrder) {
         this.exchange = exchange;
         this.services = services;
@@ -33,6 +35,8 @@ final class SubtaskBatches {
         for (Object output = splitter.nextOutput(); output != null; output = splitter.nextOutput()) {
             if (output instanceof SubtaskRun.ShuffleBatch batch) {
                 write(batch, splitter);
+            } else if (output instanceof SubtaskRun.Checksum ofSlice) {
+                checksum += ofSlice.value();
             } else {
                 add((KeySketch) output);
             }
@@ -69,6 +73,11 @@ final class SubtaskBatches {
                 KeySketch.merge(sketches).truncated(2 * services.sketches().keys());
         sketches.clear();
         sketches.add(all);
+    }
+
+    /** Returns the sum of the checksums of the subtasks. */
+    long checksum() {
+        return checksum;
     }
 
     /** Returns the sketch of all keys, given that of the rows that the task has processed itself. */

@@ -6,6 +6,7 @@ import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.codec.ValueCopier;
 import io.evenkeel.internal.exec.exchange.ExchangeWriter;
+import io.evenkeel.internal.exec.exchange.KeyChecksum;
 import io.evenkeel.internal.exec.exchange.KeyTracker;
 import io.evenkeel.internal.exec.exchange.PartitionFunction;
 import io.evenkeel.internal.exec.operator.InputSlice;
@@ -72,6 +73,9 @@ final class SubtaskRun implements SubtaskPool.Worker, TaskContext {
     /** A serialised batch for a reducer. */
     @SuppressWarnings("ArrayRecordComponent") // handed over
     record ShuffleBatch(RecordLayout layout, int reducer, byte[] bytes, int rows) implements Serializable {}
+
+    /** The value of a slice's {@link KeyChecksum}. */
+    record Checksum(long value) implements Serializable {}
 
     /** The last output of a slice, also of one that has failed. */
     record End(TaskSplit.Subtask report, Map<AccumulatorId, Object> added, LastRow lastRow) {}
@@ -161,7 +165,8 @@ final class SubtaskRun implements SubtaskPool.Worker, TaskContext {
         try (TaskMemory memory = new MemoryManager(2 * bytes).forTask(attempt())) {
             SpillContext spills = new SpillContext(
                     attempt(), memory, services.directories(), services.files(), counters, services.sortSettings());
-            KeyTracker keys = new KeyTracker(services.sketches().keys());
+            KeyChecksum checksum = ShuffleTask.checksum(shuffle);
+            KeyTracker keys = ShuffleTask.tracker(shuffle, checksum, services);
             ExchangeWriter exchange = new ExchangeWriter(
                     PartitionFunction.of(shuffle.rule(), 0, codecs()),
                     new Batches(output),
@@ -173,9 +178,12 @@ final class SubtaskRun implements SubtaskPool.Worker, TaskContext {
             if (layout != null) {
                 exchange.beginWith(layout.rowType(codecs()));
             }
-            ShuffleTask.encode(rows, shuffle, exchange, this, spills, bytes);
+            ShuffleTask.encode(rows, shuffle, exchange, checksum, this, spills, bytes);
             counters.notePeakExecutionBytes(memory.peakBytes());
             output.emit(keys.sketch(), 0);
+            if (checksum != null) {
+                output.emit(new Checksum(checksum.value()), 0);
+            }
         }
     }
 

@@ -7,6 +7,7 @@ import io.evenkeel.internal.codegen.ComponentReads;
 import io.evenkeel.internal.codegen.FailedRowException;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.exec.exchange.KeyChecksum;
 import io.evenkeel.internal.exec.project.ColumnRows;
 import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.hash.KeyKind;
@@ -45,6 +46,11 @@ class AggregationInput implements ColumnSink {
 
     private boolean buffers;
 
+    private @Nullable KeyChecksum checksum;
+
+    /** Whether the checksum has refused a batch of keys, so that rows are taken one by one. */
+    private boolean checksSingleRows;
+
     /** The type of {@link #keys} when {@link #buffers} was decided; null before the first single row. */
     private @Nullable RowType keyType;
 
@@ -65,11 +71,19 @@ class AggregationInput implements ColumnSink {
         this.hasPrimitiveInputs = CombinerInputs.arePrimitive(inputs);
     }
 
+    /** Adds all further rows to a checksum, unless that is null. */
+    final void checkWith(@Nullable KeyChecksum keyChecksum) {
+        checksum = keyChecksum;
+    }
+
     @Override
     @SuppressWarnings("NullAway") // rows and values may be null
     public boolean accept(Object row) throws Exception {
         Object key = keyOf.apply(row);
         Object value = DetachedRows.detach(valueOf.apply(row));
+        if (checksum != null) {
+            checksum.add(key, value);
+        }
         if (buffers && keys.tryAdd(key)) {
             buffer(value);
         } else {
@@ -133,15 +147,22 @@ class AggregationInput implements ColumnSink {
 
     @Override
     public int acceptAll(ColumnRows rows) throws Exception {
-        if (inputs.isEmpty() || !columnKeys.prepare(rows)) {
+        if (inputs.isEmpty() || checksSingleRows || !columnKeys.prepare(rows)) {
             return rows.push(this);
         }
         flush();
         for (int start = 0; start < rows.size(); start += BATCH_ROWS) {
             Batch rowKeys = columnKeys.evaluate(rows, start, Math.min(BATCH_ROWS, rows.size() - start), values);
-            if (rowKeys != null) {
-                add(rowKeys);
+            if (rowKeys == null) {
+                continue;
             }
+            if (checksum != null && !checksum.tryAdd(rowKeys)) {
+                checksSingleRows = true;
+                keys.clear();
+                values.clear();
+                return start; // functions that run on columns are pure, so they may run again
+            }
+            add(rowKeys);
         }
         return rows.size();
     }

@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.exchange.ExchangeWriter;
+import io.evenkeel.internal.exec.exchange.KeyChecksum;
 import io.evenkeel.internal.exec.exchange.RowOutput;
 import io.evenkeel.internal.vector.Batch;
 import java.io.IOException;
@@ -16,6 +17,7 @@ public final class PartialAggregation extends AggregationInput implements RowOut
      * Creates the operator, which takes over the writer.
      *
      * @param maxBytes the memory limit of its hash table
+     * @param checksum takes the rows before they are combined; null if they are not checked
      */
     public PartialAggregation(
             SerializableFunction<Object, Object> key,
@@ -23,7 +25,8 @@ public final class PartialAggregation extends AggregationInput implements RowOut
             Combiner<Object, Object> combiner,
             AggregationContext context,
             ExchangeWriter output,
-            long maxBytes) {
+            long maxBytes,
+            @Nullable KeyChecksum checksum) {
         super(
                 HashAggregation.partial(combiner, context, new ToExchange(output), maxBytes),
                 key,
@@ -31,6 +34,7 @@ public final class PartialAggregation extends AggregationInput implements RowOut
                 combiner,
                 context.codecs());
         this.output = output;
+        checkWith(checksum);
     }
 
     private record ToExchange(ExchangeWriter writer) implements HashAggregation.Output {

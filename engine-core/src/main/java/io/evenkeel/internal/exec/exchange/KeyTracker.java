@@ -13,7 +13,7 @@ import io.evenkeel.internal.vector.BatchHasher;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Feeds the keys that a map task writes to its hot-key sketch. Confined to the task's thread. */
+/** Feeds the keys that a map task writes to its hot-key sketch and its checksum. Confined to the task's thread. */
 public final class KeyTracker {
 
     private static final long[] NO_HASHES = {};
@@ -21,11 +21,18 @@ public final class KeyTracker {
     /** Null if keys are not tracked, or turned out to have no hash. */
     private @Nullable KeySketcher sketcher;
 
+    private final @Nullable KeyChecksum checksum;
     private final ByteWriter encoded = new ByteWriter(0);
     private int[] rowBytes = {};
 
     /** Creates a tracker whose sketch has a given resolution; 0 tracks nothing. */
     public KeyTracker(int keys) {
+        this(keys, null);
+    }
+
+    /** Creates a tracker that also adds the rows to a checksum, unless that is null. */
+    public KeyTracker(int keys, @Nullable KeyChecksum checksum) {
+        this.checksum = checksum;
         this.sketcher = keys == 0 ? null : new KeySketcher(keys);
     }
 
@@ -35,6 +42,9 @@ public final class KeyTracker {
 
     /** Counts the pairs that are not dropped. */
     void add(Batch pairs, long[] hashes, int[] partitions) {
+        if (checksum != null) {
+            checksum.add(pairs, hashes, partitions);
+        }
         KeySketcher counting = sketcher;
         if (counting == null) {
             return;

@@ -24,11 +24,4 @@ public interface RoutingChecksum {
     default void addRouted(long keyHash, long valueHash) {
         addToChecksum(StructuralHash.finish(31 * keyHash + valueHash));
     }
-
-    /** Adds the number of records for each reducer, which changes when a row gets a key of another reducer. */
-    default void addCounts(long[] reducerRecords) {
-        for (int reducer = 0; reducer < reducerRecords.length; reducer++) {
-            addToChecksum(reducerRecords[reducer] * StructuralHash.ofInteger(reducer));
-        }
-    }
 }

@@ -3,8 +3,10 @@ package io.evenkeel.internal.scheduler.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.aggregate.FieldAggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.dataset.Skew;
 import io.evenkeel.dataset.SkewStep;
 import io.evenkeel.error.EngineException;
@@ -15,9 +17,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,18 +42,37 @@ class RecomputedValuesTest {
         REPARTITION,
         SALTED_JOIN,
         SORT,
-        KEY;
+        KEY,
+        AGGREGATION,
+        AGGREGATION_BY_BITS,
+        SWAP_IN_SORT,
+        SWAP_IN_SHUFFLE,
+        SWAP_IN_AGGREGATION;
 
         Dataset<Long> keys(EngineSession session) {
-            if (this == SORT || this == KEY) {
-                Dataset<Pair<Long, Double>> distinct = session.range(0, KEYS)
-                        .mapToPair(key -> Pair.of(key, key + 1 + Math.ulp(key + 1.0) * ROUNDING.get()))
-                        .reduceByKey(Double::sum);
-                return (this == SORT
-                                ? distinct.sortBy(Pair::value)
-                                : distinct.keyBy(Pair::value).partitionByHash().values())
-                        .map(Pair::key);
-            }
+            return switch (this) {
+                case REPARTITION, SALTED_JOIN -> byContent(session);
+                case SORT -> sums(session).sortBy(Pair::value).map(Pair::key);
+                case KEY ->
+                    sums(session).keyBy(Pair::value).partitionByHash().values().map(Pair::key);
+                case AGGREGATION ->
+                    sums(session)
+                            .mapToPair(sum -> Pair.of(sum.value(), sum.key()))
+                            .reduceByKey(Long::sum)
+                            .values();
+                case AGGREGATION_BY_BITS ->
+                    sums(session)
+                            .mapToPair(sum -> Pair.of(Double.doubleToLongBits(sum.value()), sum.key()))
+                            .reduceByKey(Long::sum)
+                            .values();
+                case SWAP_IN_SORT -> swapping(session).sortByKey().values();
+                case SWAP_IN_SHUFFLE -> swapping(session).partitionByHash().values();
+                case SWAP_IN_AGGREGATION ->
+                    swapping(session).reduceByKey(Long::sum).values();
+            };
+        }
+
+        private Dataset<Long> byContent(EngineSession session) {
             Dataset<Pair<Double, Long>> sums = session.range(0, KEYS)
                     .mapToPair(key -> Pair.of(key, 0.1 + Math.ulp(0.1) * (key * ROUNDING.get() % 5)))
                     .reduceByKey(Double::sum)
@@ -63,6 +86,23 @@ class RecomputedValuesTest {
                     : sums.repartition(4);
             return moved.map(Pair::value);
         }
+    }
+
+    /** Returns another sum for each key, whose last digit depends on {@link #ROUNDING}. */
+    private static KeyedDataset<Long, Double> sums(EngineSession session) {
+        return session.range(0, KEYS)
+                .mapToPair(key -> Pair.of(key, key + 1 + Math.ulp(key + 1.0) * ROUNDING.get()))
+                .reduceByKey(Double::sum);
+    }
+
+    /** Returns rows that trade their keys in pairs when the rounding changes, so that each task has the same keys as before. */
+    private static KeyedDataset<Double, Long> swapping(EngineSession session) {
+        return sums(session).filter(sum -> sum.key() < KEYS / 2).flatMapToPair(sum -> {
+            long shift = (Double.doubleToLongBits(sum.value()) & 1) * KEYS;
+            return List.of(
+                    Pair.of(sum.key() + 0.5 + shift, sum.key()),
+                    Pair.of(sum.key() + 0.5 + KEYS - shift, sum.key() + KEYS / 2));
+        });
     }
 
     private TestCluster cluster() {
@@ -101,7 +141,7 @@ class RecomputedValuesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"REPARTITION", "SALTED_JOIN", "KEY"})
+    @EnumSource(names = {"REPARTITION", "SALTED_JOIN", "KEY", "AGGREGATION", "SWAP_IN_AGGREGATION"})
     void anIteratorFailsOnlyIfRowsHaveMoved(Routing routing) {
         try (TestCluster cluster = cluster()) {
             Dataset<Long> keys = routing.keys(cluster.session());
@@ -122,8 +162,45 @@ class RecomputedValuesTest {
         }
     }
 
+    record Sum(long key, double sum) {}
+
+    /** The checksum rejects the first batch of such keys, whose rows are then aggregated one by one. */
+    @Test
+    void rowsInColumnsAreCountedOnceByAFractionalKey() {
+        try (TestCluster cluster = cluster()) {
+            assertThat(cluster.session()
+                            .range(0, 12_000)
+                            .aggregateBy(
+                                    FieldAggregators.key(n -> n),
+                                    FieldAggregators.sumDouble(n -> n % 3 + 0.5),
+                                    Sum::new)
+                            .filter(sum -> sum.key() % 2 == 0)
+                            .keyBy(Sum::sum)
+                            .countByKey())
+                    .isEqualTo(Map.of(0.5, 2_000L, 1.5, 2_000L, 2.5, 2_000L));
+        }
+    }
+
+    @Test
+    void sumsThatAreOnlyValuesMayDifferHoweverTasksAreSplit() {
+        try (TestCluster cluster = TestCluster.of(
+                2, 2, directory, "evenkeel.default.parallelism", "4", "evenkeel.stragglers.forcedRows", "40")) {
+            Iterator<Long> keys = sums(cluster.session())
+                    .mapToPair(sum -> Pair.of(sum.key() / 2, sum.value()))
+                    .reduceByKey(Double::sum)
+                    .keys()
+                    .toLocalIterator();
+            List<Long> read = new ArrayList<>(List.of(keys.next()));
+            ROUNDING.incrementAndGet();
+            loseAnExecutor(cluster);
+            loseAnExecutor(cluster);
+            keys.forEachRemaining(read::add);
+            assertThat(read.stream().sorted().toList()).isEqualTo(ALL.subList(0, KEYS / 2));
+        }
+    }
+
     @ParameterizedTest
-    @EnumSource(names = {"REPARTITION", "SALTED_JOIN"})
+    @EnumSource(names = {"REPARTITION", "SALTED_JOIN", "KEY", "AGGREGATION"})
     void aRunIsResumedOnlyIfNoRowHasMoved(Routing routing) throws SQLException {
         TestDatabase database = TestDatabase.embedded("SQLite", "jdbc:sqlite:" + directory.resolve("db"));
         database.execute("CREATE TABLE numbers (n BIGINT)");

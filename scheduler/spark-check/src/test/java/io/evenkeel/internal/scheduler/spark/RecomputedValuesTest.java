@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.dataset.Skew;
 import io.evenkeel.dataset.SkewStep;
 import io.evenkeel.dataset.WindowFunctions;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Loses shuffle output of sums that are rounded differently when they are recomputed, before operations that distribute rows
@@ -149,14 +151,15 @@ class RecomputedValuesTest {
                 .hasSizeLessThan(KEYS.size());
     }
 
-    @Test
-    void rowsThatAreKeyedByTheirSumsStayComplete() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rowsThatAreKeyedByTheirSumsStayComplete(boolean combines) {
         int before = context.sc().newShuffleId();
-        Dataset<Long> keys = session.range(0, KEYS.size())
+        KeyedDataset<Double, Pair<Long, Double>> bySum = session.range(0, KEYS.size())
                 .mapToPair(key -> Pair.of(key, key + 1 + Math.ulp(key + 1.0) * ROUNDING.get()))
                 .reduceByKey(Double::sum)
-                .keyBy(Pair::value)
-                .partitionByHash()
+                .keyBy(Pair::value);
+        Dataset<Long> keys = (combines ? bySum.reduceByKey((first, second) -> first) : bySum.partitionByHash())
                 .values()
                 .keyBy(Pair::key)
                 .partitionByHash()
