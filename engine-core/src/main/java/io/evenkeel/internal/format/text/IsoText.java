@@ -15,6 +15,7 @@ final class IsoText {
     private static final int DATE = "2026-01-31".length();
     private static final int MINUTES = "2026-01-31T23:59".length();
     private static final int SECONDS = "2026-01-31T23:59:59".length();
+    private static final int NANO_DIGITS = 9;
 
     private IsoText() {}
 
@@ -24,17 +25,32 @@ final class IsoText {
 
     /** A date and time, which may have a blank between them. */
     static LocalDateTime dateTime(String text) {
-        boolean isUsual = (text.length() == MINUTES || text.length() == SECONDS) && hasDateTime(text);
-        return isUsual ? dateTimeAtStart(text, text.length()) : LocalDateTime.parse(text.replace(' ', 'T'));
+        int nanos = text.length() == MINUTES ? 0 : nanos(text, text.length());
+        return nanos >= 0 && hasDateTime(text)
+                ? dateTimeAtStart(text, nanos)
+                : LocalDateTime.parse(text.replace(' ', 'T'));
     }
 
     static Instant instant(String text) {
-        boolean isUsual = text.length() == SECONDS + 1
-                && text.charAt(SECONDS) == 'Z'
+        int nanos = text.endsWith("Z") ? nanos(text, text.length() - 1) : -1;
+        boolean isUsual = nanos >= 0
                 && hasDateTime(text)
                 && number(text, 11, 13) < 24 // which may be 24 at the end of a day
                 && number(text, 17, SECONDS) < 60; // which may be a leap second
-        return isUsual ? dateTimeAtStart(text, SECONDS).toInstant(ZoneOffset.UTC) : Instant.parse(text);
+        return isUsual ? dateTimeAtStart(text, nanos).toInstant(ZoneOffset.UTC) : Instant.parse(text);
+    }
+
+    /** Returns the fraction between the seconds and an offset in nanoseconds, or -1 if anything else is there. */
+    private static int nanos(String text, int end) {
+        int digits = end - SECONDS - 1;
+        if (digits < 1 || digits > NANO_DIGITS || text.charAt(SECONDS) != '.' || !hasDigits(text, SECONDS + 1, end)) {
+            return end == SECONDS ? 0 : -1;
+        }
+        int nanos = number(text, SECONDS + 1, end);
+        for (; digits < NANO_DIGITS; digits++) {
+            nanos *= 10;
+        }
+        return nanos;
     }
 
     /** {@code YearMonth} prints years above 9999 without the sign that it needs to parse them. */
@@ -65,9 +81,9 @@ final class IsoText {
         return LocalDate.of(number(text, 0, 4), number(text, 5, 7), number(text, 8, DATE));
     }
 
-    private static LocalDateTime dateTimeAtStart(String text, int length) {
-        int second = length == MINUTES ? 0 : number(text, 17, SECONDS);
-        return dateAtStart(text).atTime(number(text, 11, 13), number(text, 14, MINUTES), second);
+    private static LocalDateTime dateTimeAtStart(String text, int nanos) {
+        int second = text.length() == MINUTES ? 0 : number(text, 17, SECONDS);
+        return dateAtStart(text).atTime(number(text, 11, 13), number(text, 14, MINUTES), second, nanos);
     }
 
     private static boolean hasDigits(String text, int from, int to) {
