@@ -13,6 +13,11 @@
   <logger name="org.eclipse.aether" level="ERROR"/>
   <!-- That a Delta table has no checkpoint yet. -->
   <logger name="io.delta.kernel.internal.snapshot.SnapshotManager" level="ERROR"/>
+  <!-- That a version of a Delta table has no checksum file, which is optional. -->
+  <logger name="io.delta.kernel.internal.checksum.ChecksumReader" level="ERROR"/>
+  <!-- That a commit to a Delta table is retried, and that two commits have the same time. -->
+  <logger name="io.delta.kernel.internal.TransactionImpl" level="ERROR"/>
+  <logger name="io.delta.kernel.internal.DeltaHistoryManager" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="stderr"/>
   </root>

@@ -48,5 +48,8 @@ public final class DefaultLogging extends ContextAwareBase implements Configurat
         loggers.getLogger("org.apache.hadoop.util.NativeCodeLoader").setLevel(Level.ERROR);
         loggers.getLogger("org.eclipse.aether").setLevel(Level.ERROR);
         loggers.getLogger("io.delta.kernel.internal.snapshot.SnapshotManager").setLevel(Level.ERROR);
+        loggers.getLogger("io.delta.kernel.internal.checksum.ChecksumReader").setLevel(Level.ERROR);
+        loggers.getLogger("io.delta.kernel.internal.TransactionImpl").setLevel(Level.ERROR);
+        loggers.getLogger("io.delta.kernel.internal.DeltaHistoryManager").setLevel(Level.ERROR);
     }
 }

@@ -24,9 +24,16 @@ import org.slf4j.spi.SLF4JServiceProvider;
  */
 public final class PlainLoggers implements SLF4JServiceProvider {
 
-    /** Loggers that warn on ordinary runs: that Hadoop has no native code, and that a Delta table has no checkpoint yet. */
-    private static final Set<String> ERRORS_ONLY =
-            Set.of("org.apache.hadoop.util.NativeCodeLoader", "io.delta.kernel.internal.snapshot.SnapshotManager");
+    /**
+     * Loggers that warn on ordinary runs: that Hadoop has no native code, that a Delta table has no checkpoint or
+     * checksum file, that a commit is retried, and that two commits have the same time.
+     */
+    private static final Set<String> ERRORS_ONLY = Set.of(
+            "org.apache.hadoop.util.NativeCodeLoader",
+            "io.delta.kernel.internal.snapshot.SnapshotManager",
+            "io.delta.kernel.internal.checksum.ChecksumReader",
+            "io.delta.kernel.internal.TransactionImpl",
+            "io.delta.kernel.internal.DeltaHistoryManager");
 
     private final IMarkerFactory markers = new BasicMarkerFactory();
     private final MDCAdapter contexts = new NOPMDCAdapter();
