@@ -146,7 +146,12 @@ record ColumnReader(
         if (times.database() == Database.H2 && column.title().startsWith("INTERVAL") && type == Duration.class) {
             return result -> result.getObject(place, Duration.class);
         }
-        if (times.database().isBinaryJson(column) && type == String.class) {
+        if (times.database() == Database.POSTGRESQL
+                && column.title().equals("varbit")
+                && Number.class.isAssignableFrom(type)) {
+            return this::readBits;
+        }
+        if ((times.database().isBinaryJson(column) || PostgresValues.isHstore(column)) && type == String.class) {
             return result -> result.getString(place);
         }
         if (is(VendorColumn.Type.YEAR) && type == LocalDate.class) {
@@ -172,12 +177,16 @@ record ColumnReader(
             return read(result);
         }
         if (times.database()
-                == Database.POSTGRESQL) { // Its driver reads no boolean as a number, and bits as decimal digits.
-            Object given = result.getObject(place);
-            return given == null || given instanceof Boolean ? given : new BigInteger(given.toString(), 2);
+                == Database.POSTGRESQL) { return readBits(result);
         }
         long number = result.getLong(place);
         return result.wasNull() ? null : number;
+    }
+
+    /** PostgreSQL's driver reads no boolean as a number, and bits as decimal digits. */
+    private @Nullable Object readBits(ResultSet result) throws SQLException {
+        Object given = result.getObject(place);
+        return given == null || given instanceof Boolean ? given : new BigInteger("0" + given, 2);
     }
 
     /** The value for a map whose dates and times are of {@code java.time}. */

@@ -104,7 +104,7 @@ record ColumnTime(SqlColumn column, Database database, Zones zones) {
             return moment.toOffsetDateTime();
         }
         if (value instanceof Instant moment) {
-            return moment.atOffset(ZoneOffset.UTC);
+            return database == Database.POSTGRESQL ? PostgresValues.inUtc(moment) : moment.atOffset(ZoneOffset.UTC);
         }
         return zones.toColumn(value instanceof LocalDate date ? date.atStartOfDay() : LocalDateTime.from(value));
     }

@@ -5,12 +5,17 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
 import java.time.temporal.TemporalAmount;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +24,19 @@ import org.jspecify.annotations.Nullable;
 final class PostgresValues {
 
     private PostgresValues() {}
+
+    /** Returns whether the driver reads a column as a map, whose string is not the server's. */
+    static boolean isHstore(SqlColumn column) {
+        return column.title().equals("hstore");
+    }
+
+    /** Returns an instant in UTC, or the driver's value for the infinity that it was read from. */
+    static OffsetDateTime inUtc(Instant instant) {
+        if (!instant.isBefore(OffsetDateTime.MAX.toInstant())) {
+            return OffsetDateTime.MAX;
+        }
+        return instant.isAfter(OffsetDateTime.MIN.toInstant()) ? instant.atOffset(ZoneOffset.UTC) : OffsetDateTime.MIN;
+    }
 
     static boolean isInterval(SqlColumn column) {
         return column.title().equals("interval");
@@ -58,7 +76,22 @@ final class PostgresValues {
     }
 
     private static String quoted(Object element) {
-        return '"' + element.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+        return '"' + text(element).replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+
+    /** Returns the server's notation, whose years have an era instead of a sign. */
+    private static String text(Object element) {
+        if (!(element instanceof Temporal time) || !time.isSupported(ChronoField.EPOCH_DAY)) {
+            return element.toString();
+        }
+        LocalDate day = LocalDate.from(time);
+        if (day.equals(LocalDate.MAX) || day.equals(LocalDate.MIN)) {
+            return day.equals(LocalDate.MAX) ? "infinity" : "-infinity";
+        }
+        String iso = element.toString();
+        return String.format(Locale.ROOT, "%04d", day.get(ChronoField.YEAR_OF_ERA))
+                + iso.substring(iso.indexOf('-', 1))
+                + (day.getYear() < 1 ? " BC" : "");
     }
 
     /** Reads a {@code timetz}. The driver returns every {@code 24:00} with the offset -18:00. */

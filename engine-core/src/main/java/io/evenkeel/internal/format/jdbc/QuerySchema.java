@@ -6,10 +6,11 @@ import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Schema;
 import java.math.BigInteger;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
+
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.sql.Types;
 import java.time.LocalTime;
 import java.time.OffsetTime;
@@ -34,10 +35,12 @@ public final class QuerySchema {
 
     private static Schema byRunning(ConnectionFactory connections, String query) {
         try (Connection connection = connections.open();
-                PreparedStatement statement = connection.prepareStatement(query)) {
+                Statement statement = connection.createStatement()) {
+            Database database = Database.of(connection);
             statement.setMaxRows(1);
-            try (ResultSet result = statement.executeQuery()) {
-                return of(result.getMetaData(), Database.of(connection));
+            String sql = database.has(Database.Trait.QUESTION_MARK_OPERATORS) ? KeyRange.where(query, "1 = 0") : query;
+            try (ResultSet result = statement.executeQuery(sql)) {
+                return of(result.getMetaData(), database);
             }
         } catch (SQLException e) {
             throw JdbcFailures.of("the query " + query, e);

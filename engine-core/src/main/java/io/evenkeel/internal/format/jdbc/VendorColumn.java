@@ -132,8 +132,8 @@ final class VendorColumn {
                     ? binaryTime(raw)
                     : parseTime(new String(raw, StandardCharsets.US_ASCII));
         }
-        String text = result.getString(place);
-        return text == null ? null : parseTime(text);
+        // The string of MariaDB's driver is wrong in the binary protocol: .012 in a TIME(3) becomes .12000.
+        return result.getObject(place, Duration.class);
     }
 
     /** The binary protocol has sign (1 byte), days (4), hours, minutes, seconds (1 each), microseconds (4), without trailing zeros. */

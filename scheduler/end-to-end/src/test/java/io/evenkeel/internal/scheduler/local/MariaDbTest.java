@@ -241,6 +241,22 @@ class MariaDbTest {
                 .isGreaterThanOrEqualTo(600);
     }
 
+    @ParameterizedTest
+    @CsvSource({"mariadb,false", "mariadb,true", "mysql,false", "mysql,true"})
+    void fractionsOfTimesKeepTheirLeadingZeros(String driver, boolean isBinary) throws SQLException {
+        TestDatabase database = database(driver, "&useServerPrepStmts=" + isBinary);
+        database.execute(
+                "create table t (a time(2), b time(3), c time(5), d time(3), e time(3))",
+                "insert into t values ('10:00:00.01', '-838:00:00.012', '00:00:00.00001', '00:00:00', null)");
+        assertThat(query(database, "select * from t").javaTime().maps().first().values())
+                .containsExactly(
+                        LocalTime.parse("10:00:00.01"),
+                        Duration.ofHours(-838).minusMillis(12),
+                        LocalTime.parse("00:00:00.00001"),
+                        LocalTime.MIDNIGHT,
+                        null);
+    }
+
     @Test
     void aYearIsWritten() throws SQLException {
         for (String driver : List.of("mariadb", "mysql")) {

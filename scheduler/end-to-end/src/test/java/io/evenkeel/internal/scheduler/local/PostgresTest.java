@@ -252,6 +252,25 @@ class PostgresTest {
     }
 
     @Test
+    void aTableIsCopiedByTheSchemaOfItsQuery() throws SQLException {
+        database.execute(
+                "create extension hstore",
+                "create table original (a timestamptz, b timestamptz, c date[], d timestamp[], e timestamptz[], f hstore)",
+                "create table copied (like original)",
+                "insert into original select 'infinity', '-infinity', v::date[], v::timestamp[], v::timestamptz[],"
+                        + " 'a=>1, \"b c\"=>NULL' from (select array['infinity', '-infinity', '0044-03-15 12:00 BC',"
+                        + " '0001-01-01 BC', '0001-01-01', '12000-01-01 01:02:03.000004'] v) v");
+        query("select * from original where f ? 'a';")
+                .records()
+                .writeJdbc(database.connections())
+                .insert("copied");
+        assertThat(database.query("select copied::text from copied"))
+                .isEqualTo(database.query("select original::text from original"));
+        assertThat(query("select B'101'::varbit v").records(Int.class).first().v())
+                .isEqualTo(5);
+    }
+
+    @Test
     void valuesThatTheDriverWouldChangeAreKeptOrRejected() throws SQLException {
         assertThat(stored("numeric[]", new Doubles(List.of(0.1 + 0.2)), Doubles.class))
                 .isEqualTo("{0.30000000000000004}");
