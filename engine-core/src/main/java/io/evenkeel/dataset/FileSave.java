@@ -76,6 +76,7 @@ record FileSave<T>(
         RowFormat<T> format = given.withDecimalTypes(() -> DecimalLineage.of(rows.node));
         RowPath<T> path = new RowPath<>(partitionColumns, fields);
         MovingPositions positions = MovingPositions.of(rows.node);
+        positions.requireUnwritten();
         JobOutput output = prepare(format, positions);
         try {
             PlanNode node = plan(path, site);

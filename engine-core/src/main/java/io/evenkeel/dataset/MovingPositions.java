@@ -43,6 +43,11 @@ record MovingPositions(List<SourcePosition> all) {
         return all.stream().map(SourcePosition::name).toList();
     }
 
+    /** Called before a directory is prepared as the output. */
+    void requireUnwritten() {
+        all.forEach(SourcePosition::requireUnwritten);
+    }
+
     /** Called before the output can be committed. */
     void commitWith(Optional<String> place) {
         all.forEach(position -> position.commitWith(place));

@@ -17,6 +17,7 @@ final class ObjectFiles {
 
     static <T> void write(Dataset<T> rows, String directory, CallSite site) {
         MovingPositions positions = MovingPositions.of(rows.node);
+        positions.requireUnwritten();
         JobOutput output = JobOutput.prepare(directory, false, List.of());
         try {
             List<WrittenPart> parts = new ArrayList<>();

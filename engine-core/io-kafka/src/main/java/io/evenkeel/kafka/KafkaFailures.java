@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigException;
@@ -137,6 +138,7 @@ final class KafkaFailures {
             if (cause instanceof AuthenticationException
                     || cause instanceof AuthorizationException
                     || cause instanceof InvalidTopicException
+                    || cause instanceof InvalidRecordException
                     || cause instanceof RecordTooLargeException) {
                 return ErrorCode.INVALID_ARGUMENT;
             }

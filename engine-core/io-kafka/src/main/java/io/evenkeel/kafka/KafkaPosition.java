@@ -25,6 +25,9 @@ final class KafkaPosition implements SourcePosition {
     private long version;
     private boolean hasMoved;
 
+    /** The directory of a commit whose result is not known yet. */
+    private Optional<String> inDoubt = Optional.empty();
+
     /**
      * That of a run.
      *
@@ -93,8 +96,9 @@ final class KafkaPosition implements SourcePosition {
 
     @Override
     public void commitWith(Optional<String> place) {
-        requireUnmoved();
+        requireUnwritten();
         version = topic.replace(version, before.withPending(run, place, ranges));
+        inDoubt = place;
     }
 
     @Override
@@ -113,7 +117,7 @@ final class KafkaPosition implements SourcePosition {
 
     /** What moves it on within a transaction. */
     RunMark mark() {
-        requireUnmoved();
+        requireUnwritten();
         return new RunMark(topic, run, version, after().bytes());
     }
 
@@ -122,7 +126,12 @@ final class KafkaPosition implements SourcePosition {
         hasMoved = true;
     }
 
-    private void requireUnmoved() {
+    @Override
+    public void requireUnwritten() {
+        if (!hasMoved && inDoubt.isPresent() && JobOutput.hasRun(URI.create(inDoubt.get()), run)) {
+            moveOn();
+        }
+        inDoubt = Optional.empty();
         if (hasMoved) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,

@@ -150,6 +150,7 @@ final class KafkaSource<R> implements RowSource<R> {
                     reading.lost(),
                     reading.badRows(),
                     context,
+                    () -> RecreatedTopics.requireNone(settings, ((Split) split).ranges()),
                     System::nanoTime);
         } catch (RuntimeException e) {
             Closing.after(e, maker);

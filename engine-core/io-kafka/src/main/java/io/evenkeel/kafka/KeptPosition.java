@@ -61,8 +61,14 @@ record KeptPosition(String run, Map<TopicPart, Long> offsets, Optional<Pending> 
         return new KeptPosition(NONE, Map.of(), Optional.empty());
     }
 
+    /** Returns whether nothing was read. A name that has only written here from another cluster has a run, but no offsets. */
     boolean isNone() {
-        return run.equals(NONE) && pending.isEmpty();
+        return offsets.isEmpty() && pending.isEmpty();
+    }
+
+    /** Returns the marker of a run that has read another cluster. A reader of this cluster may have the same name. */
+    KeptPosition withRun(String written) {
+        return new KeptPosition(written, offsets, pending);
     }
 
     KeptPosition withPending(String next, Optional<String> place, List<OffsetRange> ranges) {

@@ -42,12 +42,15 @@ final class RangeRecords<R> implements Records<R> {
     private final LostRecords lost;
     private final BadRows badRows;
     private final TaskContext context;
+    private final Runnable finalCheck;
     private final LongSupplier nanoClock;
+    private boolean hasEnded;
     private @Nullable OffsetRange range;
     private TopicPartition partition = new TopicPartition("", 0);
     private Iterator<ConsumerRecord<byte[], byte[]>> records = Collections.emptyIterator();
     private long lastProgress;
 
+    /** @param finalCheck runs once after the last record, and throws if the records are invalid */
     RangeRecords(
             Consumer<byte[], byte[]> consumer,
             List<OffsetRange> ranges,
@@ -55,7 +58,9 @@ final class RangeRecords<R> implements Records<R> {
             LostRecords lost,
             BadRows badRows,
             TaskContext context,
+            Runnable finalCheck,
             LongSupplier nanoClock) {
+        this.finalCheck = finalCheck;
         this.nanoClock = nanoClock;
         this.consumer = consumer;
         this.ranges = ranges.iterator();
@@ -139,6 +144,10 @@ final class RangeRecords<R> implements Records<R> {
             OffsetRange current = range;
             if (current == null || consumer.position(partition) >= current.end()) {
                 if (!ranges.hasNext()) {
+                    if (!hasEnded) {
+                        finalCheck.run();
+                        hasEnded = true;
+                    }
                     return false;
                 }
                 begin(ranges.next());

@@ -35,7 +35,7 @@ final class TopicWriter<T> implements KafkaWriter<T> {
         this.isAtLeastOnce = isAtLeastOnce;
     }
 
-    private TopicWriter<T> with(ClientSettings settings) {
+    TopicWriter<T> with(ClientSettings settings) {
         return with(new MessageEncoder<>(encoder.topic(), settings, encoder.parts(), encoder.isEncoded()));
     }
 
@@ -134,7 +134,7 @@ final class TopicWriter<T> implements KafkaWriter<T> {
     }
 
     /** What was read elsewhere moves on behind the transaction, which has a mark of the run. */
-    private long writeMarked(SourcePosition position, Admin admin) {
+    long writeMarked(SourcePosition position, Admin admin) {
         PositionTopic marks = PositionTopic.of(encoder.settings(), position.name());
         marks.prepare(admin);
         Kept last = marks.read(admin);
@@ -148,7 +148,7 @@ final class TopicWriter<T> implements KafkaWriter<T> {
             return 0;
         }
         position.commitWith(Optional.empty());
-        byte[] next = KeptPosition.none().behind(position.run(), List.of()).bytes();
+        byte[] next = last.position().withRun(position.run()).bytes();
         long written = write(admin, new RunMark(marks, position.run(), last.offset(), next));
         position.moveOn();
         return written;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KafkaWriter;
+import io.evenkeel.file.SaveMode;
+import io.evenkeel.internal.exec.operator.SourcePosition;
 import io.evenkeel.jdbc.ConnectionFactory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -146,6 +148,92 @@ class KafkaRunsTest {
                     .as("written: " + isWritten)
                     .isEqualTo(range(isWritten ? 10 : 0, 20));
         }
+    }
+
+    /** A save has failed, and the program calls it again without knowing whether the commit took effect. */
+    @Test
+    void aRetriedSaveDoesNotAppendACommittedRunAgain() throws Exception {
+        for (boolean isWritten : new boolean[] {true, false}) {
+            String from = topic(1);
+            write(from, 0, 10);
+            Path table = Files.createDirectory(scratch.resolve(from));
+            Dataset<Row> rows = numbers(from, from).map(Row::new);
+            rows.positions().get(0).commitWith(Optional.of(table.toUri().toString()));
+            Runnable save = rows.writeJson(table.toString()).mode(SaveMode.APPEND)::save;
+            if (isWritten) {
+                session.range(0, 10)
+                        .map(Row::new)
+                        .writeJson(table.toString())
+                        .mode(SaveMode.APPEND)
+                        .save();
+                Files.createFile(table.resolve("_run-" + rows.positions().get(0).run()));
+                assertThatThrownBy(save::run).hasMessageContaining("already written");
+            } else {
+                save.run();
+            }
+            assertThat(session.json(table.toString())
+                            .records(Row.class)
+                            .map(Row::n)
+                            .collect())
+                    .containsExactlyInAnyOrderElementsOf(range(0, 10));
+            assertThat(numbers(from, from).count()).isZero();
+        }
+    }
+
+    @Test
+    void aWriterFromAnotherClusterKeepsThePositionOfItsName() throws Exception {
+        String from = topic(1);
+        String to = topic(1);
+        Runnable writeFromElsewhere = () -> {
+            SourcePosition elsewhere = new SourcePosition() {
+                private final String run = UUID.randomUUID().toString();
+
+                @Override
+                public String name() {
+                    return from;
+                }
+
+                @Override
+                public String run() {
+                    return run;
+                }
+
+                @Override
+                public void commitWith(Optional<String> place) {}
+
+                @Override
+                public void moveOn() {}
+            };
+            try (Admin admin = broker.admin()) {
+                new TopicWriter<>(session.of(List.of("1")), to)
+                        .with(broker.settings())
+                        .writeMarked(elsewhere, admin);
+            }
+        };
+        write(from, 0, 10);
+        writeFromElsewhere.run();
+        Dataset<String> first = Kafka.topic(from)
+                .bootstrap(broker.address())
+                .from(KafkaOffsets.of(Map.of(0, 4L)))
+                .sinceLastRun(from)
+                .values(session, KafkaFormat.text());
+        assertThat(first.count()).isEqualTo(6);
+        advance(first);
+        write(from, 10, 20);
+        writeFromElsewhere.run();
+        assertThat(numbers(from, from).collect()).isEqualTo(range(10, 20));
+        assertThat(broker.committed(to)).hasSize(2);
+    }
+
+    @Test
+    void aTopicThatIsRecreatedAfterPlanningFailsTheJob() throws Exception {
+        String from = topic(1);
+        write(from, 0, 5);
+        Dataset<Long> planned = numbers(from, "recreated-" + UUID.randomUUID());
+        broker.deleteTopics(from);
+        Awaitility.await().ignoreExceptions().untilAsserted(() -> broker.createTopic(from, 1));
+        write(from, 10, 20);
+        assertThatThrownBy(planned::collect).hasMessageContaining("was deleted and created again");
     }
 
     @Test

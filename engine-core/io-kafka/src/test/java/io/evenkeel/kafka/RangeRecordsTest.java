@@ -32,6 +32,7 @@ class RangeRecordsTest {
                 new LostRecords(false),
                 new BadRows.Refuse(),
                 task,
+                () -> {},
                 nanos::get);
     }
 

@@ -28,6 +28,14 @@ public interface SourcePosition {
     String run();
 
     /**
+     * Called before a directory is prepared as the output. An earlier save of the same rows may have failed although its
+     * commit took effect.
+     *
+     * @throws io.evenkeel.error.EngineException if an output already has the run
+     */
+    default void requireUnwritten() {}
+
+    /**
      * Called before the output can be committed.
      *
      * @param place the directory in which the name of the run will stand; empty if only who writes the output can ask for it

@@ -176,8 +176,8 @@ record ColumnReader(
         if (column.kind() != ColumnKind.TRUTH) {
             return read(result);
         }
-        if (times.database()
-                == Database.POSTGRESQL) { return readBits(result);
+        if (times.database() == Database.POSTGRESQL) {
+            return readBits(result);
         }
         long number = result.getLong(place);
         return result.wasNull() ? null : number;

@@ -6,7 +6,6 @@ import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Schema;
 import java.math.BigInteger;
 import java.sql.Connection;
-
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
