@@ -207,8 +207,8 @@ final class TaskOutcomes {
 
     /**
      * Takes the output that could not be read for lost, and begins the stage again when it is there anew. When that
-     * happens to a stage a second time in a row, all outputs of the shuffle on that executor are taken for lost: a dead
-     * disk would else cost a stage attempt per file. A loss that was known from the loss of the executor is not the
+     * happens to a stage a second time in a row, all its inputs on that executor are taken for lost: a dead
+     * disk would else cost a stage attempt per file or shuffle. A loss that was known from the loss of the executor is not the
      * stage's fault, and does not count.
      */
     private void fetchFailed(RunningAttempt run, TaskFailure.FetchFailure failure) {
@@ -228,7 +228,12 @@ final class TaskOutcomes {
         }
         int failures = stage.countFetchFailure();
         if (failures > 1) {
-            tracker.find(shuffle).ifPresent(outputs -> unreadable(shuffle, outputs.unregister(failure.mapExecutor())));
+            for (ShuffleId input : stage.spec().inputs()) {
+                tracker.find(input)
+                        .map(outputs -> outputs.unregister(failure.mapExecutor()))
+                        .filter(outputs -> !outputs.isEmpty())
+                        .ifPresent(outputs -> unreadable(input, outputs));
+            }
         }
         if (failures >= settings.maxConsecutiveStageAttempts()) {
             String message =

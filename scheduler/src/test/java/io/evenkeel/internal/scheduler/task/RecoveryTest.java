@@ -164,6 +164,19 @@ final class RecoveryTest {
                 .containsExactly("s1.2-p0.0", "s1.2-p1.0", "s1.2-p2.0", "s1.2-p3.0", "s1.2-p4.0", "s1.2-p5.0");
     }
 
+    @Test
+    void aDeadDiskCostsNoFurtherAttemptForTheOtherSideOfAJoin() {
+        Script script = new Script(Script.PLAIN)
+                .executors(8, "a")
+                .stage(1, 2, DETERMINATE)
+                .stage(2, 2, DETERMINATE);
+        script.submit(1, 1, 1, 2);
+        script.succeed(script.launches().toArray(String[]::new));
+        script.cannotRead("s101.0-p0.0", "s1.0-p0.0").succeed("s1.1-p0.0");
+        script.cannotRead("s101.1-p0.0", "s1.0-p1.0");
+        assertThat(script.launches()).containsExactlyInAnyOrder("s1.2-p0.0", "s1.2-p1.0", "s2.1-p0.0", "s2.1-p1.0");
+    }
+
     /** SPARK-24755. */
     @Test
     void aTaskIsDoneAgainWhenItsWinnerIsLostAfterTheOtherCopyWasStopped() {
