@@ -8,19 +8,19 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.AvroTypeException;
 import org.apache.avro.Resolver;
 import org.apache.avro.Schema;
-import org.apache.avro.SystemLimitException;
 import org.apache.avro.generic.GenericData;
-import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.EncoderFactory;
@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class Resolution {
 
     private static final ValueType ANY = new ValueType.Any();
+    private static final int MAX_EMPTY_ELEMENTS = 1_000_000;
 
     /** The fast reader would create default values as the classes that a schema names. */
     private final GenericData data = new GenericData().setFastReaderEnabled(false);
@@ -165,12 +166,12 @@ final class Resolution {
                 wanted,
                 types.get(position).element());
         // A corrupt count ends at the end of the block, unless the elements take no bytes.
-        boolean isUnbounded = GenericDatumReader.isZeroByteSchema(array.writer.getElementType());
+        boolean isUnbounded = takesNoBytes(array.writer.getElementType(), new HashSet<>());
         return in -> {
             List<@Nullable Object> list = new ArrayList<>();
             for (long count = in.readArrayStart(); count > 0; count = in.arrayNext()) {
-                if (isUnbounded) {
-                    SystemLimitException.checkMaxCollectionAllocation(list.size(), count);
+                if (isUnbounded && count > MAX_EMPTY_ELEMENTS - list.size()) {
+                    throw new FieldException("", "it has more than " + MAX_EMPTY_ELEMENTS + " elements without data");
                 }
                 for (long i = 0; i < count; i++) {
                     list.add(element.read(in));
@@ -178,6 +179,14 @@ final class Resolution {
             }
             return Collections.unmodifiableList(list);
         };
+    }
+
+    private static boolean takesNoBytes(Schema type, Set<String> seen) {
+        if (type.getType() == Schema.Type.RECORD) {
+            return !seen.add(type.getFullName())
+                    || type.getFields().stream().allMatch(field -> takesNoBytes(field.schema(), seen));
+        }
+        return type.getType() == Schema.Type.NULL || (type.getType() == Schema.Type.FIXED && type.getFixedSize() == 0);
     }
 
     private ValueDecoder map(Resolver.Container map, ValueType.MapOf wanted, int position) {

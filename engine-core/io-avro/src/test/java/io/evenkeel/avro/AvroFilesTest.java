@@ -323,6 +323,16 @@ class AvroFilesTest {
     }
 
     @Test
+    void aHugeArrayWithoutDataIsRejected() throws IOException {
+        String file = write(
+                "huge.avro",
+                "{'name':'list','type':{'type':'array','items':'null'}}",
+                List.of(List.of(Arrays.asList(new Object[1_000_001]))));
+        assertThatThrownBy(() -> AvroFiles.read(session, file).rows().collect())
+                .hasMessageContaining("column 'list': it has more than 1000000 elements");
+    }
+
+    @Test
     void aReaderSchemaMayEnlargeTheElementsOfAnArray() throws IOException {
         String fields = "{'name':'list','type':{'type':'array','items':'int'}},{'name':'shop','type':'string'}";
         String file = write("small.avro", fields, List.of(List.of(List.of(1, 2), "a"), List.of(List.of(3), "b")));
