@@ -1,6 +1,5 @@
 package io.evenkeel.dataset;
 
-import io.evenkeel.error.EngineException;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
@@ -8,11 +7,13 @@ import io.evenkeel.internal.optimizer.SchemaLineage;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.record.RowProducer;
+import io.evenkeel.internal.record.ScalarConversions;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -76,11 +77,18 @@ final class SetOperands {
     private record Converted(Schema schema) implements SerializableFunction<Row, List<Row>>, RowProducer {
         @Override
         public List<Row> apply(Row row) {
-            try {
-                return List.of(Row.of(schema, row.values().toArray()));
-            } catch (EngineException doesNotFit) {
-                return List.of();
+            Object[] values = row.values().toArray();
+            for (int i = 0; i < Math.min(values.length, schema.size()); i++) {
+                ColumnType type = schema.column(i).type();
+                if (values[i] instanceof Number number && isNumber(type)) {
+                    Optional<Object> converted = ScalarConversions.convert(number, type);
+                    if (converted.isEmpty()) {
+                        return List.of();
+                    }
+                    values[i] = converted.get();
+                }
             }
+            return List.of(Row.of(schema, values));
         }
     }
 }

@@ -10,7 +10,6 @@ import io.evenkeel.internal.record.ScalarConversions;
 import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.internal.record.TypeMapping;
 import java.lang.invoke.MethodType;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,12 +42,9 @@ final class ColumnValues {
         } else if (wanted == Map.class) {
             return map(column, type, value);
         }
-        Object scalar = value.getClass() == wanted
+        Object scalar = value.getClass() == wanted && type.precision() == 0
                 ? value
-                : ScalarConversions.convert(value, wanted).orElseThrow(() -> mismatch(column, type, value));
-        if (type.precision() > 0) {
-            return decimal(column, type, (BigDecimal) scalar);
-        }
+                : ScalarConversions.convert(value, type).orElseThrow(() -> mismatch(column, type, value));
         return scalar instanceof byte[] bytes ? bytes.clone() : scalar;
     }
 
@@ -67,18 +63,6 @@ final class ColumnValues {
             return ColumnType.list(ColumnType.ANY);
         }
         throw mismatch(column, ColumnType.ANY, value);
-    }
-
-    private static BigDecimal decimal(String column, ColumnType type, BigDecimal value) {
-        if (value.signum() == 0) {
-            return BigDecimal.valueOf(0, type.scale());
-        }
-        // Both are checked before rescaling, which would expand a huge exponent.
-        if ((long) value.precision() - value.scale() > type.precision() - type.scale()
-                || (value.scale() > type.scale() && value.stripTrailingZeros().scale() > type.scale())) {
-            throw mismatch(column, type, value);
-        }
-        return value.setScale(type.scale());
     }
 
     private static Object list(String column, ColumnType type, Object value) {

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.record;
 
+import io.evenkeel.record.ColumnType;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -16,6 +17,22 @@ public final class ScalarConversions {
     private static final int MAX_DIGITS = 100_000;
 
     private ScalarConversions() {}
+
+    /** Returns a value as a column of a scalar type holds it; empty if that type has no such value. */
+    public static Optional<Object> convert(Object value, ColumnType type) {
+        Optional<Object> converted = convert(value, type.javaClass());
+        return type.precision() == 0 ? converted : converted.map(decimal -> rescaled((BigDecimal) decimal, type));
+    }
+
+    private static @Nullable BigDecimal rescaled(BigDecimal value, ColumnType type) {
+        if (value.signum() == 0) {
+            return BigDecimal.valueOf(0, type.scale());
+        }
+        // Both are checked before rescaling, which would expand a huge exponent.
+        boolean fits = (long) value.precision() - value.scale() <= type.precision() - type.scale()
+                && (value.scale() <= type.scale() || value.stripTrailingZeros().scale() <= type.scale());
+        return fits ? value.setScale(type.scale()) : null;
+    }
 
     /** Returns a value as an instance of a class that is not primitive; empty if that class has no such value. */
     public static Optional<Object> convert(Object value, Class<?> type) {
