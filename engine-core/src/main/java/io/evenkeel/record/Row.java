@@ -2,6 +2,7 @@ package io.evenkeel.record;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.record.ColumnIndex;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -29,10 +30,18 @@ public final class Row implements Serializable {
     @SuppressWarnings("serial") // the values of all column types are serializable
     private final @Nullable Object[] values;
 
+    private final transient @Nullable ColumnIndex shortcut;
+
     /** Takes over values that have the types of their columns. */
     Row(Schema schema, @Nullable Object[] values) {
+        this(schema, values, null);
+    }
+
+    /** Generated code calls this through a method handle. */
+    private Row(Schema schema, @Nullable Object[] values, @Nullable ColumnIndex shortcut) {
         this.schema = schema;
         this.values = values;
+        this.shortcut = shortcut;
     }
 
     /**
@@ -81,7 +90,8 @@ public final class Row implements Serializable {
 
     /** Returns the value of a column. */
     public @Nullable Object get(String column) {
-        return values[schema.indexOf(column)];
+        int index = shortcut == null ? -1 : shortcut.of(column);
+        return values[index < 0 ? schema.indexOf(column) : index];
     }
 
     /** Returns the value of a column as an instance of a class, such as {@code LocalDate} or {@code Long}, or null. */

@@ -9,7 +9,6 @@ import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.codegen.RowForm.Unread;
 import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.vector.Vector;
-import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.lang.invoke.MethodType;
 import java.util.BitSet;
@@ -139,11 +138,7 @@ public abstract class RowAssembler {
         private void load(Elements array) {
             Schema schema = array.schema();
             if (schema != null) {
-                made.load(code, schema, Schema.class);
-                load(new Elements(Object[].class, array.parts()));
-                String of = MethodType.methodType(Row.class, Schema.class, Object[].class)
-                        .toMethodDescriptorString();
-                code.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(Row.class), "of", of, false);
+                SchemaRowCode.load(made, code, schema, array.parts(), wanted, this::load);
                 return;
             }
             Class<?> element = array.type().getComponentType();

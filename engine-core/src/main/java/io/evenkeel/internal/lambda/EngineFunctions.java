@@ -70,6 +70,15 @@ final class EngineFunctions {
      * code only to convert from and to the program's objects.
      */
     static Value onRow(Method method, List<Value> arguments, Findings findings, ValueOperations values) {
+        if (method.getName().equals("getString")
+                && findings.path == null
+                && arguments.get(0) instanceof Input row
+                && arguments.get(1) instanceof Value.Captured name) {
+            Input column = findings.typed(row.part(PartsRead.column((String) name.object()), Object.class));
+            if (column.type() == String.class) {
+                return column;
+            }
+        }
         boolean isPure = !method.getName().equals("to")
                 && IntStream.range(0, method.getParameterCount())
                         .allMatch(i -> isInert(

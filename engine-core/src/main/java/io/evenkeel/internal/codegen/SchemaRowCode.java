@@ -1,0 +1,105 @@
+package io.evenkeel.internal.codegen;
+
+import io.evenkeel.internal.codec.RecordCode;
+import io.evenkeel.internal.lambda.FieldType;
+import io.evenkeel.internal.lambda.Primitives;
+import io.evenkeel.internal.record.ColumnIndex;
+import io.evenkeel.record.ColumnType;
+import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+
+/** Generates the code that creates a {@link Row}, in a form that the JIT can eliminate like a record. Stateless. */
+final class SchemaRowCode {
+
+    /** A longer chain of comparisons is slower than the schema's hash table for a name that is not a constant. */
+    private static final int MAX_INDEXED_COLUMNS = 16;
+
+    private static final MethodType CHECKED = MethodType.methodType(Row.class, Schema.class, Object[].class);
+    private static final MethodType UNCHECKED = CHECKED.appendParameterTypes(ColumnIndex.class);
+
+    private SchemaRowCode() {}
+
+    /**
+     * Pushes a row. Its values are converted to the types of their columns, unless all that are read have these types.
+     *
+     * @param wanted the columns that are read; null for all
+     * @param loader pushes the value of a form
+     */
+    static void load(
+            RecordCode made,
+            MethodVisitor code,
+            Schema schema,
+            List<RowForm> parts,
+            @Nullable BitSet wanted,
+            BiConsumer<RowForm, Class<?>> loader) {
+        List<RowForm> values = new ArrayList<>(parts);
+        List<Integer> read = new ArrayList<>();
+        for (int i = 0; i < parts.size(); i++) {
+            BitSet columns = parts.get(i).columns();
+            if (wanted == null || columns.isEmpty() || columns.intersects(wanted)) {
+                read.add(i);
+            } else {
+                values.set(i, new RowForm.Unread());
+            }
+        }
+        boolean areTyped = read.stream()
+                .allMatch(i -> hasType(parts.get(i), schema.column(i).type()));
+        made.load(code, creator(areTyped), MethodHandle.class);
+        made.load(code, schema, Schema.class);
+        loader.accept(new RowForm.Elements(Object[].class, values), Object.class);
+        if (areTyped) {
+            made.load(code, index(schema, read.size() > MAX_INDEXED_COLUMNS ? List.of() : read), ColumnIndex.class);
+        }
+        String type = (areTyped ? UNCHECKED : CHECKED).toMethodDescriptorString();
+        code.visitMethodInsn(
+                Opcodes.INVOKEVIRTUAL, Type.getInternalName(MethodHandle.class), "invokeExact", type, false);
+    }
+
+    private static MethodHandle creator(boolean areTyped) {
+        try {
+            MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(Row.class, MethodHandles.lookup());
+            return areTyped
+                    ? lookup.findConstructor(Row.class, UNCHECKED.changeReturnType(void.class))
+                    : lookup.findStatic(Row.class, "of", CHECKED).asFixedArity();
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("cannot generate code to create rows", e);
+        }
+    }
+
+    private static boolean hasType(RowForm values, ColumnType type) {
+        return Primitives.box(values.valueType()) == type.javaClass()
+                && FieldType.isScalar(type.javaClass())
+                && type.precision() == 0;
+    }
+
+    private static Object index(Schema schema, List<Integer> columns) {
+        RecordCode made = new RecordCode(ColumnIndex.class);
+        made.method("of", MethodType.methodType(int.class, String.class), code -> {
+            for (int column : columns) {
+                Label other = new Label();
+                code.visitVarInsn(Opcodes.ALOAD, 1);
+                made.load(code, schema.column(column).name().intern(), String.class);
+                code.visitJumpInsn(Opcodes.IF_ACMPNE, other);
+                code.visitLdcInsn(column);
+                code.visitInsn(Opcodes.IRETURN);
+                code.visitLabel(other);
+                code.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
+            }
+            code.visitInsn(Opcodes.ICONST_M1);
+            code.visitInsn(Opcodes.IRETURN);
+        });
+        return made.instance();
+    }
+}
