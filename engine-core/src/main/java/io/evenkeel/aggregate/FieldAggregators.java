@@ -13,6 +13,8 @@ import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.DecimalCombiner;
 import io.evenkeel.internal.exec.aggregate.DistinctCount;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
+import io.evenkeel.internal.exec.aggregate.Moments;
+import io.evenkeel.internal.exec.aggregate.MomentsCombiner;
 import io.evenkeel.internal.exec.aggregate.NumberCombiner;
 import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.exec.aggregate.ResultArguments;
@@ -108,8 +110,18 @@ public final class FieldAggregators {
 
     /** Sums a numeric field as doubles. The rounding error depends on the order of the values. */
     public static <V> Aggregator<V, Double> sumDouble(SerializableFunction<? super V, ? extends Number> field) {
-        return doubles(
-                field, NumberCombiner.Kind.DOUBLE_SUM, state -> word(state, 0) == 0 ? null : (Object) real(state, 1));
+        return builtIn(asDouble(field), MomentsCombiner.NULLABLE_SUM, state -> {
+            double sum = ((double[]) state)[0];
+            return Moments.isNull(sum) ? null : (Object) sum;
+        });
+    }
+
+    private static <V> SerializableFunction<V, Double> asDouble(
+            SerializableFunction<? super V, ? extends Number> field) {
+        return value -> {
+            Number number = field.apply(value);
+            return number == null ? null : (Double) number.doubleValue();
+        };
     }
 
     /** Sums a decimal field exactly. The result has the largest scale of the values. */
@@ -119,10 +131,10 @@ public final class FieldAggregators {
 
     /** Computes the mean of a numeric field. */
     public static <V> Aggregator<V, Double> average(SerializableFunction<? super V, ? extends Number> field) {
-        return doubles(
-                field,
-                NumberCombiner.Kind.DOUBLE_SUM,
-                state -> word(state, 0) == 0 ? null : (Object) (real(state, 1) / (double) word(state, 0)));
+        return builtIn(asDouble(field), MomentsCombiner.NULLABLE_AVERAGE, state -> {
+            double[] sumAndCount = (double[]) state;
+            return sumAndCount[1] == 0 ? null : (Object) (sumAndCount[0] / sumAndCount[1]);
+        });
     }
 
     /** Computes the mean of a decimal field, rounded half up to four more digits than the largest scale or 0. */
@@ -141,9 +153,9 @@ public final class FieldAggregators {
 
     /** Computes the sample variance of a numeric field, which is null for fewer than two values. */
     public static <V> Aggregator<V, Double> sampleVariance(SerializableFunction<? super V, ? extends Number> field) {
-        return doubles(
-                field,
-                NumberCombiner.Kind.VARIANCE,
+        return builtIn(
+                (V value) -> bits(field.apply(value)),
+                new NumberCombiner(NumberCombiner.Kind.VARIANCE),
                 state -> word(state, 0) < 2 ? null : (Object) (real(state, 2) / (double) (word(state, 0) - 1)));
     }
 
@@ -151,13 +163,6 @@ public final class FieldAggregators {
     public static <V> Aggregator<V, Double> standardDeviation(SerializableFunction<? super V, ? extends Number> field) {
         return FieldAggregators.<V>sampleVariance(field)
                 .mapped(variance -> variance == null ? null : (Double) Math.sqrt(variance));
-    }
-
-    private static <V> Aggregator<V, Double> doubles(
-            SerializableFunction<? super V, ? extends Number> field,
-            NumberCombiner.Kind kind,
-            SerializableFunction<Object, ?> finish) {
-        return builtIn((V value) -> bits(field.apply(value)), new NumberCombiner(kind), finish);
     }
 
     private static Long bits(Number number) {

@@ -11,6 +11,7 @@ import io.evenkeel.internal.exec.aggregate.DecimalCombiner;
 import io.evenkeel.internal.exec.aggregate.DistinctCount;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.exec.aggregate.LongCombiner;
+import io.evenkeel.internal.exec.aggregate.MomentsCombiner;
 import io.evenkeel.internal.exec.aggregate.NumberCombiner;
 import io.evenkeel.internal.exec.aggregate.PartsCombiner;
 import io.evenkeel.internal.exec.aggregate.ResultArguments;
@@ -97,19 +98,26 @@ final class GroupedColumns {
 
     /** Returns the index of a part. The sum and the average of one pure field share theirs. */
     private int addPart(PartsCombiner.Part part) {
-        Combiner<?, ?> combiner = part.combiner();
-        if (combiner instanceof NumberCombiner || combiner instanceof DecimalCombiner) {
-            Optional<FunctionKey> input = FunctionKey.of(part.input());
-            for (int i = 0; input.isPresent() && i < parts.size(); i++) {
-                if (parts.get(i).combiner().equals(combiner)
-                        && FunctionKey.of(parts.get(i).input()).equals(input)
-                        && Purity.isPure(part.input())) {
-                    return i;
-                }
+        Optional<FunctionKey> input = FunctionKey.of(part.input());
+        for (int i = 0; input.isPresent() && i < parts.size(); i++) {
+            PartsCombiner.Part other = parts.get(i);
+            boolean isIncluded = includes(other.combiner(), part.combiner());
+            if ((isIncluded || includes(part.combiner(), other.combiner()))
+                    && FunctionKey.of(other.input()).equals(input)
+                    && Purity.isPure(part.input())) {
+                parts.set(i, isIncluded ? other : part);
+                return i;
             }
         }
         parts.add(part);
         return parts.size() - 1;
+    }
+
+    /** Returns whether the state of a combiner can stand in for that of another. */
+    private static boolean includes(Combiner<?, ?> one, Combiner<?, ?> other) {
+        return one.equals(other)
+                ? one instanceof NumberCombiner || one instanceof DecimalCombiner || one instanceof MomentsCombiner
+                : one.equals(MomentsCombiner.NULLABLE_AVERAGE) && other.equals(MomentsCombiner.NULLABLE_SUM);
     }
 
     private void addKey(SerializableFunction<Object, Object> field, SerializableFunction<Object, Object> conversion) {

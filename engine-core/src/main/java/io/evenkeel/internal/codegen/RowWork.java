@@ -116,7 +116,7 @@ public record RowWork(
                 return kind == Kind.CALLED && values.isPart() ? Reads.of(new BitSet(), true) : values;
             }
             RowForm part = values.part();
-            return part == null ? Reads.ALL : reads.of(function, part);
+            return part == null ? Reads.of(values.components(), false) : reads.of(function, part);
         }
     }
 
@@ -142,7 +142,7 @@ public record RowWork(
         Reads values = reads.of(value);
         boolean isKnown = !inputs.isEmpty() || add(values, all);
         for (Input input : inputs) {
-            isKnown &= add(values.isPart() ? input.reads(reads, values) : values, all);
+            isKnown &= add(input.reads(reads, values), all);
         }
         return isKnown ? all : null;
     }

@@ -60,8 +60,7 @@ public record WorkPlan(
             copied[i] = copied(input, read);
             boolean isUnasked = input.kind() == Kind.CALLED && input.function() == null && values.isPart();
             if (input.kind() == Kind.LATE && isPure(input, values, read)) {
-                BitSet looked = (values.isPart() ? read : values).components();
-                RowAssembler maker = looked == null ? records.maker() : records.maker(looked);
+                RowAssembler maker = read.components() == null ? records.maker() : records.maker(read.components());
                 late.put(i, new LateValues(records.form(), maker, work.value(), input.function()));
             }
             boolean isCalled = copied[i] == CopiedParts.NONE && !isUnasked && !late.containsKey(i);

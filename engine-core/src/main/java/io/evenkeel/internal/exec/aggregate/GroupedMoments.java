@@ -42,6 +42,8 @@ final class GroupedMoments<V> extends GroupedDoubles<V> {
             combined[0] = sum(combined[0], numbers, rows.size());
         } else if (moments == Moments.SUM) {
             sum(combined, groups, numbers, rows.size());
+        } else if (moments == Moments.COUNTED_SUM) {
+            addToCountedSums(combined, groups, numbers, rows.size());
         } else if (moments == Moments.MEAN) {
             addToMeans(combined, groups, numbers, rows.size());
         } else {
@@ -61,6 +63,12 @@ final class GroupedMoments<V> extends GroupedDoubles<V> {
     private static void sum(double[] all, int[] groups, double[] numbers, int rows) {
         for (int row = 0; row < rows; row++) {
             all[id(groups[row])] += numbers[row];
+        }
+    }
+
+    private static void addToCountedSums(double[] all, int[] groups, double[] numbers, int rows) {
+        for (int row = 0; row < rows; row++) {
+            Moments.addToCountedSum(all, 2 * id(groups[row]), numbers[row]);
         }
     }
 

@@ -9,7 +9,7 @@ final class GroupedNumberWords extends GroupedWords {
     private final NumberCombiner combiner;
 
     GroupedNumberWords(NumberCombiner combiner) {
-        super(combiner.kind().width);
+        super(NumberCombiner.WIDTH);
         this.combiner = combiner;
     }
 
@@ -32,22 +32,11 @@ final class GroupedNumberWords extends GroupedWords {
             for (int row = 0; row < rows.size(); row++) {
                 add(id(groups[row]), rows.value(input, row));
             }
-        } else if (combiner.kind() == NumberCombiner.Kind.DOUBLE_SUM) {
-            sumDoubles(words, groups, numbers, rows.size());
         } else {
             for (int row = 0; row < rows.size(); row++) {
                 combiner.add(words, id(groups[row]) * width, numbers[row]);
             }
         }
         return input + 1;
-    }
-
-    private static void sumDoubles(long[] all, int[] groups, long[] numbers, int rows) {
-        for (int row = 0; row < rows; row++) {
-            int at = 2 * id(groups[row]);
-            all[at]++;
-            all[at + 1] = Double.doubleToRawLongBits(
-                    Double.longBitsToDouble(all[at + 1]) + Double.longBitsToDouble(numbers[row]));
-        }
     }
 }

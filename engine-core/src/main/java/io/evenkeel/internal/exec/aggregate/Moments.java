@@ -10,6 +10,8 @@ import java.util.Arrays;
 public enum Moments {
     /** The sum. */
     SUM(1),
+    /** The sum, and the count of the numbers that are not {@linkplain #isNull null}. */
+    COUNTED_SUM(2),
     /** The count and the mean. */
     MEAN(2),
     /** The count, the mean, the sum of squared deviations, the minimum, the maximum and the sum. */
@@ -36,7 +38,9 @@ public enum Moments {
     /** Sets a state to that of one number. */
     void begin(double[] moments, int at, double number) {
         Arrays.fill(moments, at, at + width, number);
-        if (this != SUM) {
+        if (this == COUNTED_SUM) {
+            moments[at + 1] = isNull(number) ? 0 : 1;
+        } else if (this != SUM) {
             moments[at + COUNT_AT] = 1;
         }
         if (this == ALL) {
@@ -48,11 +52,26 @@ public enum Moments {
     void add(double[] moments, int at, double number) {
         if (this == SUM) {
             moments[at] += number;
+        } else if (this == COUNTED_SUM) {
+            addToCountedSum(moments, at, number);
         } else if (this == MEAN) {
             addToMean(moments, at, number);
         } else {
             addToAll(moments, at, number);
         }
+    }
+
+    /**
+     * Returns whether a number is -0.0, which stands for null in sums that skip nulls. It is the identity of addition, and
+     * no sum of other numbers. An input of -0.0 must be replaced by 0.0.
+     */
+    public static boolean isNull(double number) {
+        return Double.doubleToRawLongBits(number) == Long.MIN_VALUE;
+    }
+
+    static void addToCountedSum(double[] moments, int at, double number) {
+        moments[at] += number;
+        moments[at + 1] += isNull(number) ? 0 : 1;
     }
 
     /** Adds a number, also to an initial state of -0.0, and returns its deviation from the previous mean. */
@@ -77,8 +96,10 @@ public enum Moments {
 
     /** Merges another state. */
     void merge(double[] moments, int at, double[] more) {
-        if (this == SUM) {
-            moments[at] += more[0];
+        if (this == SUM || this == COUNTED_SUM) {
+            for (int i = 0; i < width; i++) {
+                moments[at + i] += more[i];
+            }
             return;
         }
         double present = moments[at + COUNT_AT];

@@ -10,6 +10,14 @@ import io.evenkeel.function.SerializableToDoubleFunction;
 public record MomentsCombiner<V>(Moments moments, SerializableToDoubleFunction<? super V> number)
         implements Combiner<V, double[]> {
 
+    /** Sums numbers that may be null. The sum {@link Moments#isNull is null} if all of them are. */
+    public static final MomentsCombiner<Double> NULLABLE_SUM =
+            new MomentsCombiner<>(Moments.SUM, number -> number == null ? -0.0 : number + 0.0);
+
+    /** Also counts them. Its state starts with that of {@link #NULLABLE_SUM}. */
+    public static final MomentsCombiner<Double> NULLABLE_AVERAGE =
+            new MomentsCombiner<>(Moments.COUNTED_SUM, NULLABLE_SUM.number());
+
     @Override
     public double[] create(V value) throws Exception {
         double[] created = new double[moments.width()];

@@ -3,7 +3,7 @@ package io.evenkeel.internal.exec.aggregate;
 import java.util.Locale;
 
 /**
- * Aggregates numbers and skips nulls. A value is null or a {@link Long}, which for floating-point kinds holds the bits
+ * Aggregates numbers and skips nulls. A value is null or a {@link Long}, which for the variance holds the bits
  * of a double. A state is an array of {@code Long} words, of which the first counts the numbers. Immutable.
  */
 public record NumberCombiner(Kind kind) implements Combiner<Object, Object[]> {
@@ -11,26 +11,20 @@ public record NumberCombiner(Kind kind) implements Combiner<Object, Object[]> {
     /** The aggregate, which defines the words that follow the count. */
     public enum Kind {
         /** The high and the low word of a 128-bit sum, which cannot overflow. */
-        LONG_SUM(3),
-        /** The bits of the sum. */
-        DOUBLE_SUM(2),
+        LONG_SUM,
         /** The bits of the mean and of the sum of squared deviations, computed as in {@link Moments}. */
-        VARIANCE(3);
-
-        final int width;
-
-        Kind(int width) {
-            this.width = width;
-        }
+        VARIANCE
     }
+
+    static final int WIDTH = 3;
 
     @Override
     public Object[] create(Object value) {
-        long[] words = new long[kind.width];
+        long[] words = new long[WIDTH];
         if (value != null) {
             add(words, 0, (Long) value);
         }
-        return boxed(words, 0, kind.width);
+        return boxed(words, 0, WIDTH);
     }
 
     @Override
@@ -40,14 +34,14 @@ public record NumberCombiner(Kind kind) implements Combiner<Object, Object[]> {
         }
         long[] words = unboxed(combined);
         add(words, 0, (Long) value);
-        return boxed(words, 0, kind.width);
+        return boxed(words, 0, WIDTH);
     }
 
     @Override
     public Object[] merge(Object[] first, Object[] second) {
         long[] words = unboxed(first);
         merge(words, 0, unboxed(second));
-        return boxed(words, 0, kind.width);
+        return boxed(words, 0, WIDTH);
     }
 
     /** Adds a number to the state at an offset. The empty state has only zeros. */
@@ -55,8 +49,6 @@ public record NumberCombiner(Kind kind) implements Combiner<Object, Object[]> {
         long count = ++words[at];
         if (kind == Kind.LONG_SUM) {
             addWide(words, at, number >> (Long.SIZE - 1), number);
-        } else if (kind == Kind.DOUBLE_SUM) {
-            words[at + 1] = bits(real(words[at + 1]) + real(number));
         } else {
             double delta = real(number) - real(words[at + 1]);
             double mean = real(words[at + 1]) + delta / (double) count;
@@ -70,11 +62,9 @@ public record NumberCombiner(Kind kind) implements Combiner<Object, Object[]> {
         long present = words[at];
         words[at] += more[0];
         if (present == 0) {
-            System.arraycopy(more, 0, words, at, kind.width);
+            System.arraycopy(more, 0, words, at, WIDTH);
         } else if (kind == Kind.LONG_SUM) {
             addWide(words, at, more[1], more[2]);
-        } else if (kind == Kind.DOUBLE_SUM) {
-            words[at + 1] = bits(real(words[at + 1]) + real(more[1]));
         } else if (more[0] > 0) {
             double share = (double) more[0] / (double) words[at];
             double delta = real(more[1]) - real(words[at + 1]);
@@ -108,7 +98,7 @@ public record NumberCombiner(Kind kind) implements Combiner<Object, Object[]> {
     }
 
     long[] unboxed(Object[] state) {
-        long[] words = new long[kind.width];
+        long[] words = new long[WIDTH];
         for (int i = 0; i < words.length; i++) {
             words[i] = (Long) state[i];
         }
