@@ -11,6 +11,7 @@ import io.evenkeel.internal.codec.SqlKeys;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.lambda.FieldType;
 import io.evenkeel.internal.lambda.SerializedLambdas;
+import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.record.ObservedType;
@@ -19,6 +20,7 @@ import io.evenkeel.internal.record.RowText;
 import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.internal.record.TableLayout;
 import io.evenkeel.internal.record.TextTable;
+import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
@@ -33,12 +35,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Plans a pivot. An ordinary aggregation by key and pivot value computes the cells, so it prunes columns, combines on the map side
- * and spills. One job finds the pivot values and the column types in the cells. A second shuffle, of at most one cell for each
- * column and key, builds the rows. Stateless.
+ * and spills. One job finds the pivot values and the column types in the cells, unless the values are listed and the functions
+ * show the types. A second shuffle, of at most one cell for each column and key, builds the rows. Stateless.
  */
 final class Pivot {
 
@@ -58,16 +61,19 @@ final class Pivot {
         CallSite site = rows.checked("pivot", key);
         rows.checked("pivot", (Serializable) List.of(column, aggregator));
         List<GroupColumn<?, ?>> parts = List.of(FieldAggregators.key(key), FieldAggregators.key(column), aggregator);
-        Dataset<Cell> cells = new Dataset<>(
+        // Unlike the fields of a record, the sides of a pair are shuffled in columns of their actual types.
+        Dataset<Pair<Object, Pair<Object, Object>>> cells = new Dataset<>(
                 rows.session,
                 new GroupedColumns(rows.session, site, parts)
-                        .plan(rows.node, of -> row -> new Cell(of.first(row), of.second(row), of.third(row))));
-        cells = RowConversions.readTwice(cells, site);
+                        .plan(rows.node, of -> row -> Pair.of(of.first(row), Pair.of(of.second(row), of.third(row)))));
         boolean findsValues = given == null;
         Survey all = new Survey(findsValues);
-        cells.mapPartitions(part -> new Survey(findsValues).examples(part))
-                .collect()
-                .forEach(all::add);
+        if (findsValues || !all.addDeclared(key, column, aggregator.finish())) {
+            cells = RowConversions.readTwice(cells, site);
+            cells.mapPartitions(part -> new Survey(findsValues).examples(part))
+                    .collect()
+                    .forEach(all::add);
+        }
         if (all.values.size() > MAX_VALUES) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
@@ -84,7 +90,7 @@ final class Pivot {
             }
             columns.add(new Schema.Column(TextTable.text(value), all.results.type()));
         }
-        SerializableFunction<Cell, Object> keyOfCell = Cell::key;
+        SerializableFunction<Pair<Object, Pair<Object, Object>>, Object> keyOfCell = new Projections.PairKey<>();
         return cells.groupBy(Projections.inTurn(keyOfCell, GroupKeys.conversion(key)))
                 .map(new Spread(TableLayout.withUniqueNames(columns), all.keys, indexes, findsValues));
     }
@@ -119,7 +125,12 @@ final class Pivot {
     private record Cell(
             @Nullable Object key,
             @Nullable Object value,
-            @Nullable Object result) {}
+            @Nullable Object result) {
+
+        static Cell of(Pair<Object, Pair<Object, Object>> cell) {
+            return new Cell(cell.key(), cell.value().key(), cell.value().value());
+        }
+    }
 
     /** What some cells show of the result's columns. Confined to one thread. */
     private static final class Survey {
@@ -139,11 +150,28 @@ final class Pivot {
             this.findsValues = findsValues;
         }
 
+        /** Takes the types from the functions that compute the cells. Returns false unless each has one scalar type. */
+        boolean addDeclared(
+                SerializableFunction<?, ?> key, SerializableFunction<?, ?> value, SerializableFunction<?, ?> finish) {
+            List<Class<?>> types = Stream.of(key, value, finish instanceof StateFunction own ? own.function() : finish)
+                    .map(FieldType::of)
+                    .filter(type -> type.isExact() && ScalarType.of(type.type()).isPresent())
+                    .<Class<?>>map(FieldType::type)
+                    .toList();
+            if (types.size() < 3) {
+                return false;
+            }
+            keys = new TableLayout.Single(new ObservedType(ColumnType.of(types.get(0)), false));
+            valueClasses.add(types.get(1));
+            results = new ObservedType(ColumnType.of(types.get(2)), false);
+            return true;
+        }
+
         /** Returns the few cells that show as much as all of them. */
-        Iterator<Cell> examples(Iterator<Cell> cells) {
+        Iterator<Cell> examples(Iterator<Pair<Object, Pair<Object, Object>>> cells) {
             List<Cell> examples = new ArrayList<>();
             while (cells.hasNext() && values.size() <= MAX_VALUES) {
-                Cell cell = cells.next();
+                Cell cell = Cell.of(cells.next());
                 if (repeatsClasses(cell) && (!findsValues || isKnown(cell.value()))) {
                     continue;
                 }
@@ -228,14 +256,16 @@ final class Pivot {
 
     /** @param hasAllValues whether every pivot value must have a column */
     private record Spread(Schema schema, TableLayout keys, Map<@Nullable Object, Integer> indexes, boolean hasAllValues)
-            implements SerializableFunction<Pair<Object, Iterable<Cell>>, Row>, RowProducer {
+            implements SerializableFunction<Pair<Object, Iterable<Pair<Object, Pair<Object, Object>>>>, Row>,
+                    RowProducer {
 
         @Override
         @SuppressWarnings("NullAway") // keys and values may be null
-        public Row apply(Pair<Object, Iterable<Cell>> group) {
+        public Row apply(Pair<Object, Iterable<Pair<Object, Pair<Object, Object>>>> group) {
             @Nullable Object[] values = new Object[schema.size()];
             Object key = null;
-            for (Cell cell : group.value()) {
+            for (Pair<Object, Pair<Object, Object>> pairs : group.value()) {
+                Cell cell = Cell.of(pairs);
                 key = SqlKeys.preferred(cell.key(), key);
                 Integer index = indexes.get(SqlKeys.of(cell.value()));
                 if (index != null) {

@@ -3,12 +3,16 @@ package io.evenkeel.internal.scheduler.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.aggregate.Aggregator;
 import io.evenkeel.aggregate.Aggregators;
+import io.evenkeel.aggregate.FieldAggregators;
+import io.evenkeel.aggregate.GroupKey;
 import io.evenkeel.dataset.CsvReader;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.JsonReader;
 import io.evenkeel.file.Condition;
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.jdbc.ConnectionFactory;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
@@ -305,6 +309,50 @@ class SchemaRowsTest {
                 .hasMessageContaining("more than 10000 distinct values");
         assertThatThrownBy(() -> sales.unpivot(List.of("cents", "note"), "name", "value"))
                 .hasMessageContaining("column 'note' has the type String");
+    }
+
+    @Test
+    void aPivotOfListedValuesAndDeclaredTypesRunsNoJobAtOnce() {
+        LongAccumulator read = session.longAccumulator("read");
+        Dataset<Long> numbers = session.range(0, 6).map(n -> {
+            read.add(1);
+            return n;
+        });
+        Dataset<Row> wide = numbers.pivot(
+                n -> n < 3 ? "low" : "high", n -> n % 2, List.of(1L, 7L), FieldAggregators.sumDouble(n -> n));
+
+        assertThat(wide.schema()).hasToString("(key String, 1 Double, 7 Double)");
+        assertThat(read.value()).isZero();
+        assertThat(wide.collect())
+                .extracting(Row::toString)
+                .containsExactlyInAnyOrder("{key=low, 1=1.0, 7=null}", "{key=high, 1=8.0, 7=null}");
+        assertThatThrownBy(() -> numbers.pivot(n -> "all", n -> n % 2, List.of(1), FieldAggregators.sumDouble(n -> n)))
+                .hasMessageContaining("has the class Integer, but the pivot column has Long");
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // a field may be null
+    void onlyAGroupOfNullsHasNoSumAndNoAverage() throws IOException {
+        Dataset<Row> rows = session.csv(file("k,x\na,-0.0\na,-0.0\nb,\nb,\nc,1.5\nc,\nc,-1.5\nd,\nd,3.0\nd,0.0\n"))
+                .records();
+        SerializableFunction<Row, Double> x = row -> row.get("x", Double.class);
+        GroupKey<Row, String> k = FieldAggregators.key(row -> row.getString("k"));
+        Aggregator<Row, Double> sum = FieldAggregators.sumDouble(x);
+        Aggregator<Row, Double> average = FieldAggregators.average(x);
+
+        for (Dataset<Row> input : List.of(rows, rows.repartition(3), session.of(rows.collect()))) {
+            assertThat(input.aggregateBy(k, sum, (key, total) -> key + " " + total)
+                            .collect())
+                    .containsExactlyInAnyOrder("a 0.0", "b null", "c 0.0", "d 3.0");
+            assertThat(input.aggregateBy(
+                                    k,
+                                    sum,
+                                    average,
+                                    sum,
+                                    (key, total, mean, again) -> key + " " + total + " " + mean + " " + again)
+                            .collect())
+                    .containsExactlyInAnyOrder("a 0.0 0.0 0.0", "b null null null", "c 0.0 0.0 0.0", "d 3.0 1.5 3.0");
+        }
     }
 
     @Test
