@@ -13,6 +13,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -20,27 +21,30 @@ import java.util.Map;
 
 /**
  * Prints the CPU time of the eight queries of {@link TpchQuestions}, which use keyed datasets, beside that of the same
- * queries in {@link TpchJobs}, and that of the tasks of {@link CookbookComparison}. Each is the minimum of several alternating runs in one JVM. Stateless.
+ * queries in {@link TpchJobs}, and that of the tasks of {@link CookbookComparison}. Each figure is the median of several
+ * pairs of runs in one warm JVM. Stateless.
  */
 public final class TpchComparison {
+
+    private static final int WARM_UP_PAIRS = 2;
 
     private TpchComparison() {}
 
     /** A job that is written with keyed datasets and with fields. */
     record Forms(String name, Runnable keyed, Runnable fields) {}
 
-    /** Takes a directory for the tables, the number of orders, the number of runs, and optionally the names of jobs. */
+    /** Takes a directory for the tables, the number of orders, the number of pairs, and optionally the names of jobs. */
     @SuppressWarnings("SystemOut") // a command-line program
     public static void main(String[] arguments) {
         if (arguments.length < 3) {
-            throw new IllegalArgumentException("usage: TpchComparison DIRECTORY ORDERS RUNS [JOB]...");
+            throw new IllegalArgumentException("usage: TpchComparison DIRECTORY ORDERS PAIRS [JOB]...");
         }
         try (EngineSession session = EngineSession.builder().master("local[2]").build()) {
             Path directory = Path.of(arguments[0]);
             long orders = Long.parseLong(arguments[1]);
             write(directory, orders, session);
             List<String> names = List.of(arguments).subList(3, arguments.length);
-            System.out.println("  job  keyed, ms  fields, ms");
+            System.out.println("  job  keyed, ms  fields, ms  ratio");
             for (Forms job : jobs(session, directory)) {
                 if (names.isEmpty() || names.contains(job.name())) {
                     System.out.println(measure(job, Integer.parseInt(arguments[2])));
@@ -64,14 +68,34 @@ public final class TpchComparison {
         return jobs;
     }
 
-    private static String measure(Forms job, int runs) {
-        long keyed = Long.MAX_VALUE;
-        long fields = Long.MAX_VALUE;
-        for (int run = 0; run < runs; run++) {
-            keyed = Math.min(keyed, cpuMillis(job.keyed()));
-            fields = Math.min(fields, cpuMillis(job.fields()));
+    private static String measure(Forms job, int pairs) {
+        double[] keyed = new double[pairs];
+        double[] fields = new double[pairs];
+        double[] ratios = new double[pairs];
+        for (int run = 0; run < WARM_UP_PAIRS; run++) {
+            job.keyed().run();
+            job.fields().run();
         }
-        return String.format(Locale.ROOT, "%5s  %9d  %10d", job.name(), keyed, fields);
+        for (int pair = 0; pair < pairs; pair++) {
+            if (pair % 2 == 0) {
+                keyed[pair] = cpuMillis(job.keyed());
+                fields[pair] = cpuMillis(job.fields());
+            } else {
+                fields[pair] = cpuMillis(job.fields());
+                keyed[pair] = cpuMillis(job.keyed());
+            }
+            ratios[pair] = fields[pair] / keyed[pair];
+        }
+        List.of(keyed, fields, ratios).forEach(Arrays::sort);
+        return String.format(
+                Locale.ROOT,
+                "%5s  %9.0f  %10.0f  %5.2f (%.2f to %.2f)",
+                job.name(),
+                keyed[pairs / 2],
+                fields[pairs / 2],
+                ratios[pairs / 2],
+                ratios[0],
+                ratios[pairs - 1]);
     }
 
     private static void write(Path directory, long orders, EngineSession session) {
