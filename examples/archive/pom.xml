@@ -23,7 +23,7 @@
     <cyclonedx-core.version>9.0.5</cyclonedx-core.version>
   </properties>
 
-  <!-- The ones in lib/: the engine needs them newer than Hadoop does. -->
+  <!-- The versions in lib/, which are newer than those that Hadoop and Delta Lake declare. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -35,6 +35,13 @@
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>
         <version>1.19.0</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson2.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
     </dependencies>
   </dependencyManagement>
