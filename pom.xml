@@ -46,6 +46,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time makes two builds of one commit equal. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <!-- The archive and .ci/run build the Javadoc. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
 
     <roaringbitmap.version>1.6.32</roaringbitmap.version>
     <lz4-java.version>1.15.0</lz4-java.version>
@@ -67,7 +69,7 @@
     <iceberg.version>1.12.0</iceberg.version>
     <delta.version>4.4.1</delta.version>
     <avro.version>1.12.2</avro.version>
-    <!-- For those three, whose jars share a class path. -->
+    <!-- For those three and Hadoop, whose jars share a class path. -->
     <jackson2.version>2.22.2</jackson2.version>
     <jspecify.version>1.0.1</jspecify.version>
 
@@ -93,7 +95,10 @@
     <test.groups/>
     <!-- Short tests end before the C2 compiler pays off. The long suites use it. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
+    <!-- Modules with few tests set 1, as each fork has to load and compile the same classes. -->
     <test.forks>2</test.forks>
+    <!-- Whether tests with the tag scaled run at their full size. -->
+    <test.fullSize>false</test.fullSize>
     <test.argLine>-Xmx1g -XX:+UseParallelGC -XX:-OmitStackTraceInFastThrow</test.argLine>
   </properties>
 
@@ -403,6 +408,7 @@
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
             <detectJavaApiLink>false</detectJavaApiLink>
+            <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
           </configuration>
         </plugin>
         <plugin>
@@ -462,7 +468,6 @@
             <!-- Texts put together by calls in place, as in the JDK itself: each kind linked at run time costs a start 0.3 ms. -->
             <arg>-XDstringConcat=inline</arg>
             <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:AnnotatedPackages=io.evenkeel -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:NullAway:ERROR -Xep:StringSplitter:OFF -Xep:EqualsGetClass:OFF -Xep:AnnotateFormatMethod:OFF</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -491,6 +496,7 @@
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <evenkeel.root>${maven.multiModuleProjectDirectory}</evenkeel.root>
+            <evenkeel.test.fullSize>${test.fullSize}</evenkeel.test.fullSize>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -518,15 +524,6 @@
             <endWithNewline/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>process-test-classes</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
@@ -543,8 +540,68 @@
       </modules>
     </profile>
     <profile>
+      <!-- Compiles with Error Prone and NullAway, and checks the format: mvn -Plint process-test-classes -->
+      <id>lint</id>
+      <modules>
+        <module>perf</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- The compiler would skip classes that are up to date, even if they were never checked. -->
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>remove-unchecked-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/**</include>
+                        <include>test-classes/**</include>
+                        <include>generated-sources/**</include>
+                        <include>generated-test-sources/**</include>
+                        <include>maven-status/**</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:AnnotatedPackages=io.evenkeel -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:NullAway:ERROR -Xep:StringSplitter:OFF -Xep:EqualsGetClass:OFF -Xep:AnnotateFormatMethod:OFF</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!--
-        Runs the tests that start Spark, Kafka, S3 or executor processes, and compiles the modules of all other profiles:
+        Runs the tests that start Spark, Kafka, S3 or other JVMs, and compiles the modules of all other profiles:
         mvn verify -Pintegration
       -->
       <id>integration</id>
@@ -557,8 +614,9 @@
         <module>perf/peers</module>
       </modules>
       <properties>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
         <test.groups>integration</test.groups>
+        <!-- Each fork would start its own server. -->
+        <test.forks>1</test.forks>
         <test.excludedGroups>${test.longGroups}</test.excludedGroups>
       </properties>
     </profile>
@@ -573,6 +631,7 @@
       <properties>
         <test.groups>${suite}</test.groups>
         <test.jit/>
+        <test.fullSize>true</test.fullSize>
         <test.forks>1</test.forks>
         <test.excludedGroups/>
       </properties>
@@ -638,8 +697,6 @@
       <id>quick</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
-        <spotless.check.skip>true</spotless.check.skip>
         <enforcer.skip>true</enforcer.skip>
       </properties>
       <build>
@@ -665,7 +722,6 @@
     <profile>
       <!-- Packs what users install, target/evenkeel-VERSION.tar.gz and .zip: mvn -Pquick,archive package -->
       <id>archive</id>
-      <!-- Declared after quick, so that it overrides this property. -->
       <properties>
         <maven.javadoc.skip>false</maven.javadoc.skip>
       </properties>

@@ -21,6 +21,7 @@
     <s3proxy.version>3.0.0</s3proxy.version>
     <!-- The same for every profile: the distribution takes it from here. -->
     <connector.directory>${project.basedir}/target/connector</connector.directory>
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencyManagement>

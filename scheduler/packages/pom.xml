@@ -18,6 +18,7 @@
     <mima.version>2.4.34</mima.version>
     <!-- The same for every profile: the distribution takes it from here. -->
     <connector.directory>${project.basedir}/target/connector</connector.directory>
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencyManagement>

@@ -18,6 +18,7 @@
     <!-- The oldest that it runs on. What later ones have under other types is called by name. -->
     <spark.version>3.4.4</spark.version>
     <spark.scala>2.12</spark.scala>
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

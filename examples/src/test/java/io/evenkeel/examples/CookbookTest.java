@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the blocks of {@code docs/cookbook.md} as one program, and checks the result of each task. */
+@Tag("integration")
 final class CookbookTest {
 
     /** An expression for each task, and its rows. They are sorted as text unless the line says "in order". */

@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the example of the README, and lists the tests that run those of the other pages. */
+@Tag("integration")
 final class DocumentationTest {
 
     private static final Path ROOT = Path.of(System.getProperty("evenkeel.root", ""));

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.testing.PageProgram;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the example of {@code docs/windows.md}. */
+@Tag("integration")
 final class WindowsGuideTest {
     @Test
     void theExamplePrintsRanksAndTrends(@TempDir Path directory) throws Exception {

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.apache.iceberg.CatalogUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.sqlite.JDBC;
 
 /** Tables in Hadoop, JDBC and REST catalogs. */
+@Tag("integration")
 class IcebergCatalogTest extends TableFixture {
 
     record Sale(long id, String note) {}

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.file.Condition;
 import io.evenkeel.file.SaveMode;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.time.Duration;
@@ -45,8 +46,9 @@ class IcebergHistoryTest extends TableFixture {
     record Selection(Condition condition, Predicate<Item> test) {}
 
     @Test
+    @Tag("scaled")
     void everySnapshotHasTheRowsOfTheModel() {
-        Seeds.each("IcebergHistoryTest", 2, seed -> history(seed, 9));
+        Seeds.each("IcebergHistoryTest", Scale.of(1, 2), seed -> history(seed, 9));
     }
 
     @Test

@@ -6,10 +6,12 @@ import io.evenkeel.testing.PageProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples of {@code docs/files.md}, as they stand there. */
+@Tag("integration")
 final class FilesGuideTest {
 
     private static final String SESSION =

@@ -15,6 +15,7 @@ import java.util.function.IntFunction;
 import java.util.stream.DoubleStream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class RowSizesTest {
@@ -66,6 +67,7 @@ final class RowSizesTest {
 
     /** The real heap decides: what many rows take, against what was reckoned. */
     @Test
+    @Tag("slow")
     void agreesWithTheHeap() {
         agrees("strings", 0.1, i -> "row number " + i);
         agrees("pairs", 0.1, i -> new Pair<>((long) i + 1000, "v" + i));

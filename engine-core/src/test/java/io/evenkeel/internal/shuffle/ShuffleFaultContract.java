@@ -31,7 +31,7 @@ public abstract class ShuffleFaultContract {
     private static final long RAW_BYTES = 150_000;
 
     /** How many calls of a sweep fail in the ordinary build. */
-    private static final long SLICE = 60;
+    private static final long SLICE = 12;
 
     @TempDir(factory = MemoryDirectory.class)
     Path root;

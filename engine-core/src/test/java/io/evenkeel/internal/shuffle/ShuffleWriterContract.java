@@ -16,6 +16,7 @@ import io.evenkeel.internal.storage.FaultyBlockFiles;
 import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.stats.TaskCounters;
 import io.evenkeel.stats.TaskMetrics;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -80,10 +81,11 @@ public abstract class ShuffleWriterContract {
 
     /** SPARK-9452, SPARK-9453: no record is too large for a page. CELEBORN-626: nor just fits a buffer. */
     @Test
+    @Tag("scaled")
     void writesRecordsOfSizesAroundEveryLimit() {
         Seeds.each(replay("writesRecordsOfSizesAroundEveryLimit"), 1, seed -> {
             Random random = new Random(seed);
-            for (Compression compression : Compression.values()) {
+            for (Compression compression : Scale.of(List.of(Compression.LZ4), List.of(Compression.values()))) {
                 List<TestRecord> records = new ArrayList<>();
                 for (int limit : new int[] {0, 16, 4096, 1 << 14, 1 << 16, 1 << 17, 1 << 18, 1 << 20, 1 << 22}) {
                     for (int off = -9; off <= 5; off++) {
@@ -271,8 +273,9 @@ public abstract class ShuffleWriterContract {
     }
 
     @Test
+    @Tag("scaled")
     void writesAnythingRandomLikeTheOracle() {
-        Seeds.each(replay("writesAnythingRandomLikeTheOracle"), 25, seed -> {
+        Seeds.each(replay("writesAnythingRandomLikeTheOracle"), Scale.of(6, 25), seed -> {
             Random random = new Random(seed);
             int reducers = 1 + random.nextInt(random.nextBoolean() ? 10 : usualReducers());
             int longest = random.nextBoolean() ? 20 : 5_000;
@@ -309,8 +312,9 @@ public abstract class ShuffleWriterContract {
     }
 
     @Test
+    @Tag("scaled")
     void abortLeavesNothing() {
-        Seeds.each(replay("abortLeavesNothing"), 10, seed -> {
+        Seeds.each(replay("abortLeavesNothing"), Scale.of(3, 10), seed -> {
             Random random = new Random(seed);
             FaultyBlockFiles files = FaultyBlockFiles.counting();
             try (ShuffleBench bench = bench(50, Compression.ZSTD, smallMemory(), files)) {
@@ -372,8 +376,9 @@ public abstract class ShuffleWriterContract {
 
     /** SPARK-7308, SPARK-8029: whatever two attempts do and in whatever order, an output is always one attempt's. */
     @Test
+    @Tag("scaled")
     void attemptsOfOneMapNeverMix() {
-        Seeds.each(replay("attemptsOfOneMapNeverMix"), 20, seed -> {
+        Seeds.each(replay("attemptsOfOneMapNeverMix"), Scale.of(8, 20), seed -> {
             Random random = new Random(seed);
             try (ShuffleBench bench = bench(4, Compression.LZ4, PLENTY, FaultyBlockFiles.counting())) {
                 List<List<TestRecord>> written = List.of(
@@ -437,8 +442,9 @@ public abstract class ShuffleWriterContract {
 
     /** SPARK-21907: it is asked to spill from inside others' requests, and from inside its own. */
     @Test
+    @Tag("scaled")
     void otherConsumersOfTheTaskMayTakeItsMemory() {
-        Seeds.each(replay("otherConsumersOfTheTaskMayTakeItsMemory"), 5, seed -> {
+        Seeds.each(replay("otherConsumersOfTheTaskMayTakeItsMemory"), Scale.of(2, 5), seed -> {
             Random random = new Random(seed);
             FaultyBlockFiles files = FaultyBlockFiles.counting();
             try (ShuffleBench bench = bench(20, Compression.LZ4, smallMemory() * 2, files)) {

@@ -7,6 +7,7 @@ import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.MemoryDirectory;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,8 +100,9 @@ final class ShuffledJoinTest {
 
     /** So many that what lookups read is fetched ahead, batch by batch. */
     @Test
+    @Tag("scaled")
     void findsEachOfManyRowsInMemory() {
-        Seeds.each("ShuffledJoinTest#findsEachOfManyRowsInMemory", 2, seed -> {
+        Seeds.each("ShuffledJoinTest#findsEachOfManyRowsInMemory", Scale.of(1, 2), seed -> {
             Random random = new Random(seed);
             List<Pair<Integer, String>> few = manyRows(random, 40_000, "f");
             List<Pair<Integer, String>> many = manyRows(random, 60_000, "m");

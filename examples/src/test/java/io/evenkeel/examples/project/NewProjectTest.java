@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class NewProjectTest {
     }
 
     @Test
+    @Tag("integration")
     void theProgramRunsOnItsData(@TempDir Path directory) throws Exception {
         Path project = directory.resolve("sales-2026");
         assertThat(run(project.toString())).isZero();

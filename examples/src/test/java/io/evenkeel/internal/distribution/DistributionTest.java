@@ -133,6 +133,7 @@ final class DistributionTest {
 
     /** JDK-8306460: what waits for the compiler of the run that makes it is never compiled in a run that uses it. */
     @Test
+    @Tag("slow")
     void nothingIsCompiledWhileTheArchiveIsMade() throws Exception {
         Path java = Path.of(System.getProperty("java.home"));
         Path jdk = Files.createDirectories(directory.resolve("jdk"));
@@ -154,6 +155,7 @@ final class DistributionTest {
     }
 
     @Test
+    @Tag("slow")
     void anArchiveThatCantLieBesideTheJarsLiesInTheCache() throws Exception {
         Path cache = directory.resolve("cache");
         InstalledDistribution distribution = withoutArchives().with("XDG_CACHE_HOME", cache.toString());

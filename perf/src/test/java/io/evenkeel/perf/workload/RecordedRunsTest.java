@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -112,6 +113,7 @@ class RecordedRunsTest {
     }
 
     @Test
+    @Tag("slow")
     void theCanaryTakesSomeTime() {
         assertThat(Canary.seconds()).isPositive();
     }

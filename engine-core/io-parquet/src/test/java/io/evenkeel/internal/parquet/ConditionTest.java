@@ -14,6 +14,7 @@ import io.evenkeel.internal.format.text.Outcomes;
 import io.evenkeel.internal.format.text.Values;
 import io.evenkeel.parquet.ParquetFiles;
 import io.evenkeel.parquet.ParquetInput;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.apache.parquet.example.data.Group;
 import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.MessageTypeParser;
 import org.apache.parquet.schema.Type;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,8 +49,9 @@ class ConditionTest {
 
     /** The rows are those that a filter behind the reading leaves, whatever the statistics are. */
     @Test
+    @Tag("scaled")
     void theRowsAreThoseOfAFilter() throws Exception {
-        Seeds.each("ConditionTest#theRowsAreThoseOfAFilter", 120, seed -> {
+        Seeds.each("ConditionTest#theRowsAreThoseOfAFilter", Scale.of(40, 120), seed -> {
             SplittableRandom random = new SplittableRandom(seed);
             List<RandomColumn> columns = new ArrayList<>();
             for (int i = 0; i < 1 + random.nextInt(3); i++) {

@@ -9,6 +9,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.Condition;
 import io.evenkeel.parquet.ParquetFiles;
 import io.evenkeel.parquet.ParquetInput;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -222,8 +224,9 @@ class PartitionConditionTest {
     }
 
     @Test
+    @Tag("scaled")
     void conditionsEqualFilters() throws Exception {
-        Seeds.each("PartitionConditionTest#conditionsEqualFilters", 9, seed -> {
+        Seeds.each("PartitionConditionTest#conditionsEqualFilters", Scale.of(3, 9), seed -> {
             SplittableRandom random = new SplittableRandom(seed);
             for (Format format : List.of(csv, json, parquet)) {
                 Path place = Files.createTempDirectory(directory, "input");

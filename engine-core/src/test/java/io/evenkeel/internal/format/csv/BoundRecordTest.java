@@ -7,6 +7,7 @@ import io.evenkeel.internal.exec.operator.RecordedTask;
 import io.evenkeel.internal.format.file.BadRows;
 import io.evenkeel.internal.format.text.FieldType;
 import io.evenkeel.stats.CollectionAccumulator;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,8 +55,9 @@ class BoundRecordTest {
     };
 
     @Test
+    @Tag("scaled")
     void recordsAreWhatTheirTextsSay() {
-        Seeds.each(BoundRecordTest.class.getName(), 5, seed -> {
+        Seeds.each(BoundRecordTest.class.getName(), Scale.of(2, 5), seed -> {
             Random random = new Random(seed);
             boolean hasWord = random.nextBoolean();
             List<Mixed> expected = new ArrayList<>();

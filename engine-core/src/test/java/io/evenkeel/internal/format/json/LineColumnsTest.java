@@ -13,6 +13,7 @@ import io.evenkeel.internal.format.text.TextSettings;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.stats.CollectionAccumulator;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import io.evenkeel.text.Malformed;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,8 +95,9 @@ class LineColumnsTest {
     }
 
     @Test
+    @Tag("scaled")
     void rowsAndBadRowsAreTheSame() {
-        Seeds.each("LineColumnsTest", 5, seed -> {
+        Seeds.each("LineColumnsTest", Scale.of(2, 5), seed -> {
             Random random = new Random(seed);
             int rarity = 2 << random.nextInt(5);
             Path input = directory.resolve("in" + seed);

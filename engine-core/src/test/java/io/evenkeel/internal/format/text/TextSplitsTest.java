@@ -3,6 +3,7 @@ package io.evenkeel.internal.format.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.internal.exec.operator.RecordedTask;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import io.evenkeel.text.LineEnding;
 import io.evenkeel.text.Malformed;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,8 +25,9 @@ class TextSplitsTest {
     Path directory;
 
     @Test
+    @Tag("scaled")
     void anyCutOfATextGivesItsLines() throws Exception {
-        Seeds.each("TextSplitsTest", 60, seed -> {
+        Seeds.each("TextSplitsTest", Scale.of(15, 60), seed -> {
             Random random = new Random(seed);
             int bufferBytes = 1 + random.nextInt(40);
             byte[] text = RandomText.next(random, bufferBytes, random.nextBoolean());
@@ -50,8 +53,9 @@ class TextSplitsTest {
 
     /** Cuts lie between characters, also within pairs of surrogates. */
     @Test
+    @Tag("scaled")
     void anyCutOfATextOfWiderCharactersGivesItsLines() throws Exception {
-        Seeds.each("TextSplitsTest#wider", 20, seed -> {
+        Seeds.each("TextSplitsTest#wider", Scale.of(5, 20), seed -> {
             Random random = new Random(seed);
             // A zero behind the mark of UTF-16 would make it that of UTF-32.
             String text = "\uFEFFa"

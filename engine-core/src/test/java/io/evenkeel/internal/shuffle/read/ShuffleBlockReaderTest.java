@@ -21,6 +21,7 @@ import io.evenkeel.internal.storage.FaultyBlockFiles;
 import io.evenkeel.internal.storage.FaultyBlockFiles.Effect;
 import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.stats.TaskCounters;
+import io.evenkeel.testing.Scale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -272,6 +274,7 @@ final class ShuffleBlockReaderTest {
 
     /** SPARK-4105, SPARK-38987: a flipped bit anywhere is noticed before a wrong record gets out. */
     @Test
+    @Tag("scaled")
     void everyFlippedBitIsNoticed() throws IOException {
         Random random = new Random(3);
         int flips = 0;
@@ -285,14 +288,14 @@ final class ShuffleBlockReaderTest {
                     flips++;
                 }
                 Path data = fileOf(bench, 0, ".data");
-                for (int i = 0; i < 2_600; i++) {
+                for (int i = 0; i < Scale.of(300, 2_600); i++) {
                     assertNoticed(bench, statuses, data, random.nextInt((int) (8 * Files.size(data))));
                     flips++;
                 }
             }
         }
         System.out.println("ShuffleBlockReaderTest: " + flips + " flipped bits noticed");
-        assertThat(flips).isGreaterThan(10_000);
+        assertThat(flips).isGreaterThan(Scale.of(3_000, 10_000));
     }
 
     /** Reducers that don't touch the bit have the right answer, and one at least does touch it. */

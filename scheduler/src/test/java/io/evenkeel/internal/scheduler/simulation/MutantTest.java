@@ -6,11 +6,13 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A checker that nothing can fail proves nothing: it must notice each of these defects. */
+@Tag("slow")
 final class MutantTest {
 
     private static final int SEEDS = 5_000;

@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One seed gives one history, whatever JVM it runs in: no order of a hash table gets into a decision. */
+@Tag("slow")
 final class ReproducibilityTest {
 
     private static final int SEEDS = 60;

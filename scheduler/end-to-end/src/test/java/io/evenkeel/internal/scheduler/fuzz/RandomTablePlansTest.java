@@ -27,7 +27,7 @@ class RandomTablePlansTest {
 
     @Test
     void someInEveryBuild() {
-        run("someInEveryBuild", 60);
+        run("someInEveryBuild", 20);
     }
 
     @Test

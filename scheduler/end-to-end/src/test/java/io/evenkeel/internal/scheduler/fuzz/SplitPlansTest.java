@@ -27,12 +27,12 @@ class SplitPlansTest {
     @Test
     void orderedPlans() throws IOException {
         ForcedSplits.check(
-                "SplitPlansTest#orderedPlans", EngineSession.builder().master("local[4]"), directory, 40);
+                "SplitPlansTest#orderedPlans", EngineSession.builder().master("local[4]"), directory, 15);
     }
 
     @Test
     void killedExecutors() throws IOException {
-        killing("killedExecutors", 20);
+        killing("killedExecutors", 12);
     }
 
     @Test

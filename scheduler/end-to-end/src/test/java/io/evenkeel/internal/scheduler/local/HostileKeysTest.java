@@ -10,6 +10,7 @@ import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.Serializable;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -383,9 +385,10 @@ class HostileKeysTest {
     @ParameterizedTest
     @ValueSource(strings = {"one hash", "unequal", "unequal and in one hash"})
     @Timeout(value = 120, unit = TimeUnit.SECONDS)
+    @Tag("scaled")
     void keysThatShareAHashAreReducedInLittleMemory(String kind) {
         boolean isEqual = kind.equals("one hash");
-        Seeds.each("HostileKeysTest#keysThatShareAHashAreReducedInLittleMemory", 3, seed -> {
+        Seeds.each("HostileKeysTest#keysThatShareAHashAreReducedInLittleMemory", Scale.of(1, 3), seed -> {
             Random random = new Random(seed);
             int keys = 300 + random.nextInt(900);
             int length = 500 + random.nextInt(1500);

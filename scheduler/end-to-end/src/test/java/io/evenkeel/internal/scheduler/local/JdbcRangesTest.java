@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.JdbcReader;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -11,6 +12,7 @@ import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +30,7 @@ class JdbcRangesTest {
     private Path directory;
 
     @Test
+    @Tag("scaled")
     void holdEachRowOnce() throws Exception {
         for (TestDatabase database : TestDatabase.all(directory)) {
             if (database.name().equals("SQLite")) {
@@ -37,7 +40,7 @@ class JdbcRangesTest {
                     "CREATE TABLE r (id INTEGER, num DECIMAL(9, 2), d DATE, t " + database.type("TIMESTAMP(9)") + ")");
             try (EngineSession session =
                     EngineSession.builder().master("local[2]").build()) {
-                Seeds.each("JdbcRangesTest", 6, seed -> check(session, database, new Random(seed)));
+                Seeds.each("JdbcRangesTest", Scale.of(2, 6), seed -> check(session, database, new Random(seed)));
             }
         }
     }

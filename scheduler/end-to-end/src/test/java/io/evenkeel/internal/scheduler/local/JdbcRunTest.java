@@ -25,6 +25,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -342,6 +343,7 @@ class JdbcRunTest {
     }
 
     @Test
+    @Tag("integration")
     void aProgramThatIsKilledAndStartedAgainWritesEachRowOnce() throws Exception {
         TestDatabase database = TestDatabase.embedded(
                 "SQLite", "jdbc:sqlite:" + directory.resolve(UUID.randomUUID() + ".db") + "?busy_timeout=60000");

@@ -11,6 +11,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,8 +98,9 @@ class KeptRecordsByKeyTest {
     }
 
     @Test
+    @Tag("scaled")
     void resultsAreThoseOfRowsOneByOne() {
-        Seeds.each("KeptRecordsByKeyTest", 6, seed -> {
+        Seeds.each("KeptRecordsByKeyTest", Scale.of(2, 6), seed -> {
             Random random = new Random(seed);
             boolean isSmall = random.nextInt(3) == 0;
             ExecutorSize size = new ExecutorSize(1, 2, ByteSize.ofMib(64));

@@ -14,6 +14,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.function.Partitioner;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,15 +28,17 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Operations by key against collections of the JDK, and that rows which lie by their keys are not shuffled again. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("scaled")
 class KeyedOperationsTest {
 
-    private static final int SEEDS = 8;
+    private static final int SEEDS = Scale.of(3, 8);
 
     private TestCluster cluster;
     private EngineSession session;

@@ -6,6 +6,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The JVM has nothing to warn of in a program that has only the jars on its class path: neither {@code sun.misc.Unsafe} nor native
  * code, of which it warns from JDK 24 on.
  */
+@Tag("integration")
 final class NoWarningsTest {
 
     @Test

@@ -10,12 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs that rows are piped through, and what is left of them and their files. */
 @Timeout(180)
+@Tag("integration")
 final class PipedProgramsTest {
 
     private static final int MUCH = 20_000_000;

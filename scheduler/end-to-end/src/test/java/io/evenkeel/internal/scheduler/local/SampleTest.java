@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.testing.Scale;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,15 +21,18 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whether what is drawn at random is: as many rows as chance would have it, and none that go together. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("scaled")
 class SampleTest {
 
     private static final int SEEDS = 200;
+    private static final int SPREAD_SEEDS = Scale.of(40, SEEDS);
     private static final int PARTITIONS = 20;
     private static final int ROWS = 10_000;
 
@@ -50,17 +54,18 @@ class SampleTest {
 
     /** How many of the rows are drawn, over all seeds: mean and variance lie within four standard errors. */
     private static void assertSpread(LongFunction<Long> countOfSeed, double mean, double variance) {
-        double[] counts =
-                LongStream.range(0, SEEDS).mapToDouble(countOfSeed::apply).toArray();
+        double[] counts = LongStream.range(0, SPREAD_SEEDS)
+                .mapToDouble(countOfSeed::apply)
+                .toArray();
         double found = Arrays.stream(counts).average().orElseThrow();
         double spread = Arrays.stream(counts)
                         .map(count -> (count - found) * (count - found))
                         .sum()
-                / (SEEDS - 1);
-        assertThat(found).as("mean").isCloseTo(mean, within(4 * Math.sqrt(variance / SEEDS)));
+                / (SPREAD_SEEDS - 1);
+        assertThat(found).as("mean").isCloseTo(mean, within(4 * Math.sqrt(variance / SPREAD_SEEDS)));
         assertThat(spread / variance)
                 .as("variance against %s", variance)
-                .isCloseTo(1, within(4 * Math.sqrt(2.0 / SEEDS)));
+                .isCloseTo(1, within(4 * Math.sqrt(2.0 / SPREAD_SEEDS)));
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.evenkeel.dataset.Skew;
 import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.internal.task.ExecutorSize;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.Serializable;
 import java.math.BigDecimal;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -361,7 +363,8 @@ class ShuffledRecordsTest {
                 List<Program> programs = new ArrayList<>(PROGRAMS);
                 programs.addAll(settings.length == 0 ? BROADCASTS : List.of());
                 programs.addAll(FILTERED);
-                for (int program = 0; program < programs.size(); program++) {
+                int step = settings.length == 0 ? 1 : Scale.of(3, 1);
+                for (int program = 0; program < programs.size(); program += step) {
                     List<String> found = texts(programs.get(program).apply(a, b));
                     List<String> expected = texts(programs.get(program).apply(first, second));
                     if (program < 5) {
@@ -382,6 +385,7 @@ class ShuffledRecordsTest {
     }
 
     @Test
+    @Tag("scaled")
     void littleMemory() {
         compare(
                 "littleMemory",

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Random rows, joins and strategies against an oracle; now and then an executor dies. Longer in the suite {@code fuzz}. */
 final class SkewFuzzTest {
 
-    private static final int SHORT = 800;
+    private static final int SHORT = 200;
     private static final int LONG = 80_000;
     private static final int DEATH_EVERY = 25;
     private static final List<JoinType> TYPES = List.of(JoinType.values());

@@ -8,10 +8,12 @@ import io.evenkeel.dataset.Skew;
 import io.evenkeel.dataset.SkewStep.Side;
 import io.evenkeel.internal.scheduler.local.TestCluster;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,8 +64,9 @@ final class SplitKeysLevelTest {
     }
 
     @Test
+    @Tag("scaled")
     void noPartitionIsMuchLargerThanAnEvenShare() {
-        Seeds.each("SplitKeysLevelTest#noPartitionIsMuchLargerThanAnEvenShare", 2, seed -> {
+        Seeds.each("SplitKeysLevelTest#noPartitionIsMuchLargerThanAnEvenShare", Scale.of(1, 2), seed -> {
             try (TestCluster cluster = TestCluster.of(1, 2, directory, "evenkeel.adaptive.enabled", "false")) {
                 KeyedDataset<Long, Long> names =
                         cluster.session().range(0, KEYS).keyBy(key -> key);

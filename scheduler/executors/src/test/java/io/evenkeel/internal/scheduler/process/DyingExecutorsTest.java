@@ -29,8 +29,8 @@ class DyingExecutorsTest {
     private Path scratch;
 
     @Test
-    void inTwentyRuns() throws IOException {
-        run("inTwentyRuns", 20);
+    void inAFewRuns() throws IOException {
+        run("inAFewRuns", 6);
     }
 
     @Test

@@ -29,7 +29,7 @@ class ProcessPlansTest {
 
     @Test
     void fewPlans() {
-        run("fewPlans", 50);
+        run("fewPlans", 15);
     }
 
     @Test

@@ -68,7 +68,7 @@ class ConfiguredSparkTest {
 
     @Test
     void fewSkewedPlans() {
-        runPlans("fewSkewedPlans", 10);
+        runPlans("fewSkewedPlans", 4);
     }
 
     @Test

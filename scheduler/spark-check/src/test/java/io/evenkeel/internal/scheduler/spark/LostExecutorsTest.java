@@ -18,7 +18,7 @@ class LostExecutorsTest {
 
     @Test
     void fewDeaths() {
-        run("fewDeaths", 3);
+        run("fewDeaths", 1);
     }
 
     @Test

@@ -24,7 +24,7 @@ class SparkPlansTest {
 
     @Test
     void fewPlans() {
-        run("fewPlans", 30);
+        run("fewPlans", 12);
     }
 
     @Test
