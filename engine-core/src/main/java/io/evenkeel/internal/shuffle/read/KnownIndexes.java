@@ -1,5 +1,7 @@
 package io.evenkeel.internal.shuffle.read;
 
+import io.evenkeel.internal.storage.ReadableFile;
+import io.evenkeel.internal.storage.FileInMemory;
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.format.CorruptDataException;
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * The indexes that tasks of one executor have read lately. Each reducer reads one row of the index of every map: with thousands
  * of reducers whose rows are few, to open the indexes takes longer than to read the rows. So an index is read whole by the first
  * that needs it, as long as those of all maps together are small, and known to the others.
+ * If hundreds of maps write only a few rows for each reducer, so are their data files: opening one for each block would cost
+ * maps × reducers system calls.
  *
  * <p>They are referred to weakly: a collection of the young generation takes them, and the next task reads them again.
  *
@@ -29,7 +33,18 @@ public final class KnownIndexes {
 
     private static final int MOST = 1 << 14;
 
-    private final Map<String, WeakReference<IndexReader>> known = new ConcurrentHashMap<>();
+    /** From this many maps on, blocks of at most this mean size are served from memory. */
+    private static final int MANY_MAPS = 256;
+
+    private static final int TINY_BLOCK_BYTES = 64;
+
+    /** An index in memory, and those of its data files that are. */
+    private record Output(IndexReader index, Map<Path, FileInMemory> data) {}
+
+    /** The limit for the indexes, and for the data, of a shuffle with tiny blocks. More would not outlive the next collection. */
+    private final long mostTinyBytes = Math.max(MOST_BYTES, Math.min(128 << 20, Runtime.getRuntime().maxMemory() / 8));
+
+    private final Map<String, WeakReference<Output>> known = new ConcurrentHashMap<>();
     private final MapRowCounts rowCounts = new MapRowCounts();
 
     /**
@@ -40,11 +55,12 @@ public final class KnownIndexes {
      * @throws CorruptDataException if it is not what was written, or that of another output
      */
     IndexReader open(MapStatus status, int maps, BlockFiles files) throws IOException {
-        IndexReader reader = get(status.indexFile());
-        if (reader != null && reader.checksum() == status.indexChecksum()) {
-            return reader;
+        Output output = get(status);
+        if (output != null) {
+            return output.index();
         }
-        IndexReader opened = IndexReader.open(files, Path.of(status.indexFile()), MOST_BYTES / maps);
+        long mostBytes = hasTinyBlocks(status, maps) ? mostTinyBytes : MOST_BYTES;
+        IndexReader opened = IndexReader.open(files, Path.of(status.indexFile()), mostBytes / maps);
         try {
             check(opened, status);
         } catch (CorruptDataException e) {
@@ -55,9 +71,36 @@ public final class KnownIndexes {
             if (known.size() >= MOST) {
                 known.clear();
             }
-            known.put(status.indexFile(), new WeakReference<>(opened));
+            known.put(status.indexFile(), new WeakReference<>(new Output(opened, new ConcurrentHashMap<>(2))));
         }
         return opened;
+    }
+
+    /** Opens a data file of a map output whose index was opened before. */
+    ReadableFile openData(MapStatus status, int maps, Path path, BlockFiles files) throws IOException {
+        Output output = hasTinyBlocks(status, maps) ? get(status) : null;
+        FileInMemory copy = output == null ? null : output.data().get(path);
+        if (copy != null) {
+            return copy;
+        }
+        ReadableFile file = files.open(path);
+        try {
+            if (output == null || file.size() > mostTinyBytes / maps) {
+                return file;
+            }
+            copy = FileInMemory.of(file);
+        } catch (IOException | RuntimeException e) {
+            Closing.after(e, file);
+            throw e;
+        }
+        file.close();
+        output.data().put(path, copy);
+        return copy;
+    }
+
+    private static boolean hasTinyBlocks(MapStatus status, int maps) {
+        int reducers = status.sizes().reducers();
+        return maps >= MANY_MAPS && status.sizes().bytes(0, reducers) <= (long) TINY_BLOCK_BYTES * reducers;
     }
 
     private static void check(IndexReader reader, MapStatus status) {
@@ -76,9 +119,10 @@ public final class KnownIndexes {
         }
     }
 
-    private @Nullable IndexReader get(String path) {
-        WeakReference<IndexReader> reference = known.get(path);
-        return reference == null ? null : reference.get();
+    private @Nullable Output get(MapStatus status) {
+        WeakReference<Output> reference = known.get(status.indexFile());
+        Output output = reference == null ? null : reference.get();
+        return output != null && output.index().checksum() == status.indexChecksum() ? output : null;
     }
 
     /** Something was wrong with what an index led to: it is read again from scratch. */

@@ -33,13 +33,18 @@ final class MapOutputChunks implements Closeable {
      */
     record ChunkRead(Path file, ChunkEntry entry, int from, int to) {}
 
-    private final BlockFiles files;
+    /** Opens a data file. */
+    interface DataFiles {
+        ReadableFile open(Path file) throws IOException;
+    }
+
+    private final DataFiles files;
     private final ShuffleIndex index;
     private final List<ChunkRead> pieces;
     private @Nullable Path opened;
     private @Nullable ReadableFile data;
 
-    private MapOutputChunks(BlockFiles files, ShuffleIndex index, List<ChunkRead> pieces) {
+    private MapOutputChunks(DataFiles files, ShuffleIndex index, List<ChunkRead> pieces) {
         this.files = files;
         this.index = index;
         this.pieces = pieces;
@@ -47,7 +52,7 @@ final class MapOutputChunks implements Closeable {
 
     /** Reads the rows of the index; the caller closes it. */
     static MapOutputChunks open(
-            IndexReader reader, MapStatus status, ShufflePartitionSpec share, RowRange range, BlockFiles files)
+            IndexReader reader, MapStatus status, ShufflePartitionSpec share, RowRange range, DataFiles files)
             throws IOException {
         List<ChunkRead> pieces = new ArrayList<>();
         long before = 0;

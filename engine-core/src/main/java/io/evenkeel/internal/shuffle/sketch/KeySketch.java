@@ -21,10 +21,11 @@ import org.jspecify.annotations.Nullable;
 public record KeySketch(long records, long bytes, long untrackedRecords, long untrackedBytes, List<KeyEntry> entries)
         implements Serializable {
 
-    private static final Comparator<KeyEntry> MOST_FIRST = Comparator.comparingLong(KeyEntry::recordsAtLeast)
-            .thenComparingLong(KeyEntry::bytesAtLeast)
-            .reversed()
-            .thenComparingLong(KeyEntry::hash);
+    private static final Comparator<KeyEntry> MOST_FIRST = (one, other) -> {
+        int order = Long.compare(other.recordsAtLeast(), one.recordsAtLeast());
+        order = order != 0 ? order : Long.compare(other.bytesAtLeast(), one.bytesAtLeast());
+        return order != 0 ? order : Long.compare(one.hash(), other.hash());
+    };
 
     private static final KeySketch NONE = new KeySketch(0, 0, 0, 0, List.of());
 

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.shuffle.read;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -365,6 +366,34 @@ final class ShuffleBlockReaderTest {
                     .as("calls when the indexes are known")
                     .isLessThan(calls);
             assertThat(files.open()).isZero();
+        }
+    }
+
+    @Test
+    void opensTheTinyOutputsOfManyMapsOnceForAllReducers() throws IOException {
+        try (ShuffleBench bench = bench(Compression.LZ4)) {
+            List<MapStatus> statuses = new ArrayList<>();
+            Random random = new Random(1);
+            for (int map = 0; map < 256; map++) {
+                statuses.add(bench.write(
+                        map,
+                        0,
+                        IntStream.range(0, REDUCERS)
+                                .mapToObj(reducer -> TestRecord.random(TestRecord.A, reducer, 10, random))
+                                .toList()));
+            }
+            expected = bench.read(statuses);
+            FaultyBlockFiles once = FaultyBlockFiles.counting();
+            drain(reader(0, statuses, executor -> once));
+            KnownIndexes indexes = new KnownIndexes();
+            long fewest = Long.MAX_VALUE;
+            for (int pass = 0; pass < 3; pass++) { // a garbage collection may come between two of them
+                FaultyBlockFiles files = FaultyBlockFiles.counting();
+                drainAll(statuses, files, indexes);
+                fewest = Math.min(fewest, files.calls());
+                assertThat(files.open()).isZero();
+            }
+            assertThat(fewest).isLessThanOrEqualTo(once.calls());
         }
     }
 
