@@ -60,8 +60,11 @@ final class ReduceScene implements AutoCloseable {
     /** Stages that write, above the one that reads. */
     private static final int FIRST_STAGE = 100;
 
+    private static final SpillSettings SORT = new SpillSettings(4, new ByteSize(2048), new ByteSize(256), true, 100);
+
     private final RecordedTask task = new RecordedTask(0, 0);
     private final FaultyBlockFiles files = FaultyBlockFiles.counting();
+    private final long memoryBytes;
     private final MemoryManager manager;
     private final TaskMemory memory;
     private final LocalDirectories directories;
@@ -70,14 +73,23 @@ final class ReduceScene implements AutoCloseable {
     private final List<List<MapStatus>> inputs = new ArrayList<>();
 
     ReduceScene(Path root, long memoryBytes) throws IOException {
-        Configuration defaults = Configuration.empty();
-        ShuffleSettings shuffle = ShuffleSettings.from(defaults);
-        SpillSettings sort = new SpillSettings(4, new ByteSize(2048), new ByteSize(256), true, 100);
+        this.memoryBytes = memoryBytes;
         manager = new MemoryManager(memoryBytes);
         memory = manager.forTask(task.attempt());
         directories = new LocalDirectories(List.of(root), "scene");
-        services = new ExecutorServices(
-                EXECUTOR,
+        services = executor(EXECUTOR, new ExecutorLoad(StragglerSettings.from(Configuration.empty()), 1));
+        spills = new SpillContext(task.attempt(), memory, directories, files, task.counters(), SORT);
+    }
+
+    TaskAttemptId attempt() {
+        return task.attempt();
+    }
+
+    /** Returns an executor that shares the memory and the directories of this scene. */
+    ExecutorServices executor(ExecutorId id, ExecutorLoad load) {
+        ShuffleSettings shuffle = ShuffleSettings.from(Configuration.empty());
+        return new ExecutorServices(
+                id,
                 ReduceScene.class.getClassLoader(),
                 task.codecs(),
                 manager,
@@ -100,13 +112,12 @@ final class ReduceScene implements AutoCloseable {
                 new FileGroups(directories, files),
                 shuffle,
                 RawQuota.none(),
-                sort,
+                SORT,
                 ColumnRules.DEFAULT,
                 new ShuffleWriterSelector(List.of(new PlainShuffleWriterFactory("sort")), shuffle),
                 new MapOutputFiles(executor -> files, shuffle),
                 attempt -> true,
-                new ExecutorLoad(StragglerSettings.from(Configuration.empty()), 1));
-        spills = new SpillContext(task.attempt(), memory, directories, files, task.counters(), sort);
+                load);
     }
 
     /** Adds a shuffle to read, each list of pairs the output of one map. */

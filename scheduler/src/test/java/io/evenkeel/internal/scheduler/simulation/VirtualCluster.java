@@ -1,5 +1,6 @@
 package io.evenkeel.internal.scheduler.simulation;
 
+import java.util.Set;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.id.MapIndex;
@@ -150,13 +151,14 @@ final class VirtualCluster {
             return;
         }
         int duration = 5 + random.nextInt(60);
-        if (random.nextDouble() < weather.straggler()) {
+        boolean isStraggler = random.nextDouble() < weather.straggler();
+        if (isStraggler) {
             tally.add("straggler");
             duration *= 12;
         }
         int readAt = random.nextInt(duration);
         int rest = duration - readAt;
-        whileRunning(executor, launch.attempt(), readAt, () -> read(executor, launch, rest));
+        whileRunning(executor, launch.attempt(), readAt, () -> read(executor, launch, rest, isStraggler));
     }
 
     private void whileRunning(VirtualExecutor executor, TaskAttemptId attempt, long delay, Runnable action) {
@@ -167,7 +169,7 @@ final class VirtualCluster {
         });
     }
 
-    private void read(VirtualExecutor executor, Decision.LaunchTask launch, int rest) {
+    private void read(VirtualExecutor executor, Decision.LaunchTask launch, int rest, boolean isStraggler) {
         List<Rows> rows = new ArrayList<>();
         List<Integer> slots = new ArrayList<>();
         for (Map.Entry<ShuffleId, List<MapStatus>> input : launch.inputs().entrySet()) {
@@ -188,7 +190,20 @@ final class VirtualCluster {
             }
         }
         int[] where = slots.stream().mapToInt(Integer::intValue).toArray();
-        whileRunning(executor, launch.attempt(), rest, () -> finish(executor, launch.attempt(), rows, where));
+        Runnable finish = () -> finish(executor, launch.attempt(), rows, where);
+        if (isStraggler && random.nextBoolean()) {
+            split(executor, launch.attempt(), finish);
+        } else {
+            whileRunning(executor, launch.attempt(), rest, finish);
+        }
+    }
+
+    private void split(VirtualExecutor executor, TaskAttemptId attempt, Runnable finish) {
+        int slices = 2 + random.nextInt(12);
+        new VirtualSplit(simulation, random, tally, executor, attempt, this::living, slices, used -> {
+            Violation.unless(Set.copyOf(used).size() == slices, attempt + " has used the slices " + used);
+            finish.run();
+        }).start();
     }
 
     private void finish(VirtualExecutor executor, TaskAttemptId attempt, List<Rows> rows, int[] slots) {
@@ -273,12 +288,14 @@ final class VirtualCluster {
         toDriver(new SchedulerEvent.TaskFailed(attempt, executor.id(), failure));
     }
 
-    /** Checks that no executor keeps a file. */
+    /** Checks that no executor keeps a file or a busy slot. */
     void nothingIsLeft() {
         for (VirtualExecutor executor : living()) {
             Violation.unless(
                     executor.files().isEmpty(),
                     executor.id() + " keeps " + executor.files().keySet());
+            int idle = executor.load().idleSlots();
+            Violation.unless(idle == executor.slots(), executor.id() + " has " + idle + " idle slots");
         }
     }
 }

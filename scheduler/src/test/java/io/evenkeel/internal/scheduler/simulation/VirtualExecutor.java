@@ -1,5 +1,7 @@
 package io.evenkeel.internal.scheduler.simulation;
 
+import io.evenkeel.internal.straggler.StragglerSettings;
+import io.evenkeel.internal.straggler.ExecutorLoad;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.scheduler.task.Decision;
@@ -13,6 +15,7 @@ final class VirtualExecutor {
 
     private final ExecutorId id;
     private final int slots;
+    private final ExecutorLoad load;
     private final Map<TaskAttemptId, Decision.LaunchTask> running = new LinkedHashMap<>();
     /** Those that the driver does not wait for any more, and whose slots it has given to others. */
     private final Set<TaskAttemptId> givenUp = new LinkedHashSet<>();
@@ -25,6 +28,11 @@ final class VirtualExecutor {
     VirtualExecutor(ExecutorId id, int slots) {
         this.id = id;
         this.slots = slots;
+        this.load = new ExecutorLoad(new StragglerSettings(true, false, 4, 0, 0), slots);
+    }
+
+    ExecutorLoad load() {
+        return load;
     }
 
     ExecutorId id() {
@@ -58,6 +66,7 @@ final class VirtualExecutor {
             return false;
         }
         running.put(launch.attempt(), launch);
+        load.start(launch.attempt().stage());
         Violation.unless(running.size() - givenUp.size() <= slots, id + " runs more tasks than it has slots");
         return true;
     }
@@ -72,7 +81,9 @@ final class VirtualExecutor {
     }
 
     void end(TaskAttemptId attempt) {
-        running.remove(attempt);
+        if (running.remove(attempt) != null) {
+            load.release();
+        }
         givenUp.remove(attempt);
     }
 
