@@ -1,5 +1,6 @@
 package io.evenkeel.perf;
 
+import java.util.stream.IntStream;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.event.EngineEvent;
@@ -13,22 +14,21 @@ import org.apache.commons.math3.stat.descriptive.rank.Median;
 
 /**
  * Measures the overhead of skew mitigation on uniform data: the median CPU time of jobs with adaptive rules, key sketches and
- * straggler detection, and without, from alternating runs. Exits with 1 if a job costs over 2 % more, or starts further jobs or
+ * straggler detection, and without, from pairs of runs in one JVM. Exits with 1 if a job costs over 2 % more, or starts further jobs or
  * stages.
  *
- * <p>Arguments: how many rows (2,000,000) and how many runs of each (9, after one that is not counted).
+ * <p>Arguments: how many rows (2,000,000) and how many pairs (41, after five that are not counted).
  */
 public final class UniformCost {
 
     private static final double MOST = 1.02;
+    private static final int WARM_UP = 5;
     private static final Median MEDIAN = new Median();
 
     private UniformCost() {}
 
     /** A job on even data. */
     private record Job(String name, Action action) {}
-
-    private record Cost(long cpuNanos, int jobsAndStages) {}
 
     private interface Action {
         long run(EngineSession session, long rows);
@@ -51,60 +51,69 @@ public final class UniformCost {
             new Job("group", (session, rows) -> rows(session, rows).groupByKey().count()),
             new Job("sort", (session, rows) -> rows(session, rows).sortByKey().count()));
 
-    /** Prints the medians and their ratios. */
+    /** Prints the medians, and the median ratio of a pair with its 95 % confidence interval. */
     public static void main(String[] arguments) {
         long rows = arguments.length > 0 ? Long.parseLong(arguments[0]) : 2_000_000;
-        int runs = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 9;
+        int pairs = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 41;
+        AtomicInteger started = new AtomicInteger();
         boolean holds = true;
-        for (Job job : JOBS) {
-            double[] without = new double[runs];
-            double[] with = new double[runs];
-            int extra = 0;
-            for (int run = -1; run < runs; run++) {
-                Cost first = cost(job, rows, run % 2 != 0);
-                Cost second = cost(job, rows, run % 2 == 0);
-                Cost on = run % 2 == 0 ? second : first;
-                Cost off = run % 2 == 0 ? first : second;
-                extra = Math.max(extra, on.jobsAndStages() - off.jobsAndStages());
-                if (run >= 0) {
-                    with[run] = (double) on.cpuNanos();
-                    without[run] = (double) off.cpuNanos();
-                }
+        try (EngineSession off = session(false, started);
+                EngineSession on = session(true, started)) {
+            for (Job job : JOBS) {
+                holds &= measure(job, rows, pairs, List.of(off, on), started);
             }
-            double ratio = MEDIAN.evaluate(with) / MEDIAN.evaluate(without);
-            holds &= ratio <= MOST && extra == 0;
-            System.out.printf(
-                    Locale.ROOT,
-                    "%-6s %,d rows, medians of %d runs: %.3f CPU s without, %.3f with, ratio %.3f, %d extra jobs or stages%n",
-                    job.name(),
-                    rows,
-                    runs,
-                    MEDIAN.evaluate(without) / 1e9,
-                    MEDIAN.evaluate(with) / 1e9,
-                    ratio,
-                    extra);
         }
         if (!holds) {
             System.exit(1);
         }
     }
 
-    private static Cost cost(Job job, long rows, boolean looks) {
-        AtomicInteger started = new AtomicInteger();
+    private static boolean measure(Job job, long rows, int pairs, List<EngineSession> sessions, AtomicInteger started) {
+        double[][] seconds = new double[2][pairs];
+        int extra = 0;
+        for (int pair = -WARM_UP; pair < pairs; pair++) {
+            int[] stages = new int[2];
+            for (int turn = 0; turn < 2; turn++) {
+                int side = (pair + turn) & 1;
+                started.set(0);
+                long start = cpuNanos();
+                job.action().run(sessions.get(side), rows);
+                seconds[side][Math.max(0, pair)] = (cpuNanos() - start) / 1e9;
+                stages[side] = started.get();
+            }
+            extra = Math.max(extra, stages[1] - stages[0]);
+        }
+        double[] ratios = IntStream.range(0, pairs)
+                .mapToDouble(pair -> seconds[1][pair] / seconds[0][pair])
+                .sorted()
+                .toArray();
+        int outside = Math.max(0, (int) (pairs / 2.0 - Math.sqrt(pairs))); // the ranks of a sign test
+        System.out.printf(
+                Locale.ROOT,
+                "%-6s %,d rows, %d pairs: %.3f CPU s without, %.3f with, ratio %.3f (%.3f to %.3f), %d extra jobs or stages%n",
+                job.name(),
+                rows,
+                pairs,
+                MEDIAN.evaluate(seconds[0]),
+                MEDIAN.evaluate(seconds[1]),
+                MEDIAN.evaluate(ratios),
+                ratios[outside],
+                ratios[pairs - 1 - outside],
+                extra);
+        return MEDIAN.evaluate(ratios) <= MOST && extra == 0;
+    }
 
-        try (EngineSession session = EngineSession.builder()
+    private static EngineSession session(boolean mitigates, AtomicInteger started) {
+        return EngineSession.builder()
                 .master("local[2]")
-                .config("evenkeel.default.parallelism", "64")
-                .config("evenkeel.adaptive.enabled", Boolean.toString(looks))
-                .config("evenkeel.skew.sketch.keys", looks ? "256" : "0")
-                .config("evenkeel.stragglers.enabled", Boolean.toString(looks))
+                .config("evenkeel.console", "none")
+                .config("evenkeel.default.parallelism", "16")
+                .config("evenkeel.adaptive.enabled", Boolean.toString(mitigates))
+                .config("evenkeel.skew.sketch.keys", mitigates ? "256" : "0")
+                .config("evenkeel.stragglers.enabled", Boolean.toString(mitigates))
                 .listener(event -> started.addAndGet(
                         event instanceof EngineEvent.JobStarted || event instanceof EngineEvent.StageStarted ? 1 : 0))
-                .build()) {
-            long start = cpuNanos();
-            job.action().run(session, rows);
-            return new Cost(cpuNanos() - start, started.get());
-        }
+                .build();
     }
 
     /** Returns the CPU time of the live threads, which leaves out the JIT compiler and the garbage collector. */

@@ -305,7 +305,7 @@ final class ShapeJobs {
                 new Shape(
                         "huge-gzip",
                         0.03,
-                        () -> pairs(session.textFile(gzipFiles())
+                        () -> pairs(session.textFile(gzipFiles(data, directory, 0.5))
                                 .map(Long::valueOf)
                                 .keyBy(row -> rows.key(Table.HOT, row)))),
                 new Shape("huge-row-group", 0.03, () -> sales(rowGroups())),
@@ -318,20 +318,21 @@ final class ShapeJobs {
                         })));
     }
 
-    /** Writes half of the rows to one file, and the others to 127. */
-    private String gzipFiles() {
+    /** Writes a share of the rows to one file, and the others to 127. */
+    static String gzipFiles(SkewedData data, Path directory, double share) {
         Path input = directory.resolve("gzip");
         if (Files.exists(input)) {
             return input.toString();
         }
         try {
             Files.createDirectories(input);
+            long large = Math.round(share * data.rows());
             long row = 0;
             for (long file = 0; file < 128; file++) {
                 OutputStream bytes = Files.newOutputStream(input.resolve(file + ".txt.gz"));
                 try (Writer out = new BufferedWriter(
                         new OutputStreamWriter(new GZIPOutputStream(bytes), StandardCharsets.UTF_8))) {
-                    for (; row < data.rows() / 2 + file * (data.rows() / 2) / 127; row++) {
+                    for (; row < large + file * (data.rows() - large) / 127; row++) {
                         out.write(row + "\n");
                     }
                 }

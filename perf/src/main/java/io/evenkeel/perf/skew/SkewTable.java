@@ -78,7 +78,7 @@ public final class SkewTable {
             TaskMeter meter = new TaskMeter();
             sessions.add(withoutMitigation(session(2)).build());
             cores.forEach(
-                    slots -> sessions.add(session(slots).listener(meter::record).build()));
+                    slots -> sessions.add(session(slots).config("evenkeel.adaptive.cores", Integer.toString(slots)).listener(meter::record).build()));
             List<List<ShapeJobs.Shape>> shapes = new ArrayList<>();
             for (EngineSession session : sessions) {
                 shapes.add(new ShapeJobs(session, data, directory, meter)

@@ -1,114 +1,89 @@
 package io.evenkeel.perf.skew;
 
 import io.evenkeel.dataset.EngineSession;
-import io.evenkeel.dataset.SessionBuilder;
-import io.evenkeel.event.EngineEvent;
+import io.evenkeel.function.SerializableFunction;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import org.apache.commons.math3.stat.StatUtils;
 
 /**
- * {@code perf skew --wall}: measures the shapes that have a serial part, and a job whose function waits, with and without skew
- * mitigation. On a machine with fewer cores than slots, only waiting runs in parallel, so the CPU time of the longest task is
- * shown too: it bounds the wall time on enough cores. Confined to one thread.
+ * {@code perf skew --wall}: times the shapes that have a serial part in pairs of runs, with and without skew mitigation. The
+ * two runs of a pair take turns at going first, and each pair has another hot key. Confined to one thread.
  */
 record WallTimes(SkewedData data, Path directory, PrintStream out) {
 
-    private static final int SLOTS = 32;
+    private static final int PAIRS = 8;
 
-    /** The best of so many runs counts, after one that warms up. */
-    private static final int RUNS = 3;
+    /** The pairs before them, which are not counted and do not wait. */
+    private static final int WARM_UP = 2;
 
-    private record Job(String name, int slots, Function<EngineSession, LongSupplier> of) {}
+    /** What the function does with a value, and on how many slots. */
+    private record Form(String name, int slots, SerializableFunction<Long, Long> work, List<String> shapes) {}
 
-    private record Times(long result, long wallNanos, long longestTaskNanos) {}
+    private static final Form TRIVIAL = new Form("trivial", 32, value -> value, SerialJobs.NAMES);
 
-    /** Prints the jobs with one of these parts in their name, or all. Returns whether all results were right. */
+    private static final List<Form> FORMS = List.of(
+            new Form("waits", 32, WallTimes::await, SerialJobs.NAMES),
+            TRIVIAL,
+            new Form("computes", 2, WallTimes::compute, SerialJobs.NAMES),
+            new Form("parses", 2, value -> value, List.of("huge-gzip")));
+
+    private static Long compute(Long value) {
+        long result = value;
+        for (int turn = 0; turn < 150; turn++) {
+            result = SkewedData.mix(result);
+        }
+        return result;
+    }
+
+    private static Long await(Long value) throws InterruptedException {
+        if (value % 1_000 == 0) {
+            Thread.sleep(1);
+        }
+        return value;
+    }
+
+    /** Prints the jobs with one of these parts in their name or that of their form, or all. Returns whether all results were right. */
     boolean print(List<String> names) {
-        out.printf("%-24s%6s%24s%24s%n", "job", "slots", "wall ms, off / on", "longest task, off / on");
+        out.printf("%-16s%-10s%6s%10s%10s%8s%16s%n", "shape", "function", "slots", "off, ms", "on, ms", "ratio", "on is faster");
         boolean allRight = true;
-        for (Job job : jobs()) {
-            if (names.isEmpty() || names.stream().anyMatch(job.name()::contains)) {
-                Times off = measure(job, SkewTable.withoutMitigation(SkewTable.session(job.slots())));
-                Times on = measure(job, SkewTable.session(job.slots()));
-                allRight &= on.result() == off.result();
-                out.printf(
-                        "%-24s%6d%24s%24s%s%n",
-                        job.name(),
-                        job.slots(),
-                        millis(off.wallNanos(), on.wallNanos()),
-                        millis(off.longestTaskNanos(), on.longestTaskNanos()),
-                        on.result() == off.result() ? "" : "  WRONG");
+        for (Form form : FORMS) {
+            try (EngineSession off = SkewTable.withoutMitigation(SkewTable.session(form.slots())).build();
+                    EngineSession on = SkewTable.session(form.slots()).build()) {
+                for (String shape : form.shapes()) {
+                    if (names.isEmpty() || names.stream().anyMatch((shape + "/" + form.name())::contains)) {
+                        allRight &= measure(shape, form, List.of(off, on));
+                    }
+                }
             }
         }
         return allRight;
     }
 
-    private List<Job> jobs() {
-        List<Job> jobs = new ArrayList<>();
-        for (String name : List.of("group-sum", "group-size", "cogroup", "sorted-groups", "collect-list")) {
-            jobs.add(shape(name, SLOTS));
-        }
-        jobs.add(shape("huge-gzip", 2));
-        jobs.add(new Job("waiting-rows", SLOTS, session -> () -> waitingRows(session)));
-
-        return jobs;
-    }
-
-    private Job shape(String name, int slots) {
-        return new Job(
-                name,
-                slots,
-                session -> new ShapeJobs(session, data, directory, new TaskMeter())
-                        .all().stream()
-                                .filter(shape -> shape.name().equals(name))
-                                .findFirst()
-                                .orElseThrow()
-                                .job());
-    }
-
-    /** The 1,000 rows of the first partition wait for 1 ms each. */
-    private static long waitingRows(EngineSession session) {
-        return session.range(0, 2_000L * SLOTS)
-                .map(row -> {
-                    if (row < 1_000) {
-                        Thread.sleep(1);
-                    }
-                    return row;
-                })
-                .reduce(Long::sum)
-                .orElseThrow();
-    }
-
-    private static Times measure(Job job, SessionBuilder builder) {
-        AtomicLong longest = new AtomicLong();
-        builder.listener(event -> {
-            if (event instanceof EngineEvent.TaskEnded ended) {
-                longest.accumulateAndGet(ended.metrics().times().cpuNanos(), Math::max);
-            }
-        });
-        try (EngineSession session = builder.build()) {
-            LongSupplier run = job.of().apply(session);
-            long result = run.getAsLong();
-            long wall = Long.MAX_VALUE;
-            long task = Long.MAX_VALUE;
-            for (int i = 0; i < RUNS; i++) {
-                longest.set(0);
+    private boolean measure(String shape, Form form, List<EngineSession> sessions) {
+        double[][] millis = new double[2][PAIRS];
+        boolean isRight = true;
+        for (int pair = -WARM_UP; pair < PAIRS; pair++) {
+            long[] results = new long[2];
+            Form run = pair < 0 && form.name().equals("waits") ? TRIVIAL : form;
+            for (int turn = 0; turn < 2; turn++) {
+                int side = (pair + turn) & 1;
                 long start = System.nanoTime();
-                result = run.getAsLong();
-                wall = Math.min(wall, System.nanoTime() - start);
-                task = Math.min(task, longest.get());
+                results[side] = new SerialJobs(sessions.get(side), data, directory, run.work(), pair).run(shape);
+                millis[side][Math.max(0, pair)] = (System.nanoTime() - start) / 1e6;
             }
-            return new Times(result, wall, task);
+            isRight &= results[0] == results[1];
         }
-    }
-
-    private static String millis(long off, long on) {
-        return String.format(Locale.ROOT, "%,d / %,d", off / 1_000_000, on / 1_000_000);
+        double off = StatUtils.mean(millis[0]);
+        double on = StatUtils.mean(millis[1]);
+        long faster = IntStream.range(0, PAIRS).filter(pair -> millis[1][pair] < millis[0][pair]).count();
+        out.printf(
+                Locale.ROOT,
+                "%-16s%-10s%6d%10.0f%10.0f%8.2f%16s%s%n",
+                shape, form.name(), form.slots(), off, on, on / off, faster + " of " + PAIRS, isRight ? "" : "  WRONG");
+        return isRight;
     }
 }
