@@ -432,7 +432,7 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
             SerializableFunction<? super V, ? extends C> field) {
         CallSite site = checked("sortedGroups", field);
         if (Purity.isPure(field)) {
-            return sortedGroups(site, SerializableComparator.<V, C>comparing(field));
+            return sortedGroups(site, SerializableComparator.<V, C>comparing(field), field);
         }
         return this.<C>decorated(site, field)
                 .sortedGroups(site, DecoratedRows.<V, C>byField())
@@ -447,9 +447,16 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
         return sortedGroups(site, CheckedComparator.<V>of(site, order));
     }
 
-    @SuppressWarnings("unchecked") // the values are V, as the dataset's type says
     private KeyedDataset<K, Iterable<V>> sortedGroups(CallSite site, SerializableComparator<? super V> order) {
-        return reduced(site, new ReduceOperator.Group((SerializableComparator<Object>) order), Optional.empty());
+        return sortedGroups(site, order, null);
+    }
+
+    @SuppressWarnings("unchecked") // the values are V, as the dataset's type says
+    private KeyedDataset<K, Iterable<V>> sortedGroups(
+            CallSite site, SerializableComparator<? super V> order, @Nullable SerializableFunction<?, ?> field) {
+        ReduceOperator group = new ReduceOperator.Group(
+                (SerializableComparator<Object>) order, (SerializableFunction<Object, Object>) field, false);
+        return reduced(site, group, Optional.empty());
     }
 
     /**

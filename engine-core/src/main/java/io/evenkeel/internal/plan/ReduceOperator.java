@@ -1,6 +1,7 @@
 package io.evenkeel.internal.plan;
 
 import io.evenkeel.function.SerializableComparator;
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.StateSplitter;
@@ -146,17 +147,22 @@ public sealed interface ReduceOperator extends Serializable {
      * One pair per key, with an iterable of its values, which may be larger than memory.
      *
      * @param order of the values; null for the one in which they come
+     * @param field a pure function, if the order is the natural one of its results with nulls first; otherwise null
      */
-    record Group(@Nullable SerializableComparator<Object> order, boolean isPartial) implements ReduceOperator {
+    record Group(
+            @Nullable SerializableComparator<Object> order,
+            @Nullable SerializableFunction<Object, Object> field,
+            boolean isPartial)
+            implements ReduceOperator {
 
         /** Of whole records. */
         public Group(@Nullable SerializableComparator<Object> order) {
-            this(order, false);
+            this(order, null, false);
         }
 
         @Override
         public ReduceOperator partial() {
-            return new Group(order, true);
+            return new Group(order, field, true);
         }
 
         /** Values as they come. */
@@ -171,7 +177,7 @@ public sealed interface ReduceOperator extends Serializable {
 
         @Override
         public Optional<Redistribution> redistribution() {
-            return Optional.of(new GroupSplit(1, order));
+            return Optional.of(new GroupSplit(1, order, field));
         }
 
         @Override
@@ -334,7 +340,7 @@ public sealed interface ReduceOperator extends Serializable {
 
         @Override
         public Optional<Redistribution> redistribution() {
-            return Optional.of(new GroupSplit(sides, null));
+            return Optional.of(new GroupSplit(sides, null, null));
         }
 
         @Override

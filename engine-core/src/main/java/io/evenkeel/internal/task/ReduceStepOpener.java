@@ -2,7 +2,10 @@ package io.evenkeel.internal.task;
 
 import io.evenkeel.id.ShuffleId;
 import io.evenkeel.internal.exec.exchange.HotPart;
+import io.evenkeel.internal.exec.exchange.Redistribution;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
+import io.evenkeel.internal.exec.window.GroupSplit;
+import io.evenkeel.internal.exec.window.IsolatedKeys;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.adapt.Redirect;
@@ -36,8 +39,15 @@ final class ReduceStepOpener {
         ReduceInputs inputs = inputs(step, input);
         Redirect redirect = input.redirect();
         HotPart part = redirect == null ? null : redirect.part();
-        if (part != null) {
-            return operator.redistribution().orElseThrow().finish(inputs, part);
+        if (redirect != null && part != null) {
+            Redistribution redistribution = operator.redistribution().orElseThrow();
+            if (!redirect.isolatesKeys()) {
+                return redistribution.finish(inputs, part);
+            }
+            IsolatedKeys lane = new IsolatedKeys(inputs, part);
+            return redistribution instanceof GroupSplit groups && lane.isOfHotKey()
+                    ? groups.ofOneKey(lane.inputs())
+                    : ReduceOpener.open(operator, lane.inputs());
         }
         boolean isSingleKey = redirect != null && redirect.isSingleKey();
         return ReduceOpener.open(isSingleKey ? ofSingleKey((ReduceOperator.Join) operator, input) : operator, inputs);

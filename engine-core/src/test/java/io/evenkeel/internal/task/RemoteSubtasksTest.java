@@ -130,7 +130,8 @@ final class RemoteSubtasksTest {
                     end = next + 1 + random.nextInt(6);
                     borrowAnother(remote, workers);
                     int index = random.nextInt(workers.size() + 1);
-                    SubtaskPool.Worker worker = index < workers.size() ? workers.get(index) : new SubtaskRun(this, own, PLAN);
+                    SubtaskPool.Worker worker =
+                            index < workers.size() ? workers.get(index) : new SubtaskRun(this, own, PLAN);
                     worker.run(InputSlice.of(LongStream.range(next, end).boxed().toList()), this::take);
                     if (index < workers.size() && workers.get(index).isSpent()) {
                         workers.remove(index).close();
@@ -143,11 +144,15 @@ final class RemoteSubtasksTest {
                 assertThat(e).hasMessage("row " + badRow);
                 assertThat(calls).isEqualTo(badRow);
             } catch (EngineException e) {
-                assertThat(isCancelled && e.code() == ErrorCode.TASK_CANCELLED).as("%s", e).isTrue();
+                assertThat(isCancelled && e.code() == ErrorCode.TASK_CANCELLED)
+                        .as("%s", e)
+                        .isTrue();
             } finally {
                 workers.forEach(SubtaskPool.RemoteWorker::close);
             }
-            assertThat(rows).isEqualTo(LongStream.range(0, next).map(row -> -row).boxed().toList());
+            assertThat(rows)
+                    .isEqualTo(
+                            LongStream.range(0, next).map(row -> -row).boxed().toList());
             lenders.forEach((id, lender) -> assertThat(lender.load().idleSlots())
                     .as("idle slots of %s", id)
                     .isEqualTo(SLOTS - tasks.getOrDefault(id, 0)));
@@ -166,7 +171,8 @@ final class RemoteSubtasksTest {
             if (output instanceof SubtaskRun.Rows chunk) {
                 rows.addAll(chunk.rows());
             } else {
-                calls += ((SubtaskRun.End) output).added().values().stream().mapToLong(Long.class::cast).sum();
+                calls += ((SubtaskRun.End) output)
+                        .added().values().stream().mapToLong(Long.class::cast).sum();
             }
         }
 
@@ -210,27 +216,29 @@ final class RemoteSubtasksTest {
                 fill(id, lender);
             }
             LentSlot lent = LentSlot.tryOpen(lender, work);
-            return lent == null ? null : new Slot() {
-                @Override
-                public byte[] run(byte[] slice) throws Exception {
-                    if (happens(Fault.LOST_BEFORE_SLICE)) {
-                        lent.close();
-                    } else if (happens(Fault.FILLED_DURING_SLICE)) {
-                        fill(id, lender);
-                    }
-                    byte[] answer = lent.run(slice);
-                    isCancelled |= happens(Fault.ATTEMPT_CANCELLED);
-                    if (isCancelled || happens(Fault.LOST_AFTER_SLICE)) {
-                        throw new IOException("no answer");
-                    }
-                    return answer;
-                }
+            return lent == null
+                    ? null
+                    : new Slot() {
+                        @Override
+                        public byte[] run(byte[] slice) throws Exception {
+                            if (happens(Fault.LOST_BEFORE_SLICE)) {
+                                lent.close();
+                            } else if (happens(Fault.FILLED_DURING_SLICE)) {
+                                fill(id, lender);
+                            }
+                            byte[] answer = lent.run(slice);
+                            isCancelled |= happens(Fault.ATTEMPT_CANCELLED);
+                            if (isCancelled || happens(Fault.LOST_AFTER_SLICE)) {
+                                throw new IOException("no answer");
+                            }
+                            return answer;
+                        }
 
-                @Override
-                public void close() {
-                    lent.close();
-                }
-            };
+                        @Override
+                        public void close() {
+                            lent.close();
+                        }
+                    };
         }
 
         @Override

@@ -77,8 +77,10 @@ public final class SkewTable {
         try {
             TaskMeter meter = new TaskMeter();
             sessions.add(withoutMitigation(session(2)).build());
-            cores.forEach(
-                    slots -> sessions.add(session(slots).config("evenkeel.adaptive.cores", Integer.toString(slots)).listener(meter::record).build()));
+            cores.forEach(slots -> sessions.add(session(slots)
+                    .config("evenkeel.adaptive.cores", Integer.toString(slots))
+                    .listener(meter::record)
+                    .build()));
             List<List<ShapeJobs.Shape>> shapes = new ArrayList<>();
             for (EngineSession session : sessions) {
                 shapes.add(new ShapeJobs(session, data, directory, meter)

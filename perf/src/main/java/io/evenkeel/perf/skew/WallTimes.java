@@ -48,10 +48,13 @@ record WallTimes(SkewedData data, Path directory, PrintStream out) {
 
     /** Prints the jobs with one of these parts in their name or that of their form, or all. Returns whether all results were right. */
     boolean print(List<String> names) {
-        out.printf("%-16s%-10s%6s%10s%10s%8s%16s%n", "shape", "function", "slots", "off, ms", "on, ms", "ratio", "on is faster");
+        out.printf(
+                "%-16s%-10s%6s%10s%10s%8s%16s%n",
+                "shape", "function", "slots", "off, ms", "on, ms", "ratio", "on is faster");
         boolean allRight = true;
         for (Form form : FORMS) {
-            try (EngineSession off = SkewTable.withoutMitigation(SkewTable.session(form.slots())).build();
+            try (EngineSession off = SkewTable.withoutMitigation(SkewTable.session(form.slots()))
+                            .build();
                     EngineSession on = SkewTable.session(form.slots()).build()) {
                 for (String shape : form.shapes()) {
                     if (names.isEmpty() || names.stream().anyMatch((shape + "/" + form.name())::contains)) {
@@ -79,11 +82,20 @@ record WallTimes(SkewedData data, Path directory, PrintStream out) {
         }
         double off = StatUtils.mean(millis[0]);
         double on = StatUtils.mean(millis[1]);
-        long faster = IntStream.range(0, PAIRS).filter(pair -> millis[1][pair] < millis[0][pair]).count();
+        long faster = IntStream.range(0, PAIRS)
+                .filter(pair -> millis[1][pair] < millis[0][pair])
+                .count();
         out.printf(
                 Locale.ROOT,
                 "%-16s%-10s%6d%10.0f%10.0f%8.2f%16s%s%n",
-                shape, form.name(), form.slots(), off, on, on / off, faster + " of " + PAIRS, isRight ? "" : "  WRONG");
+                shape,
+                form.name(),
+                form.slots(),
+                off,
+                on,
+                on / off,
+                faster + " of " + PAIRS,
+                isRight ? "" : "  WRONG");
         return isRight;
     }
 }

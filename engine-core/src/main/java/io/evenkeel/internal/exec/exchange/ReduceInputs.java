@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The inputs of a reduce-side operator as batches of pairs. An input is a share of a shuffle, or co-partitioned rows that the
@@ -92,6 +93,17 @@ public final class ReduceInputs {
     public ReduceInputs only(int input) {
         ReduceInputs view = new ReduceInputs(context, shuffles, spills, operatorBytes);
         view.inputs.add(inputs.get(input));
+        return view;
+    }
+
+    /** Returns a view whose inputs have the same types, and the rows that a filter lets through. Their size is unknown, so 0. */
+    public ReduceInputs filtered(UnaryOperator<BatchSource> filter) {
+        ReduceInputs view = new ReduceInputs(context, shuffles, spills, operatorBytes);
+        for (int number = 0; number < inputs.size(); number++) {
+            int input = number;
+            view.inputs.add(new Input(
+                    () -> filter.apply(batches(input)), inputs.get(input).layouts(), () -> 0));
+        }
         return view;
     }
 

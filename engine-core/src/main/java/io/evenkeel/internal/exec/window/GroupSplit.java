@@ -1,5 +1,6 @@
 package io.evenkeel.internal.exec.window;
 
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.exec.exchange.HotPart;
 import io.evenkeel.internal.exec.exchange.LaneWriter;
 import io.evenkeel.internal.exec.exchange.Redistribution;
@@ -25,8 +26,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sides the number of inputs; more than one for a cogroup
  * @param order the order of the values of a key, or null for that of their arrival
+ * @param field the field whose natural order that is, if there is one
  */
-public record GroupSplit(int sides, @Nullable Comparator<Object> order) implements Redistribution {
+public record GroupSplit(
+        int sides,
+        @Nullable Comparator<Object> order,
+        @Nullable SerializableFunction<Object, Object> field) implements Redistribution {
     @Override
     public String name() {
         return "hot groups";
@@ -69,9 +74,14 @@ public record GroupSplit(int sides, @Nullable Comparator<Object> order) implemen
     @Override
     public Records<Object> finish(ReduceInputs inputs, HotPart part) throws Exception {
         if (new KeyLanes(part, inputs).isOfHotKey(part.index())) {
-            return new StreamedGroup(inputs, sides);
+            return new StreamedGroup(inputs, new GroupSplit(sides, null, null));
         }
         return sides == 1 ? GroupRecords.groupByKey(inputs, null) : GroupRecords.cogroup(inputs, sides);
+    }
+
+    /** Opens the group of inputs that have a single key, and have not passed the rounds. */
+    public Records<Object> ofOneKey(ReduceInputs inputs) {
+        return new StreamedGroup(inputs, this);
     }
 
     /** Reads one side, with the key type that covers all of them. */

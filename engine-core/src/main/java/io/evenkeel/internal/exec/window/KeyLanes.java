@@ -37,6 +37,7 @@ final class KeyLanes {
     private final byte[][] encodings;
 
     private final ByteWriter encoded = new ByteWriter(0);
+    private final int[] runStarts = new int[Batch.MAX_ROWS + 1];
 
     KeyLanes(HotPart part, ReduceInputs inputs) {
         this.hasher = hasher(part, inputs);
@@ -71,13 +72,36 @@ final class KeyLanes {
         return lane(hash, before, isHotHash(hash, before) && StructuralEquality.equals(hotKeys.get(before), key));
     }
 
-    /** Stores the lane of each key. */
+    /** Stores the lane of each key. Most rows of a hot partition repeat the key before them, so only one key per run is hashed. */
     void of(Batch keys, int[] into) {
-        long[] ofRows = hasher.of(keys);
-        for (int row = 0; row < keys.size(); row++) {
-            int before = hotKeysBefore(ofRows[row]);
-            into[row] = lane(ofRows[row], before, isHotHash(ofRows[row], before) && isHotKey(before, keys, row));
+        int runs = findRuns(keys, into);
+        Batch firsts = keys.picked(runStarts, runs);
+        long[] ofRuns = hasher.of(firsts);
+        runStarts[runs] = keys.size();
+        for (int run = 0; run < runs; run++) {
+            int before = hotKeysBefore(ofRuns[run]);
+            int lane = lane(ofRuns[run], before, isHotHash(ofRuns[run], before) && isHotKey(before, firsts, run));
+            Arrays.fill(into, runStarts[run], runStarts[run + 1], lane);
         }
+    }
+
+    /** Stores where the runs of equal words start, and returns their number. */
+    private int findRuns(Batch keys, int[] differs) {
+        int size = keys.size();
+        Arrays.fill(differs, 0, size, 0);
+        differs[0] = 1;
+        for (int column = 0; column < keys.columns(); column++) {
+            long[] words = keys.column(column).words(size);
+            for (int row = 1; row < size; row++) {
+                differs[row] |= words[row] == words[row - 1] ? 0 : 1;
+            }
+        }
+        int runs = 0;
+        for (int row = 0; row < size; row++) {
+            runStarts[runs] = row;
+            runs += differs[row];
+        }
+        return runs;
     }
 
     private int hotKeysBefore(long hash) {

@@ -53,7 +53,7 @@ final class RowSorter {
             if (comparator == null) {
                 copy(values.batches(), list);
             } else {
-                while (!sortBatches(values, comparator, list)) {
+                while (!sortBatches(values.batches(), comparator, list)) {
                     inputs.context().checkCancelled();
                 }
             }
@@ -76,8 +76,7 @@ final class RowSorter {
 
     /** Returns false, with nothing added, if a later batch has widened the type of the keys. That happens a few times. */
     @SuppressWarnings("ReferenceEquality") // a builder keeps its row type object until it widens
-    private boolean sortBatches(ValueList values, Comparator<Object> comparator, BatchList into) throws Exception {
-        BatchSource unsorted = values.batches();
+    boolean sortBatches(BatchSource unsorted, Comparator<Object> comparator, BatchList into) throws Exception {
         Batch rows = Objects.requireNonNull(unsorted.next());
         Batch firstKeys = keysOf(rows);
         RowType keyType = firstKeys.rowType();

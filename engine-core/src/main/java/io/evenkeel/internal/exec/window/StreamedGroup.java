@@ -1,11 +1,15 @@
 package io.evenkeel.internal.exec.window;
 
 import io.evenkeel.error.Cleanup;
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.project.RowDecoder;
 import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
+import io.evenkeel.internal.sort.SortOrder;
+import io.evenkeel.internal.sort.Sorter;
 import io.evenkeel.internal.spill.BatchList;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchSource;
@@ -14,24 +18,34 @@ import io.evenkeel.record.Pair;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The one row of a grouping whose inputs have a single key. Its values come straight from the shuffle, which each
- * iteration fetches again, so they take neither memory nor disk. Confined to the task's thread.
+ * iteration fetches again, so they take neither memory nor disk unless they must be sorted first. Confined to the task's thread.
  */
 final class StreamedGroup implements Records<Object> {
     /** A function that opens more iterators is a nested loop, for which the values are buffered instead. */
     private static final int MAX_FETCHES = 2;
 
+    /** Fields of other classes may have no codec, or one whose order is not that of {@code compareTo}. */
+    private static final Set<Class<?>> WITH_PREFIXES =
+            Set.of(Long.class, Integer.class, String.class, Instant.class, LocalDate.class, LocalDateTime.class);
+
     private final ReduceInputs inputs;
     private final int sides;
+    private final GroupSplit grouping;
     private final List<Closeable> resources = new ArrayList<>();
     private boolean isReturned;
     private boolean isClosed;
@@ -39,9 +53,11 @@ final class StreamedGroup implements Records<Object> {
     /** What reading has thrown. It fails the task even if the function catches it. */
     private @Nullable RuntimeException failure;
 
-    StreamedGroup(ReduceInputs inputs, int sides) {
+    /** @param grouping has no order if the values arrive in the right one */
+    StreamedGroup(ReduceInputs inputs, GroupSplit grouping) {
+        this.grouping = grouping;
         this.inputs = inputs;
-        this.sides = sides;
+        this.sides = grouping.sides();
     }
 
     @Override
@@ -73,7 +89,7 @@ final class StreamedGroup implements Records<Object> {
     }
 
     @SuppressWarnings("NullAway") // keys and values may be null
-    private @Nullable Object nextRow() throws IOException {
+    private @Nullable Object nextRow() throws Exception {
         throwFailure();
         if (!isReturned) {
             isReturned = true;
@@ -82,8 +98,13 @@ final class StreamedGroup implements Records<Object> {
             for (Values side : values) {
                 Batch pairs = side.peek();
                 if (pairs != null) {
+                    Object key = pairs.keys().value(0);
+                    Comparator<Object> order = grouping.order();
+                    if (order != null) {
+                        side.sort(order, pairs.values());
+                    }
                     List<Iterable<Object>> groups = new ArrayList<>(values);
-                    return new Pair<>(pairs.keys().value(0), sides == 1 ? side : Groups.of(groups));
+                    return new Pair<>(key, sides == 1 ? side : Groups.of(groups));
                 }
             }
         }
@@ -130,18 +151,55 @@ final class StreamedGroup implements Records<Object> {
                     peekedBatch = null;
                     return pairs == null ? null : pairs.values();
                 };
-            } else if (fetches < MAX_FETCHES) {
-                return fetch().values();
+            } else if (buffered != null) {
+                return buffered.read();
             }
-            if (buffered == null) {
-                buffered = new BatchList(inputs.spills(), decoder.rowType());
-                resources.add(buffered);
-                BatchSource values = fetch().values();
-                for (Batch batch = values.next(); batch != null; batch = values.next()) {
-                    buffered.add(batch);
+            return fetches < MAX_FETCHES
+                    ? fetch().values()
+                    : buffer(fetch().values()).read();
+        }
+
+        private BatchList newList() {
+            BatchList list = new BatchList(inputs.spills(), decoder.rowType());
+            resources.add(list);
+            return list;
+        }
+
+        private BatchList buffer(BatchSource values) throws IOException {
+            BatchList list = newList();
+            for (Batch batch = values.next(); batch != null; batch = values.next()) {
+                inputs.context().checkCancelled();
+                list.add(batch);
+            }
+            buffered = list;
+            return list;
+        }
+
+        /** Sorts by the prefixes of a field if it has some, which takes far less time than calling a comparator. */
+        void sort(Comparator<Object> order, Batch first) throws Exception {
+            SerializableFunction<Object, Object> field = grouping.field();
+            RowOrder byField = field == null ? RowOrder.NONE : new RowOrder(field, KeyOrder.ASCENDING);
+            Object sample = byField.keyOf(decoder.of(first).apply(0));
+            if (sample != null && WITH_PREFIXES.contains(sample.getClass())) {
+                RowSorter sorter = new RowSorter(inputs, side, byField);
+                BatchList list = newList();
+                while (!sorter.sortBatches(batches(), KeyOrder.ASCENDING, list)) {
+                    inputs.context().checkCancelled();
                 }
+                buffered = list;
+                return;
             }
-            return buffered.read();
+            try (Sorter sorter = new Sorter(inputs.spills(), SortOrder.of(decoder.rowType(), order))) {
+                BatchSource unsorted = batches();
+                for (Batch batch = unsorted.next(); batch != null; batch = unsorted.next()) {
+                    sorter.add(batch);
+                }
+                BatchSource sorted = sorter.sorted();
+                buffer(() -> {
+                    Batch next = sorted.next();
+                    return next == null ? null : next.keys();
+                });
+            }
         }
 
         @Override

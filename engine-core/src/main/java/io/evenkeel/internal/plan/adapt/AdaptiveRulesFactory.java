@@ -5,6 +5,10 @@ import io.evenkeel.config.Configuration;
 /** Makes the rules of a session; found by {@code ServiceLoader}. Stateless. */
 public interface AdaptiveRulesFactory {
 
-    /** Rules as the session's settings want them. */
-    AdaptiveRules create(Configuration configuration);
+    /**
+     * Returns the rules that the session's settings ask for.
+     *
+     * @param processors the CPU cores that all slots share; {@link Integer#MAX_VALUE} if each slot has its own
+     */
+    AdaptiveRules create(Configuration configuration, int processors);
 }

@@ -1,13 +1,13 @@
 package io.evenkeel.internal.shuffle.read;
 
-import io.evenkeel.internal.storage.ReadableFile;
-import io.evenkeel.internal.storage.FileInMemory;
 import io.evenkeel.error.Closing;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.format.CorruptDataException;
 import io.evenkeel.internal.shuffle.format.IndexReader;
 import io.evenkeel.internal.shuffle.format.ShuffleIndex;
 import io.evenkeel.internal.storage.BlockFiles;
+import io.evenkeel.internal.storage.FileInMemory;
+import io.evenkeel.internal.storage.ReadableFile;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
@@ -42,7 +42,8 @@ public final class KnownIndexes {
     private record Output(IndexReader index, Map<Path, FileInMemory> data) {}
 
     /** The limit for the indexes, and for the data, of a shuffle with tiny blocks. More would not outlive the next collection. */
-    private final long mostTinyBytes = Math.max(MOST_BYTES, Math.min(128 << 20, Runtime.getRuntime().maxMemory() / 8));
+    private final long mostTinyBytes =
+            Math.max(MOST_BYTES, Math.min(128 << 20, Runtime.getRuntime().maxMemory() / 8));
 
     private final Map<String, WeakReference<Output>> known = new ConcurrentHashMap<>();
     private final MapRowCounts rowCounts = new MapRowCounts();

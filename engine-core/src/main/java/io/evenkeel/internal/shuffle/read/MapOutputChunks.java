@@ -7,7 +7,6 @@ import io.evenkeel.internal.shuffle.format.CorruptDataException;
 import io.evenkeel.internal.shuffle.format.IndexReader;
 import io.evenkeel.internal.shuffle.format.IndexRow;
 import io.evenkeel.internal.shuffle.format.ShuffleIndex;
-import io.evenkeel.internal.storage.BlockFiles;
 import io.evenkeel.internal.storage.ReadableFile;
 import java.io.Closeable;
 import java.io.IOException;

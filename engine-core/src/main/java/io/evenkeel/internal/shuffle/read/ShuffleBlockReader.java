@@ -201,7 +201,8 @@ public final class ShuffleBlockReader implements ChunkReader {
         MapOutputChunks opened = current;
         if (opened == null) {
             try (IndexReader index = indexes.open(status, statuses.size(), files)) {
-                opened = MapOutputChunks.open(index, status, share, range, path -> indexes.openData(status, statuses.size(), path, files));
+                opened = MapOutputChunks.open(
+                        index, status, share, range, path -> indexes.openData(status, statuses.size(), path, files));
             }
             current = opened;
         }

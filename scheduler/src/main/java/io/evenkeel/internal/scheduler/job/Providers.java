@@ -23,11 +23,20 @@ public final class Providers {
         return new ShuffleWriterSelector(found, ShuffleSettings.from(configuration));
     }
 
-    /** The rules of the module that has some; without one they leave every plan as it is. */
+    /** Returns the rules for a cluster, whose slots each have a core. Without a module that has rules they change no plan. */
     public static AdaptiveRules rules(Configuration configuration) {
+        return rules(configuration, Integer.MAX_VALUE);
+    }
+
+    /** Returns the rules for slots that share the processors of this machine. */
+    public static AdaptiveRules localRules(Configuration configuration) {
+        return rules(configuration, Runtime.getRuntime().availableProcessors());
+    }
+
+    private static AdaptiveRules rules(Configuration configuration, int processors) {
         return ServiceLoader.load(AdaptiveRulesFactory.class, Providers.class.getClassLoader())
                 .findFirst()
-                .map(factory -> factory.create(configuration))
+                .map(factory -> factory.create(configuration, processors))
                 .orElse(AdaptiveRules.NONE);
     }
 }

@@ -48,7 +48,7 @@ public final class InProcessRunner extends DriverRunner {
      */
     public InProcessRunner(
             ExecutorSize cluster, Configuration configuration, EventBus events, ClassLoader loader, BlockFiles files) {
-        this(cluster, configuration, events, loader, files, Providers.rules(configuration));
+        this(cluster, configuration, events, loader, files, Providers.localRules(configuration));
     }
 
     /** The same with these rules. */

@@ -1,6 +1,5 @@
 package io.evenkeel.internal.scheduler.simulation;
 
-import java.util.Set;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.id.MapIndex;
@@ -19,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
@@ -201,9 +201,10 @@ final class VirtualCluster {
     private void split(VirtualExecutor executor, TaskAttemptId attempt, Runnable finish) {
         int slices = 2 + random.nextInt(12);
         new VirtualSplit(simulation, random, tally, executor, attempt, this::living, slices, used -> {
-            Violation.unless(Set.copyOf(used).size() == slices, attempt + " has used the slices " + used);
-            finish.run();
-        }).start();
+                    Violation.unless(Set.copyOf(used).size() == slices, attempt + " has used the slices " + used);
+                    finish.run();
+                })
+                .start();
     }
 
     private void finish(VirtualExecutor executor, TaskAttemptId attempt, List<Rows> rows, int[] slots) {

@@ -1,10 +1,10 @@
 package io.evenkeel.internal.scheduler.simulation;
 
-import io.evenkeel.internal.straggler.StragglerSettings;
-import io.evenkeel.internal.straggler.ExecutorLoad;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.scheduler.task.Decision;
+import io.evenkeel.internal.straggler.ExecutorLoad;
+import io.evenkeel.internal.straggler.StragglerSettings;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

@@ -32,6 +32,7 @@ public final class AdaptiveSettingGroup implements SettingGroup {
                 AdaptiveSettings.TWO_STAGE_MIN_SHARE,
                 AdaptiveSettings.BROADCAST,
                 AdaptiveSettings.BROADCAST_MAX_SIZE,
-                AdaptiveSettings.LARGEST_FIRST);
+                AdaptiveSettings.LARGEST_FIRST,
+                AdaptiveSettings.CORES);
     }
 }

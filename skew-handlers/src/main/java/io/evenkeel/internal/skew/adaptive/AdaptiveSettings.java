@@ -26,6 +26,7 @@ import io.evenkeel.internal.config.Setting;
  * @param broadcast whether a small side of a join may be read whole by all tasks
  * @param broadcastMaxSize up to this size it is small
  * @param largestFirst whether tasks with much to do begin first
+ * @param cores how many tasks can compute at a time, if there are as many slots
  */
 record AdaptiveSettings(
         boolean enabled,
@@ -45,7 +46,8 @@ record AdaptiveSettings(
         double twoStageMinShare,
         boolean broadcast,
         ByteSize broadcastMaxSize,
-        boolean largestFirst) {
+        boolean largestFirst,
+        int cores) {
 
     static final Setting<Boolean> ENABLED = Setting.flag(
                     "evenkeel.adaptive.enabled",
@@ -178,7 +180,20 @@ record AdaptiveSettings(
             true,
             "Whether the tasks of a stage start in descending order of input size.");
 
+    static final Setting<Integer> CORES = Setting.integer(
+            "evenkeel.adaptive.cores",
+            0,
+            0,
+            Integer.MAX_VALUE,
+            "Number of CPU cores behind the task slots, which decides whether a hot group is sorted in parallel. 0 means"
+                    + " the processors of this machine, or on Spark one for each slot.");
+
+    /** Returns the settings for slots that each have a core. */
     static AdaptiveSettings from(Configuration configuration) {
+        return from(configuration, Integer.MAX_VALUE);
+    }
+
+    static AdaptiveSettings from(Configuration configuration, int processors) {
         return new AdaptiveSettings(
                 configuration.get(ENABLED),
                 configuration.get(COALESCE),
@@ -197,6 +212,7 @@ record AdaptiveSettings(
                 configuration.get(TWO_STAGE_MIN_SHARE),
                 configuration.get(BROADCAST),
                 configuration.get(BROADCAST_MAX_SIZE),
-                configuration.get(LARGEST_FIRST));
+                configuration.get(LARGEST_FIRST),
+                configuration.get(CORES) > 0 ? configuration.get(CORES) : processors);
     }
 }

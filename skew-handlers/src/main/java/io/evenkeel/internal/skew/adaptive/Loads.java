@@ -1,17 +1,22 @@
 package io.evenkeel.internal.skew.adaptive;
 
 import io.evenkeel.id.ShuffleId;
+import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.adapt.ReadSite;
 import io.evenkeel.internal.plan.adapt.RuntimeStatistics;
 import io.evenkeel.internal.plan.adapt.ShuffleVolume;
+import io.evenkeel.internal.shuffle.sketch.KeyEntry;
 import io.evenkeel.internal.shuffle.sketch.KeySketch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The {@link Load} of each partition of a site, and the thresholds that follow from their sum and the number of slots. A join is
@@ -28,6 +33,9 @@ final class Loads {
 
     /** Each part of a hot partition of an output becomes a file, so their number follows the slots. */
     private static final int MAX_FILES_PER_SLOT = 4;
+
+    /** A frequent key, and the load that it is known to have in all inputs together. */
+    record Key(KeyEntry entry, double load) {}
 
     private final ReadSite site;
     private final AdaptiveSettings settings;
@@ -125,6 +133,35 @@ final class Loads {
         return volumes.get(input);
     }
 
+    /** Returns the frequent keys of a reducer, the heaviest first. */
+    List<Key> keysOf(int reducer) {
+        Map<Long, Key> byHash = new LinkedHashMap<>();
+        for (ShuffleVolume volume : volumes) {
+            entries(volume, reducer).forEach(entry -> {
+                Key key = new Key(entry, Load.cost(entry.recordsAtLeast(), (long) storedBytes(entry, volume)));
+                byHash.merge(entry.hash(), key, Loads::sum);
+            });
+        }
+        return byHash.values().stream()
+                .sorted(Comparator.comparingDouble(Key::load).reversed())
+                .toList();
+    }
+
+    private static Key sum(Key one, Key other) {
+        Key larger = one.entry().recordsAtLeast() >= other.entry().recordsAtLeast() ? one : other;
+        return new Key(larger.entry(), one.load() + other.load());
+    }
+
+    static Stream<KeyEntry> entries(ShuffleVolume volume, int reducer) {
+        return volume.keys().entries().stream()
+                .filter(key -> StructuralHash.reducer(key.hash(), volume.records().length) == reducer);
+    }
+
+    /** Converts the encoded size of a key's rows to their share of the compressed bytes. */
+    static double storedBytes(KeyEntry key, ShuffleVolume volume) {
+        return (double) key.bytesAtLeast() / Math.max(1, volume.keys().bytes()) * volume.totalBytes();
+    }
+
     /** Returns the records that a reducer reads. */
     long read(int reducer) {
         long read = 0;
@@ -199,6 +236,11 @@ final class Loads {
                 .boxed()
                 .sorted(Comparator.<Integer>comparingDouble(this::of).reversed())
                 .toList();
+    }
+
+    /** Returns the hot reducers, or the only one if it is large. */
+    List<Integer> hotOrOnly() {
+        return reducers() == 1 && isLarge(0) ? List.of(0) : hot();
     }
 
     /** Returns the load that a task should have: that of a typical reducer, or an even share of all. */

@@ -1,7 +1,6 @@
 package io.evenkeel.internal.skew.adaptive;
 
 import io.evenkeel.id.ShuffleId;
-import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.exec.exchange.HotPart;
 import io.evenkeel.internal.exec.exchange.Redistribution;
 import io.evenkeel.internal.exec.exchange.Redistribution.Source;
@@ -20,19 +19,19 @@ import io.evenkeel.internal.shuffle.sketch.KeyEntry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Plans the rounds of an operator's {@link Redistribution} for its hot partitions, and the tasks that finish them. Immutable. */
 record RedistributionRule(AdaptiveSettings settings, Redistribution redistribution) {
 
     private static final int MAX_KEYS = 256;
+
+    /** States are large if each has the load of so many rows on average. */
+    private static final int LARGE_STATE_LOAD = 16;
 
     /** Plans one round. The first one selects the partitions and their parts. */
     ReadPlan round(ReadSite site, RuntimeStatistics statistics) {
@@ -67,10 +66,11 @@ record RedistributionRule(AdaptiveSettings settings, Redistribution redistributi
         if (!(isAggregate ? settings.twoStage() : settings.byKey())) {
             return List.of();
         }
-        List<Integer> hot = (site.reducers() == 1 && loads.isLarge(0) ? List.of(0) : loads.hot())
-                .stream()
-                        .filter(reducer -> loads.exceedsSlot(reducer, redistribution.minSlotShares()))
-                        .toList();
+        List<Integer> hot = loads.hotOrOnly().stream()
+                .filter(reducer -> loads.exceedsSlot(reducer, redistribution.minSlotShares()))
+                .filter(reducer -> isAggregate
+                        || new IsolateRule(settings).keys(site, loads, reducer).isEmpty())
+                .toList();
         double level = loads.level(hot.stream().mapToDouble(loads::of).sum(), hot.size());
         List<HotPartition> selected = new ArrayList<>();
         int lane = 0;
@@ -110,14 +110,18 @@ record RedistributionRule(AdaptiveSettings settings, Redistribution redistributi
     /** Returns why merging in parts would not reduce a partition of an aggregation, if so. */
     private Optional<String> whyNotMerged(ReadSite site, Loads loads, int reducer) {
         ShuffleVolume volume = loads.volume(0);
-        List<KeyEntry> keys = entries(volume, reducer).toList();
+        List<KeyEntry> keys = Loads.entries(volume, reducer).toList();
         double rows = keys.stream().mapToLong(KeyEntry::recordsAtLeast).sum();
         double bytes =
-                keys.stream().mapToDouble(key -> storedBytes(key, volume)).sum();
+                keys.stream().mapToDouble(key -> Loads.storedBytes(key, volume)).sum();
         boolean hasManyRows = rows >= settings.twoStageMinShare() * loads.read(reducer)
                 && loads.read(reducer) > settings.factor() * volume.totalRecords() / loads.reducers() / 2;
         boolean hasLargeStates = bytes >= settings.twoStageMinShare() * loads.bytes(reducer);
-        if (hasManyRows || (hasLargeStates && ((ReduceOperator.Aggregate) site.operator()).splitter() != null)) {
+        // Merging one large state per map in parts would only copy them once more.
+        boolean isCombined = loads.of(reducer) > LARGE_STATE_LOAD * loads.read(reducer)
+                && keys.stream().allMatch(key -> key.recordsAtLeast() <= volume.maps());
+        if ((hasManyRows && !isCombined)
+                || (hasLargeStates && ((ReduceOperator.Aggregate) site.operator()).splitter() != null)) {
             return Optional.empty();
         }
         return Optional.of(
@@ -126,34 +130,13 @@ record RedistributionRule(AdaptiveSettings settings, Redistribution redistributi
                         : "only " + (long) rows + " of its records are known to have hot keys");
     }
 
-    private static Stream<KeyEntry> entries(ShuffleVolume volume, int reducer) {
-        return volume.keys().entries().stream()
-                .filter(key -> StructuralHash.reducer(key.hash(), volume.records().length) == reducer);
-    }
-
-    /** Converts the encoded size of a key's rows to their share of the compressed bytes. */
-    private static double storedBytes(KeyEntry key, ShuffleVolume volume) {
-        return (double) key.bytesAtLeast() / Math.max(1, volume.keys().bytes()) * volume.totalBytes();
-    }
-
     /** Returns the keys that are a considerable part of a task, the heaviest first. */
     private static List<KeyEntry> keys(Loads loads, int reducer, int limit) {
-        Map<Long, KeyEntry> byHash = new LinkedHashMap<>();
-        Map<Long, Double> costs = new HashMap<>();
-        for (int input = 0; input < loads.inputs(); input++) {
-            ShuffleVolume volume = loads.volume(input);
-            entries(volume, reducer).forEach(key -> {
-                byHash.merge(
-                        key.hash(), key, (one, other) -> one.recordsAtLeast() >= other.recordsAtLeast() ? one : other);
-                costs.merge(key.hash(), Load.cost(key.recordsAtLeast(), (long) storedBytes(key, volume)), Double::sum);
-            });
-        }
         double least = Math.min(loads.level(), loads.of(reducer)) / 4;
-        return byHash.values().stream()
-                .filter(key -> costs.getOrDefault(key.hash(), 0.0) >= least)
-                .sorted(Comparator.<KeyEntry>comparingDouble(key -> costs.getOrDefault(key.hash(), 0.0))
-                        .reversed())
+        return loads.keysOf(reducer).stream()
+                .filter(key -> key.load() >= least)
                 .limit(Math.min(limit, MAX_KEYS))
+                .map(Loads.Key::entry)
                 .toList();
     }
 

@@ -65,6 +65,7 @@ final class SkewRules implements AdaptiveRules {
             }
         }
         Map<Integer, ReadGroup> changed = afterRounds(site, loads, level, statistics, outcomes);
+        changed.putAll(new IsolateRule(settings).isolate(site, loads, changed.keySet(), outcomes));
         hot.removeIf(reducer -> changed.containsKey(reducer) || isSettledByRounds(site, loads, reducer, statistics));
         if (!hot.isEmpty()) {
             Optional<ReadPlan> broadcast =

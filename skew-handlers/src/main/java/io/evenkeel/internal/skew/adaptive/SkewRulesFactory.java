@@ -8,8 +8,8 @@ import io.evenkeel.internal.plan.adapt.AdaptiveRulesFactory;
 public final class SkewRulesFactory implements AdaptiveRulesFactory {
 
     @Override
-    public AdaptiveRules create(Configuration configuration) {
-        AdaptiveSettings settings = AdaptiveSettings.from(configuration);
+    public AdaptiveRules create(Configuration configuration, int processors) {
+        AdaptiveSettings settings = AdaptiveSettings.from(configuration, processors);
         return settings.enabled() ? new SkewRules(settings) : AdaptiveRules.NONE;
     }
 }

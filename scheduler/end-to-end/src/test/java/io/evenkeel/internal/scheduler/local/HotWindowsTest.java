@@ -52,7 +52,9 @@ final class HotWindowsTest {
                 "evenkeel.adaptive.split.minRecords",
                 "100",
                 "evenkeel.adaptive.split.minSize",
-                "1k");
+                "1k",
+                "evenkeel.adaptive.cores",
+                "16");
     }
 
     @BeforeAll

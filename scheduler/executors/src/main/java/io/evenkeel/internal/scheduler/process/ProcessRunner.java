@@ -95,7 +95,7 @@ public final class ProcessRunner extends DriverRunner {
             EventBus events,
             ClassLoader loader,
             IntUnaryOperator way) {
-        super(configuration, events, loader, Providers.rules(configuration));
+        super(configuration, events, loader, Providers.localRules(configuration));
         this.size = size;
         this.loader = loader;
         this.way = way;
