@@ -13,6 +13,7 @@ import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import io.evenkeel.storage.StorageLevel;
 import io.evenkeel.testing.RandomRows;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -62,8 +63,9 @@ class SchemaRoundTripTest {
     }
 
     @Test
+    @Tag("scaled")
     void randomSchemas() {
-        Seeds.each("SchemaRoundTripTest#randomSchemas", 2, seed -> roundTrips(seed, 300));
+        Seeds.each("SchemaRoundTripTest#randomSchemas", Scale.of(1, 2), seed -> roundTrips(seed, 300));
     }
 
     @Test

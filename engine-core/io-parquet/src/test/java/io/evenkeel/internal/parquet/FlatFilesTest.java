@@ -7,6 +7,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.internal.format.file.FilePiece;
 import io.evenkeel.internal.format.file.InputListing;
 import io.evenkeel.internal.format.scan.Slices;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.apache.parquet.io.SeekableInputStream;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.MessageTypeParser;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -136,8 +138,9 @@ class FlatFilesTest {
     }
 
     @Test
+    @Tag("scaled")
     void rowsAndFootersAreThoseOfTheLibrary() {
-        Seeds.each("FlatFilesTest#rowsAndFootersAreThoseOfTheLibrary", 10, seed -> {
+        Seeds.each("FlatFilesTest#rowsAndFootersAreThoseOfTheLibrary", Scale.of(4, 10), seed -> {
             Path file = write(seed, 2400, seed % 2 == 0);
             assertThat(GroupFile.read(file, Flat.class)).isEqualTo(byLibrary(file, Flat.class));
 

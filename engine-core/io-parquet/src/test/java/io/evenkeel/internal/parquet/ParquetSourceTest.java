@@ -9,6 +9,7 @@ import io.evenkeel.internal.exec.operator.RecordedTask;
 import io.evenkeel.internal.format.file.RowWriter;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.parquet.ParquetCompression;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -233,8 +235,9 @@ class ParquetSourceTest {
 
     /** A damaged file gives an error or the rows that were written: pages have checksums. */
     @Test
+    @Tag("scaled")
     void damagedFilesGiveNoWrongRow() throws Exception {
-        Seeds.each("ParquetSourceTest#damagedFilesGiveNoWrongRow", 150, seed -> {
+        Seeds.each("ParquetSourceTest#damagedFilesGiveNoWrongRow", Scale.of(50, 150), seed -> {
             SplittableRandom random = new SplittableRandom(seed);
             List<Wide> rows = wide(50);
             byte[] bytes = Files.readAllBytes(write("whole.parquet", Wide.class, rows, 1 << 12));

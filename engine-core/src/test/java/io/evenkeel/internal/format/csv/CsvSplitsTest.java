@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import io.evenkeel.file.BadRow;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -101,9 +103,10 @@ class CsvSplitsTest {
     }
 
     @Test
+    @Tag("scaled")
     void anyCutOfAFileGivesItsRows() {
         int[] inQuotes = {0};
-        Seeds.each("CsvSplitsTest", 30, seed -> {
+        Seeds.each("CsvSplitsTest", Scale.of(10, 30), seed -> {
             Random random = new Random(seed);
             List<String> columns = List.of("one", "tw\"o\n", "three,").subList(0, 1 + random.nextInt(3));
             List<List<String>> expected = rows(random, columns.size());
@@ -126,10 +129,11 @@ class CsvSplitsTest {
 
     /** Rows, bad rows, and the lines of these, whatever bytes there are. */
     @Test
+    @Tag("scaled")
     void anyCutOfAnyBytesGivesWhatTheWholeFileGives() {
         byte[] alphabet = "\"\"\"\",,\n\n\r;ab \\\\".getBytes(StandardCharsets.UTF_8);
         int[] bad = {0};
-        Seeds.each("CsvSplitsTest", 60, seed -> {
+        Seeds.each("CsvSplitsTest", Scale.of(20, 60), seed -> {
             Random random = new Random(seed);
             byte[] bytes = new byte[random.nextInt(70)];
             for (int i = 0; i < bytes.length; i++) {

@@ -2,9 +2,11 @@ package io.evenkeel.internal.format.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,8 +30,9 @@ class PlainNumbersTest {
 
     /** What is read is what Java reads; digits alone are always read, as long as a long has room for them in any case. */
     @Test
+    @Tag("scaled")
     void isWhatJavaReads() {
-        Seeds.each(PlainNumbersTest.class.getName(), 5, seed -> {
+        Seeds.each(PlainNumbersTest.class.getName(), Scale.of(1, 5), seed -> {
             Random random = new Random(seed);
             for (int i = 0; i < 100_000; i++) {
                 StringBuilder text = new StringBuilder(random.nextInt(4) == 0 ? "-" : "");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.exec.operator.RecordedTask;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import io.evenkeel.text.LineEnding;
 import io.evenkeel.text.Malformed;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,8 +95,9 @@ class MalformedTextTest {
     }
 
     @Test
+    @Tag("scaled")
     void keptBytesComeOutAsTheyWere() throws Exception {
-        Seeds.each("MalformedTextTest", 200, seed -> {
+        Seeds.each("MalformedTextTest", Scale.of(50, 200), seed -> {
             Random random = new Random(seed);
             byte[] text = RandomText.next(random, 30, true);
             for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.US_ASCII)) {

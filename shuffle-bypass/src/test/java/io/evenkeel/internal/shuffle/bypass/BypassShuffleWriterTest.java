@@ -23,12 +23,14 @@ import io.evenkeel.internal.shuffle.read.ShuffleBlockReader;
 import io.evenkeel.internal.storage.FaultyBlockFiles;
 import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.stats.TaskCounters;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.ServiceLoader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class BypassShuffleWriterTest extends ShuffleWriterContract {
@@ -92,8 +94,9 @@ final class BypassShuffleWriterTest extends ShuffleWriterContract {
      * for some tasks and is taken away from others while rows are buffered.
      */
     @Test
+    @Tag("scaled")
     void stagesRowsOfManyReducers() {
-        Seeds.each("BypassShuffleWriterTest#stagesRowsOfManyReducers", 4, seed -> {
+        Seeds.each("BypassShuffleWriterTest#stagesRowsOfManyReducers", Scale.of(2, 4), seed -> {
             Random random = new Random(seed);
             int reducers = 64 + random.nextInt(2_000);
             List<TestRecord> records = new ArrayList<>();

@@ -3,10 +3,12 @@ package io.evenkeel.internal.skew.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.internal.skew.diagnosis.judge.ApplicationVerdict;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DamagedLogsTest {
@@ -30,9 +32,10 @@ class DamagedLogsTest {
     }
 
     @Test
+    @Tag("scaled")
     void flippedBitsAndStrangeBytesNeverBreakTheReport() {
         byte[] log = StageLogs.skewed("flip").bytes();
-        Seeds.each("DamagedLogsTest#flippedBitsAndStrangeBytesNeverBreakTheReport", 300, seed -> {
+        Seeds.each("DamagedLogsTest#flippedBitsAndStrangeBytesNeverBreakTheReport", Scale.of(80, 300), seed -> {
             Random random = new Random(seed);
             byte[] damaged = log.clone();
             for (int i = 0; i <= random.nextInt(30); i++) {

@@ -3,12 +3,14 @@ package io.evenkeel.internal.skew.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.testing.Json;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,9 +107,10 @@ class OwnEventsTest {
     }
 
     @Test
+    @Tag("scaled")
     void damagedOwnEventsDoNoHarm() {
         String whole = skewed().text();
-        Seeds.each("OwnEventsTest#damagedOwnEventsDoNoHarm", 300, seed -> {
+        Seeds.each("OwnEventsTest#damagedOwnEventsDoNoHarm", Scale.of(80, 300), seed -> {
             Random random = new Random(seed);
             byte[] bytes = whole.getBytes(StandardCharsets.UTF_8);
             int from = whole.indexOf("io.evenkeel");

@@ -14,6 +14,7 @@ import io.evenkeel.operator.AsyncCalls;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
+import io.evenkeel.testing.Scale;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -32,6 +33,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.zip.GZIPOutputStream;
 import net.jpountz.lz4.LZ4FrameOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -331,11 +333,12 @@ class SameSampleTest {
 
     @ParameterizedTest
     @EnumSource(Origin.class)
+    @Tag("scaled")
     void isDrawnByEachNumberOfSlots(Origin origin) {
         Drawn one = drawn(origin, 1);
         assertThat(one.rows().get(0)).hasSizeBetween(300, 2500);
         assertThat(one.jobs()).as("jobs").isLessThanOrEqualTo(1 + origin.jobs);
-        for (int slots : new int[] {2, 3}) {
+        for (int slots : Scale.of(List.of(3), List.of(2, 3))) {
             Drawn more = drawn(origin, slots);
             for (int i = 0; i < one.rows().size(); i++) {
                 assertThat(more.rows().get(i))

@@ -8,6 +8,7 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.SaveMode;
 import io.evenkeel.internal.scheduler.local.NumbersSinceLastRun.End;
 import io.evenkeel.storage.StorageLevel;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -152,10 +154,11 @@ class SinceLastRunTest {
     }
 
     @Test
+    @Tag("scaled")
     void databasesHaveEachRowOnce() throws SQLException {
         for (TestDatabase database : TestDatabase.all(directory)) {
             database.execute("CREATE TABLE numbers (n BIGINT)");
-            Seeds.each("SinceLastRunTest#databasesHaveEachRowOnce", 2, seed -> {
+            Seeds.each("SinceLastRunTest#databasesHaveEachRowOnce", Scale.of(1, 2), seed -> {
                 database.execute("DELETE FROM numbers");
                 NumbersSinceLastRun numbers = new NumbersSinceLastRun("report");
                 startUntilAllIsWritten(

@@ -15,6 +15,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.scheduler.local.TestCluster;
 import io.evenkeel.record.Pair;
+import io.evenkeel.testing.Scale;
 import io.evenkeel.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -259,10 +261,11 @@ final class StrategiesTest {
 
     /** Parts of spread keys are laid out for the partitions there are, also when their number is said behind the join. */
     @Test
+    @Tag("scaled")
     void spreadKeysStayEvenInAnotherNumberOfPartitions() {
         KeyedDataset<Long, Long> right = cluster.session().range(0, 2000).keyBy(n -> n);
         for (int partitions : new int[] {5, 16, 40}) {
-            Seeds.each("spreadKeysStayEven", 3, seed -> {
+            Seeds.each("spreadKeysStayEven", Scale.of(1, 3), seed -> {
                 long hotKeys = 1L + Math.floorMod(seed, 5);
                 List<Integer> sizes = cluster.session()
                         .range(0, 40_000)

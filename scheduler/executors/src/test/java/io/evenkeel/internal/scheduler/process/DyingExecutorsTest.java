@@ -30,7 +30,7 @@ class DyingExecutorsTest {
 
     @Test
     void inAFewRuns() throws IOException {
-        run("inAFewRuns", 6);
+        run("inAFewRuns", 9);
     }
 
     @Test
