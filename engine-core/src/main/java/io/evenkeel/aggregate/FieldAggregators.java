@@ -19,6 +19,7 @@ import io.evenkeel.internal.exec.aggregate.NumberCombiner;
 import io.evenkeel.internal.exec.aggregate.ObjectCombiner;
 import io.evenkeel.internal.exec.aggregate.ResultArguments;
 import io.evenkeel.internal.lambda.ElementAt;
+import io.evenkeel.internal.lambda.FieldType;
 import io.evenkeel.internal.lambda.SameValue;
 import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.record.Pair;
@@ -116,9 +117,12 @@ public final class FieldAggregators {
         });
     }
 
-    private static <V> SerializableFunction<V, Double> asDouble(
+    private static <V> SerializableFunction<? super V, ?> asDouble(
             SerializableFunction<? super V, ? extends Number> field) {
-        return value -> {
+        if (FieldType.of(field).type() == Double.class) {
+            return field; // so that a plain column is copied
+        }
+        return (V value) -> {
             Number number = field.apply(value);
             return number == null ? null : (Double) number.doubleValue();
         };

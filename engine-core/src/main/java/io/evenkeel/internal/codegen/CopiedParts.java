@@ -3,6 +3,7 @@ package io.evenkeel.internal.codegen;
 import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The keys and inputs of a {@link RowWork} that are plain columns, and are copied instead of calling a function. These
@@ -11,10 +12,11 @@ import java.util.Arrays;
  * @param key the column of the keys, or {@link #NONE}
  * @param keyType the class of the keys; {@code Object} for a column of objects
  * @param inputs the column of each input, or {@link #NONE} if it is not copied
+ * @param kinds how each input is stored
  * @param types the types of all columns
  */
 @SuppressWarnings("ArrayRecordComponent") // nobody changes it
-public record CopiedParts(int key, Class<?> keyType, int[] inputs, Class<?>[] types) {
+public record CopiedParts(int key, Class<?> keyType, int[] inputs, List<RowWork.Kind> kinds, Class<?>[] types) {
 
     static final int NONE = -1;
 
@@ -28,7 +30,16 @@ public record CopiedParts(int key, Class<?> keyType, int[] inputs, Class<?>[] ty
                 columns[inputs[input]].gather(into.positions, 0, into.size, into.longs(input));
             } else if (inputs[input] != NONE) {
                 copyDoubles(columns[inputs[input]], PrimitiveKind.of(types[inputs[input]]), into, input);
+                if (kinds.get(input) == RowWork.Kind.SUMMAND) {
+                    toSummands(into.doubles(input), into.size);
+                }
             }
+        }
+    }
+
+    private static void toSummands(double[] numbers, int count) {
+        for (int row = 0; row < count; row++) {
+            numbers[row] += 0.0;
         }
     }
 

@@ -37,10 +37,11 @@ public abstract class InputLoops {
             MAKE.preload(columns);
             int row = 0;
             try {
-                if (kind == RowWork.Kind.DOUBLE) {
+                if (kind == RowWork.Kind.DOUBLE || kind == RowWork.Kind.SUMMAND) {
                     double[] numbers = into.doubles(input);
                     for (; row < into.size; row++) {
-                        numbers[row] = (double) FUNCTION.apply(MAKE.make(columns, into.positions[row]));
+                        Double number = (Double) FUNCTION.apply(MAKE.make(columns, into.positions[row]));
+                        numbers[row] = kind == RowWork.Kind.DOUBLE ? number : RowWork.summand(number);
                     }
                     return;
                 }

@@ -67,7 +67,7 @@ public final class RowValues {
         for (int input = 0; input < others.length; input++) {
             RowWork.Kind kind = work.inputs().get(input).kind();
             longs[input] = new long[kind == RowWork.Kind.LONG ? mostRows : 0];
-            doubles[input] = new double[kind == RowWork.Kind.DOUBLE ? mostRows : 0];
+            doubles[input] = new double[kind == RowWork.Kind.DOUBLE || kind == RowWork.Kind.SUMMAND ? mostRows : 0];
         }
     }
 
@@ -129,6 +129,8 @@ public final class RowValues {
             Object taken = input.function() == null ? value : input.function().apply(value);
             if (input.kind() == RowWork.Kind.DOUBLE) {
                 doubles(i)[size] = (double) taken;
+            } else if (input.kind() == RowWork.Kind.SUMMAND) {
+                doubles(i)[size] = RowWork.summand((Double) taken);
             } else if (input.kind() == RowWork.Kind.LONG && taken instanceof Long number) {
                 longs(i)[size] = number;
             } else if (input.kind() != RowWork.Kind.CALLED) {
@@ -199,7 +201,7 @@ public final class RowValues {
         return longs[input];
     }
 
-    /** Returns the values of an input of the kind {@code DOUBLE}. */
+    /** Returns the values of an input of the kind {@code DOUBLE} or {@code SUMMAND}. */
     public double[] doubles(int input) {
         return doubles[input];
     }

@@ -84,6 +84,8 @@ public record RowWork(
         /** As a long; other values are stored as objects. */
         LONG,
         DOUBLE,
+        /** As the {@link #summand} of a {@code Double} that may be null. */
+        SUMMAND,
         /** As an object. */
         OBJECT,
         /** As an object, or as {@link LateValues} where possible. */
@@ -118,6 +120,11 @@ public record RowWork(
             RowForm part = values.part();
             return part == null ? Reads.of(values.components(), false) : reads.of(function, part);
         }
+    }
+
+    /** Returns -0.0, the identity of addition, for null and only for null. */
+    public static double summand(@Nullable Double number) {
+        return number == null ? -0.0 : number + 0.0;
     }
 
     /** Copies the lists. */

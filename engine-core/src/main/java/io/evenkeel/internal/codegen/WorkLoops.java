@@ -276,6 +276,8 @@ public abstract class WorkLoops {
                 int row) {
             if (kind == RowWork.Kind.DOUBLE) {
                 doubles[row] = (double) value;
+            } else if (kind == RowWork.Kind.SUMMAND) {
+                doubles[row] = RowWork.summand((Double) value);
             } else if (kind == RowWork.Kind.LONG) {
                 if (value instanceof Long number) {
                     longs[row] = number;

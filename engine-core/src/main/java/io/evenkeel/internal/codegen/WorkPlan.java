@@ -82,6 +82,7 @@ public record WorkPlan(
                         isKeyCopied ? key.copied() : CopiedParts.NONE,
                         key.given(),
                         copied,
+                        work.inputs().stream().map(Input::kind).toList(),
                         records.form().types()),
                 further,
                 Map.copyOf(late)));
@@ -97,7 +98,7 @@ public record WorkPlan(
 
     private static int copied(Input input, Reads reads) {
         boolean isNumber = (input.kind() == Kind.LONG && reads.given() == Long.class)
-                || (input.kind() == Kind.DOUBLE && reads.given() == Double.class);
+                || ((input.kind() == Kind.DOUBLE || input.kind() == Kind.SUMMAND) && reads.given() == Double.class);
         return isNumber && reads.copied() >= 0 ? reads.copied() : CopiedParts.NONE;
     }
 

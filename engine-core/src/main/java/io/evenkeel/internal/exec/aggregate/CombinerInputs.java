@@ -121,6 +121,9 @@ public final class CombinerInputs {
     @SuppressWarnings("unchecked") // values are what the user's types say
     private static Input number(
             SerializableToDoubleFunction<?> number, @Nullable SerializableFunction<Object, Object> function) {
+        if (number instanceof MomentsCombiner.Summand) {
+            return new Input(function, Kind.SUMMAND);
+        }
         SerializableToDoubleFunction<Object> of = (SerializableToDoubleFunction<Object>) number;
         return new Input(
                 function == null ? value -> of.applyAsDouble(value) : value -> of.applyAsDouble(function.apply(value)),

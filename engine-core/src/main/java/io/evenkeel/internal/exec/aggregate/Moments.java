@@ -61,10 +61,7 @@ public enum Moments {
         }
     }
 
-    /**
-     * Returns whether a number is -0.0, which stands for null in sums that skip nulls. It is the identity of addition, and
-     * no sum of other numbers. An input of -0.0 must be replaced by 0.0.
-     */
+    /** Returns whether a {@code RowWork.summand}, or a sum of them, stands for null. No sum of other numbers is -0.0. */
     public static boolean isNull(double number) {
         return Double.doubleToRawLongBits(number) == Long.MIN_VALUE;
     }

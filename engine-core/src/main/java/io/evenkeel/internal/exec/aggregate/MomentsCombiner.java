@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.function.SerializableToDoubleFunction;
+import io.evenkeel.internal.codegen.RowWork;
 
 /**
  * Aggregates a number of each value into {@link Moments}. Immutable.
@@ -10,9 +11,16 @@ import io.evenkeel.function.SerializableToDoubleFunction;
 public record MomentsCombiner<V>(Moments moments, SerializableToDoubleFunction<? super V> number)
         implements Combiner<V, double[]> {
 
+    /** The number of the combiners that skip nulls. */
+    record Summand() implements SerializableToDoubleFunction<Double> {
+        @Override
+        public double applyAsDouble(Double number) {
+            return RowWork.summand(number);
+        }
+    }
+
     /** Sums numbers that may be null. The sum {@link Moments#isNull is null} if all of them are. */
-    public static final MomentsCombiner<Double> NULLABLE_SUM =
-            new MomentsCombiner<>(Moments.SUM, number -> number == null ? -0.0 : number + 0.0);
+    public static final MomentsCombiner<Double> NULLABLE_SUM = new MomentsCombiner<>(Moments.SUM, new Summand());
 
     /** Also counts them. Its state starts with that of {@link #NULLABLE_SUM}. */
     public static final MomentsCombiner<Double> NULLABLE_AVERAGE =

@@ -356,6 +356,21 @@ class SchemaRowsTest {
     }
 
     @Test
+    void aCopiedColumnOfNegativeZerosHasASumAndAnAverage() throws IOException {
+        record Reading(String k, double x) {}
+        Dataset<Reading> rows =
+                session.csv(file("k,x\na,-0.0\na,-0.0\nb,-0.0\nb,3\n")).records(Reading.class);
+
+        assertThat(rows.aggregateBy(
+                                FieldAggregators.key(Reading::k),
+                                FieldAggregators.sumDouble(Reading::x),
+                                FieldAggregators.average(Reading::x),
+                                (key, total, mean) -> key + " " + total + " " + mean)
+                        .collect())
+                .containsExactlyInAnyOrder("a 0.0 0.0", "b 3.0 1.5");
+    }
+
+    @Test
     void describeCountsEveryColumn() {
         Schema schema = Schema.of().with("d", ColumnType.decimal(4, 1)).with("l", ColumnType.list(ColumnType.INT));
         List<Row> rows = List.of(
