@@ -24,6 +24,7 @@ public final class KeyTracker {
     private final @Nullable KeyChecksum checksum;
     private final ByteWriter encoded = new ByteWriter(0);
     private int[] rowBytes = {};
+    private int[] selected = {};
 
     /** Creates a tracker whose sketch has a given resolution; 0 tracks nothing. */
     public KeyTracker(int keys) {
@@ -51,24 +52,25 @@ public final class KeyTracker {
         }
         if (rowBytes.length < pairs.size()) {
             rowBytes = new int[pairs.size()];
+            selected = new int[pairs.size()];
         }
         pairs.lengths(rowBytes);
         Batch keys = pairs.keys();
-        int size = pairs.size();
-        for (int row = count(counting, hashes, partitions, 0, size);
-                row < size;
-                row = count(counting, hashes, partitions, row + 1, size)) {
+        int count = counting.select(hashes, rowBytes, partitions, pairs.size(), selected);
+        for (int next = compete(counting, hashes, 0, count);
+                next < count;
+                next = compete(counting, hashes, next + 1, count)) {
             encoded.reset();
-            keys.write(row, encoded);
+            keys.write(selected[next], encoded);
             counting.sample(sample(keys.codec(), encoded.array(), encoded.position()));
         }
     }
 
-    /** Counts rows up to and including the first whose key the sketch wants, and returns its position, or {@code to}. */
-    private int count(KeySketcher counting, long[] hashes, int[] partitions, int from, int to) {
-        for (int row = from; row < to; row++) {
-            if (partitions[row] != PartitionFunction.DROPPED && counting.add(hashes[row], rowBytes[row])) {
-                return row;
+    /** Counts selected rows up to and including the first whose key the sketch wants, and returns its index, or {@code to}. */
+    private int compete(KeySketcher counting, long[] hashes, int from, int to) {
+        for (int next = from; next < to; next++) {
+            if (counting.compete(hashes[selected[next]], rowBytes[selected[next]])) {
+                return next;
             }
         }
         return to;

@@ -21,17 +21,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>These bounds hold for any input. They are as narrow as the hash spreads keys evenly: with k sets, what the counters of a
  * set did not count is about 1/k of the records of all keys that don't stand out.
+ *
+ * <p>They also hold if a record does not compete at all. A key that stands out makes its set stand out, so {@link #select} lets
+ * only the records of such sets compete. On uniform data a record then costs one addition.
  */
 public final class KeySketcher {
 
     private static final int WAYS = 4;
 
-    /** A set is four hashes, four counters, four lives, one counter of all, and nothing: 128 bytes. */
+    /** A set is four hashes, four counters, four lives, and padding: 128 bytes. */
     private static final int SET_BITS = 4;
 
     private static final int COUNTERS = WAYS;
     private static final int LIVES = 2 * WAYS;
-    private static final int ALL = 3 * WAYS;
 
     /**
      * A counter holds two numbers, so that one addition counts both.
@@ -54,14 +56,28 @@ public final class KeySketcher {
     /** After so many records, a power of two, it is seen again how many bytes an average one has. */
     private static final int SIZED_EVERY = 64;
 
+    /** All records compete until there are so many for each set, and in batches with fewer than that many for each set. */
+    private static final int FIRST_RECORDS_PER_SET = 16;
+
+    private static final int MIN_BATCH_PER_SET = 2;
+
+    /** A set stands out if it exceeds the others by so many standard deviations, and by a quarter of 1/k of all. */
+    private static final double DEVIATIONS = 3.5;
+
     private final int k;
     private final int sampledFromBytes;
     private final long[] sets;
+
+    /** What went through each set, as a counter. */
+    private final long[] totals;
+
+    private final boolean[] standsOut;
     private final int mask;
     private final @Nullable KeySample[] samples;
     private int last;
     private long records;
     private long bytes;
+    private long competitors;
 
     /** An average record has about {@code 1 << byteShift} bytes. */
     private int byteShift = 6;
@@ -76,6 +92,8 @@ public final class KeySketcher {
         this.sampledFromBytes = sampledFromBytes;
         int count = k <= 4 ? 4 : Integer.highestOneBit(k - 1) << 1;
         this.sets = new long[count << SET_BITS];
+        this.totals = new long[count];
+        this.standsOut = new boolean[count];
         this.mask = count - 1;
         this.samples = new KeySample[count * WAYS];
     }
@@ -93,11 +111,87 @@ public final class KeySketcher {
     public boolean add(long hash, int recordBytes) {
         records++;
         bytes += recordBytes;
+        totals[StructuralHash.slot(hash, mask)] += ONE_RECORD + recordBytes;
+        return compete(hash, recordBytes);
+    }
+
+    /**
+     * Counts a batch of records for their sets. Stores the positions of those that the caller must pass to {@link #compete}, and
+     * returns their number.
+     *
+     * @param partitions negative for a record that does not count
+     */
+    public int select(long[] hashes, int[] recordBytes, int[] partitions, int size, int[] selected) {
+        boolean takesAll =
+                records < (long) FIRST_RECORDS_PER_SET * totals.length || size < MIN_BATCH_PER_SET * totals.length;
+        addToTotals(hashes, recordBytes, partitions, size);
+        if (!takesAll && !markSets()) {
+            return 0;
+        }
+        int count = 0;
+        for (int row = 0; row < size; row++) {
+            selected[count] = row;
+            count += partitions[row] >= 0 && (takesAll || standsOut[StructuralHash.slot(hashes[row], mask)]) ? 1 : 0;
+        }
+        return count;
+    }
+
+    private void addToTotals(long[] hashes, int[] recordBytes, int[] partitions, int size) {
+        long[] ofSets = totals;
+        int lastSet = ofSets.length - 1;
+        long sum = 0;
+        for (int row = 0; row < size; row++) {
+            if (partitions[row] >= 0) {
+                long one = ONE_RECORD + recordBytes[row];
+                ofSets[StructuralHash.slot(hashes[row], lastSet)] += one;
+                sum += one;
+            }
+        }
+        records += sum >>> BYTE_BITS;
+        bytes += sum & BYTES;
+    }
+
+    /** Marks the sets that stand out by records or by bytes, and returns whether there are any. */
+    private boolean markSets() {
+        long maxRecords = usualLimit(records, BYTE_BITS, -1);
+        long maxBytes = usualLimit(bytes, 0, BYTES);
+        boolean any = false;
+        for (int set = 0; set < totals.length; set++) {
+            standsOut[set] = totals[set] >>> BYTE_BITS > maxRecords || (totals[set] & BYTES) > maxBytes;
+            any |= standsOut[set];
+        }
+        return any;
+    }
+
+    /** Returns the limit for one half of the totals. The usual set is the mean of those that do not stand out from the mean of all. */
+    private long usualLimit(long all, int shift, long bits) {
+        double perRecord = (double) all / Math.max(1, records);
+        long first = limit((double) all / totals.length, all, perRecord);
+        long sum = 0;
+        int usual = 0;
+        for (long total : totals) {
+            long amount = total >>> shift & bits;
+            sum += amount <= first ? amount : 0;
+            usual += amount <= first ? 1 : 0;
+        }
+        return limit((double) sum / Math.max(1, usual), all, perRecord);
+    }
+
+    private long limit(double mean, long all, double perRecord) {
+        return (long) (mean + Math.max(all / 4.0 / k, DEVIATIONS * Math.sqrt(mean * perRecord)));
+    }
+
+    /**
+     * Lets a record that {@link #select} has counted compete for a counter.
+     *
+     * @return whether the key is wanted, by {@link #sample}
+     */
+    public boolean compete(long hash, int recordBytes) {
+        competitors++;
         int set = StructuralHash.slot(hash, mask);
         int base = set << SET_BITS;
         long[] counters = sets;
         long one = ONE_RECORD + recordBytes;
-        counters[base + ALL] += one;
         int way;
         if (counters[base] == hash) {
             way = 0;
@@ -119,7 +213,7 @@ public final class KeySketcher {
 
     private boolean contend(int set, int base, long hash, int recordBytes) {
         long[] counters = sets;
-        int way = (int) records & (WAYS - 1);
+        int way = (int) competitors & (WAYS - 1);
         long weight = weight(recordBytes);
         long lives = counters[base + LIVES + way];
         // without branches, since on even data nobody can tell which way they go: all ones if the counter is taken over
@@ -128,7 +222,7 @@ public final class KeySketcher {
         counters[base + way] ^= (counters[base + way] ^ hash) & taken;
         counters[base + COUNTERS + way] ^= (counters[base + COUNTERS + way] ^ one) & taken;
         counters[base + LIVES + way] = (weight & taken) | ((lives - weight) & ~taken);
-        if ((records & (SIZED_EVERY - 1)) == 0) {
+        if ((competitors & (SIZED_EVERY - 1)) == 0) {
             byteShift = 63 - Long.numberOfLeadingZeros(bytes / records | 1);
         }
         last = set * WAYS + way;
@@ -159,7 +253,7 @@ public final class KeySketcher {
         List<KeyEntry> entries = new ArrayList<>();
         for (int set = 0; set <= mask; set++) {
             int base = set << SET_BITS;
-            long missed = sets[base + ALL];
+            long missed = totals[set];
             for (int way = 0; way < WAYS; way++) {
                 missed -= sets[base + COUNTERS + way];
             }

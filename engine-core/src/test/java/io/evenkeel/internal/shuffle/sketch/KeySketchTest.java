@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.config.Configuration;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.CodecSettings;
+import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.record.RowText;
 import io.evenkeel.testing.Seeds;
 import java.util.ArrayList;
@@ -173,5 +174,58 @@ final class KeySketchTest {
                     }
                 }))
                 .contains("can't be printed");
+    }
+
+    /** The last of 25 batches may hold a late key, and the others a key with 0.6 % of the rows, one with 60 % or a wide one. */
+    @Test
+    void batchesKeepTheBoundsAndSkipUniformKeys() {
+        int size = 4_096;
+        for (int kinds = 0; kinds < 16; kinds++) {
+            Random random = new Random(kinds);
+            KeySketcher sketcher = new KeySketcher(256);
+            Map<Long, long[]> truth = new HashMap<>();
+            long competed = 0;
+            for (int batch = 0; batch < 25; batch++) {
+                long[] hashes = new long[size];
+                int[] lengths = new int[size];
+                int[] partitions = new int[size];
+                for (int row = 0; row < size; row++) {
+                    int draw = random.nextInt(1_000);
+                    int kind = draw < 6 ? 0 : draw < 7 ? 1 : draw < 607 ? 2 : batch == 24 ? 3 : 4;
+                    long key = (kinds >> kind & 1) == 1 ? kind : 4 + random.nextInt(20_000);
+                    hashes[row] = StructuralHash.finish(key + 1);
+                    lengths[row] = key == 1 ? 4_000 : 16;
+                    partitions[row] = random.nextInt(20) - 1;
+                    long[] sums = truth.computeIfAbsent(hashes[row], hash -> new long[2]);
+                    sums[0] += partitions[row] < 0 ? 0 : 1;
+                    sums[1] += partitions[row] < 0 ? 0 : lengths[row];
+                }
+                int[] selected = new int[size];
+                int count = sketcher.select(hashes, lengths, partitions, size, selected);
+                for (int next = 0; next < count; next++) {
+                    boolean unused = sketcher.compete(hashes[selected[next]], lengths[selected[next]]);
+                }
+                competed += count;
+            }
+            KeySketch sketch = sketcher.finish();
+            assertThat(kinds > 0 || competed < sketch.records() / 8)
+                    .as("%d competed", competed)
+                    .isTrue();
+            Map<Long, KeyEntry> found = new HashMap<>();
+            sketch.entries().forEach(entry -> found.put(entry.hash(), entry));
+            truth.forEach((hash, sums) -> {
+                KeyEntry entry = found.getOrDefault(
+                        hash, new KeyEntry(hash, 0, sketch.untrackedRecords(), 0, sketch.untrackedBytes(), null));
+                boolean isFrequent = sums[0] > sketch.records() / 256 || sums[1] > sketch.bytes() / 256;
+                long least = isFrequent ? sums[0] * 3 / 4 : 0;
+                if (entry.recordsAtLeast() < least
+                        || entry.recordsAtLeast() > sums[0]
+                        || entry.recordsAtMost() < sums[0]
+                        || entry.bytesAtLeast() > sums[1]
+                        || entry.bytesAtMost() < sums[1]) {
+                    throw new AssertionError(entry + " has " + sums[0] + " records and " + sums[1] + " bytes");
+                }
+            });
+        }
     }
 }
