@@ -272,6 +272,23 @@ class SaveModeTest {
         assertThat(tree()).isEqualTo(before);
     }
 
+    @Test
+    void directoriesOfADeltaTableAreRejectedUnlessTheyAreHidden() throws IOException {
+        file("_delta_log/0.json", "{}");
+        file("Xy/part-0.parquet", "rows of a table with column mapping");
+        Dataset<Sale> rows = sales(new Sale(1, 1, "a"));
+        List<Path> before = tree();
+        for (SaveMode mode : SaveMode.values()) {
+            for (String inside : List.of("Xy", "exports/today")) {
+                assertThatThrownBy(() -> write("parquet", rows, table.resolve(inside), mode, "dt"))
+                        .hasMessageContaining("inside the Delta Lake table");
+            }
+        }
+        assertThat(tree()).isEqualTo(before);
+        write("parquet", rows, table.resolve("_exports/today"), SaveMode.APPEND, "dt");
+        assertThat(table.resolve("_exports/today/dt=1")).isDirectory();
+    }
+
     private List<Path> tree() throws IOException {
         try (Stream<Path> paths = Files.walk(table)) {
             return paths.sorted().toList();

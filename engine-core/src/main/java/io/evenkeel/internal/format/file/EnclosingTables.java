@@ -12,12 +12,25 @@ final class EnclosingTables {
     private EnclosingTables() {}
 
     /**
-     * Rejects a partition directory of a Delta Lake, Hudi, Iceberg or Spark streaming table, and Iceberg's data directory.
+     * Rejects a partition directory of a Delta Lake, Hudi, Iceberg or Spark streaming table, Iceberg's data directory,
+     * and any other directory that may have data files of a Delta table.
      *
      * @param output an absolute path, which need not exist
      */
     static void rejectOutput(FilePath output) throws IOException {
         IcebergTables.rejectData(output);
+        rejectPartition(output);
+        for (FilePath table : TableDirectories.possibleDeltaTables(output)) {
+            if (StreamSinkOutputs.hasLog(table, TableDirectories.DELTA_LOG)) {
+                throw new EngineException(
+                        ErrorCode.INVALID_ARGUMENT,
+                        "the output " + output + " is inside the Delta Lake table " + table
+                                + ", which only its own writer may change");
+            }
+        }
+    }
+
+    private static void rejectPartition(FilePath output) throws IOException {
         FilePath directory = output;
         while (PathColumn.of(directory.name()).isPresent()) {
             Optional<FilePath> parent = directory.parent();

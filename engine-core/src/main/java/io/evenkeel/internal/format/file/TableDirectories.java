@@ -7,6 +7,7 @@ import io.evenkeel.internal.storage.store.FileStatus;
 import io.evenkeel.internal.storage.store.LocalPath;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.Set;
  */
 final class TableDirectories {
 
-    private static final String DELTA_LOG = "_delta_log";
+    static final String DELTA_LOG = "_delta_log";
     private static final String HUDI_LOG = ".hoodie";
 
     /** The directories that list the valid files of a table. */
@@ -57,12 +58,23 @@ final class TableDirectories {
         if (top.isPresent() && plainDataDirectories.add(top.get())) {
             IcebergTables.rejectData(top.get(), input);
         }
-        // Data files of Delta Lake may be in any directory below the table that is not hidden, as its log is.
+        for (FilePath table : possibleDeltaTables(absolute)) {
+            rejectLog(Optional.of(table), DELTA_LOG);
+        }
+    }
+
+    /**
+     * Returns the ancestors of an absolute path that would own its files if they had a Delta log. Data files may be in
+     * any directory below the table that is not hidden, as its log is.
+     */
+    static List<FilePath> possibleDeltaTables(FilePath absolute) {
+        List<FilePath> tables = new ArrayList<>();
         for (Optional<FilePath> below = Optional.of(absolute);
                 below.filter(directory -> !isHidden(directory)).isPresent();
                 below = below.flatMap(FilePath::parent)) {
-            rejectLog(below.flatMap(FilePath::parent), DELTA_LOG);
+            below.flatMap(FilePath::parent).ifPresent(tables::add);
         }
+        return tables;
     }
 
     private static boolean isHidden(FilePath directory) {
