@@ -83,11 +83,9 @@ final class AvroRecords<R> implements Iterator<R>, Closeable {
         Object next() throws IOException {
             RowBinding bound = binding;
             if (bound == null) {
-                String expected = rows.readerSchema();
                 bound = new RowBinding(
                         rows,
                         reader.getSchema(),
-                        expected == null ? reader.getSchema() : Container.parse(expected),
                         piece.file().columns(),
                         LegacyCalendar.isUsed(reader::getMetaString)
                                 ? LegacyCalendar.zone(reader::getMetaString)

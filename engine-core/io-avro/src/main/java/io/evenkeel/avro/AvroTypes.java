@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.avro.Conversions;
@@ -33,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 final class AvroTypes {
 
     private static final List<Class<?>> NUMBERS = List.of(Integer.class, Long.class, Float.class, Double.class);
+
+    /** Records that refer to each other have a field for each path through them, which may be billions. */
+    private static final int MAX_NESTED_FIELDS = 10_000;
 
     private AvroTypes() {}
 
@@ -63,32 +67,36 @@ final class AvroTypes {
 
     /**
      * Returns the type of a column that holds the values of several types. It is {@code Object} if they have no other in
-     * common, and for a record inside itself.
+     * common, for a record inside itself, and if it would have too many fields.
      */
     static ColumnType columnType(List<Schema> types) {
-        return columnType(types, List.of());
+        AtomicInteger fieldCount = new AtomicInteger();
+        ColumnType type = columnType(types, List.of(), fieldCount);
+        return fieldCount.get() > MAX_NESTED_FIELDS ? ColumnType.ANY : type;
     }
 
-    private static ColumnType columnType(List<Schema> types, List<Schema> enclosing) {
+    private static ColumnType columnType(List<Schema> types, List<Schema> enclosing, AtomicInteger fieldCount) {
         List<Schema> branches = branches(types);
         List<Schema.Type> kinds =
                 branches.stream().map(Schema::getType).distinct().toList();
         if (kinds.equals(List.of(Schema.Type.ARRAY))) {
             return ColumnType.list(
-                    columnType(branches.stream().map(Schema::getElementType).toList(), enclosing));
+                    columnType(branches.stream().map(Schema::getElementType).toList(), enclosing, fieldCount));
         } else if (kinds.equals(List.of(Schema.Type.MAP))) {
             return ColumnType.map(
                     ColumnType.STRING,
-                    columnType(branches.stream().map(Schema::getValueType).toList(), enclosing));
+                    columnType(branches.stream().map(Schema::getValueType).toList(), enclosing, fieldCount));
         } else if (kinds.equals(List.of(Schema.Type.RECORD))) {
             Set<Schema> outer = Collections.newSetFromMap(new IdentityHashMap<>());
             outer.addAll(enclosing);
-            if (branches.stream().noneMatch(outer::contains)) {
+            Map<String, List<Schema>> fields = fields(branches);
+            if (branches.stream().noneMatch(outer::contains)
+                    && fieldCount.addAndGet(fields.size()) <= MAX_NESTED_FIELDS) {
                 List<Schema> inner =
                         Stream.concat(enclosing.stream(), branches.stream()).toList();
-                return ColumnType.struct(io.evenkeel.record.Schema.of(fields(branches).entrySet().stream()
+                return ColumnType.struct(io.evenkeel.record.Schema.of(fields.entrySet().stream()
                         .map(field -> new io.evenkeel.record.Schema.Column(
-                                field.getKey(), columnType(field.getValue(), inner)))
+                                field.getKey(), columnType(field.getValue(), inner, fieldCount)))
                         .toList()));
             }
         }

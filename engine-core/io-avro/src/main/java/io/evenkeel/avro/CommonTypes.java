@@ -51,6 +51,14 @@ final class CommonTypes {
         return List.copyOf(walk.found);
     }
 
+    /** Returns the type of the fields of a record that is read as a map, or null if the wanted type is no such map. */
+    static @Nullable ValueType fieldType(ValueType wanted) {
+        if (wanted instanceof ValueType.MapOf map) {
+            return map.key() instanceof ValueType.Any || map.key().javaClass() == String.class ? map.value() : null;
+        }
+        return wanted instanceof ValueType.Any ? ANY : null;
+    }
+
     private int visit(String step, ValueType wanted, List<Schema> stored) {
         if (stored.isEmpty()) {
             return CommonType.UNCHANGED;
@@ -76,10 +84,11 @@ final class CommonTypes {
         List<Schema> branches = AvroTypes.branches(stored);
         List<Schema> records = only(Schema.Type.RECORD, branches, record -> record);
         Map<String, Integer> fields = new LinkedHashMap<>();
+        ValueType values = fieldType(wanted);
         if (wanted instanceof ValueType.Row row) {
             fields.putAll(properties(row.rowClass(), true, records, List.of()));
-        } else if (wanted instanceof ValueType.Any) {
-            AvroTypes.fields(records).forEach((name, types) -> fields.put(name, visit(name, ANY, types)));
+        } else if (values != null) {
+            AvroTypes.fields(records).forEach((name, types) -> fields.put(name, visit(name, values, types)));
         }
         return new CommonType(
                 number(stored),
@@ -97,7 +106,7 @@ final class CommonTypes {
                         wanted instanceof ValueType.MapOf map ? map.value() : ANY,
                         only(Schema.Type.MAP, branches, Schema::getValueType)),
                 fields,
-                wanted instanceof ValueType.Any ? keys(stored, records) : Map.of());
+                values != null ? keys(stored, records) : Map.of());
     }
 
     private Map<String, Integer> properties(

@@ -207,12 +207,7 @@ final class Headers {
         for (FilePiece file : read) {
             try {
                 if (checked.add(List.of(storedSchemaOf(file), file.file().columns()))) {
-                    new RowBinding(
-                            rows,
-                            storedSchemaOf(file),
-                            schemaOf(file),
-                            file.file().columns(),
-                            null);
+                    new RowBinding(rows, storedSchemaOf(file), file.file().columns(), null);
                 }
             } catch (FieldException e) {
                 throw Container.failed(file, e);

@@ -50,7 +50,21 @@ final class RecordDecoder {
         for (Schema.Field field : record.reader.getFields()) {
             Target target = targets.get(field.name());
             if (target != null && record.writer.getField(field.name()) == null) {
+                requireNoAlias(record, field);
                 add(field, target, to -> resolution.defaultOf(field, to.type(), to.position()));
+            }
+        }
+    }
+
+    /** Rejects a default in place of stored values, where {@link TypeAliases} could not make an alias apply. */
+    private static void requireNoAlias(Resolver.RecordAdjust record, Schema.Field field) {
+        for (String alias : field.aliases()) {
+            if (record.writer.getField(alias) != null && record.reader.getField(alias) == null) {
+                throw new FieldException(
+                        field.name(),
+                        "its alias '" + alias + "' does not apply, because the record is called "
+                                + record.writer.getFullName() + " and not " + record.reader.getFullName()
+                                + "; use the file's name in the reader schema");
             }
         }
     }

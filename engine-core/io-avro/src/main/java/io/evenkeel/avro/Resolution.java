@@ -1,9 +1,6 @@
 package io.evenkeel.avro;
 
 import io.evenkeel.internal.record.ValueType;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,14 +13,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.AvroTypeException;
 import org.apache.avro.Resolver;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
-import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.io.DecoderFactory;
-import org.apache.avro.io.EncoderFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +32,13 @@ final class Resolution {
     private static final ValueType ANY = new ValueType.Any();
     private static final int MAX_EMPTY_ELEMENTS = 1_000_000;
 
-    /** The fast reader would create default values as the classes that a schema names. */
-    private final GenericData data = new GenericData().setFastReaderEnabled(false);
+    /** Keeps the library from creating default values, for which it may fail; {@link Defaults} has them. */
+    private final GenericData data = new GenericData() {
+        @Override
+        public @Nullable Object getDefaultValue(Schema.Field field) {
+            return null;
+        }
+    };
 
     /** The decoders of records, which may contain themselves. */
     private final Map<RecordAt, ValueDecoder> records = new HashMap<>();
@@ -54,13 +55,14 @@ final class Resolution {
     }
 
     /**
-     * Matches the schema of a file with the one that it is read with.
+     * Matches the schema of a file with the one that it is read with, to which it may add aliases.
      *
      * @throws FieldException if they do not match
      */
     Resolver.RecordAdjust resolve(Schema file, Schema reader) {
         Resolver.Action action;
         try {
+            TypeAliases.add(file, reader);
             action = Resolver.resolve(file, reader, data);
         } catch (AvroRuntimeException e) {
             throw new FieldException("", "the aliases or defaults of the reader schema do not fit: " + e.getMessage());
@@ -85,11 +87,17 @@ final class Resolution {
         if (action instanceof Resolver.ErrorAction) {
             return mismatch(action.toString());
         } else if (action instanceof Resolver.ReaderUnion union) {
-            return decoder(union.actualAction, wanted, position);
+            boolean hasChoice = records(union.reader).count() > 1;
+            return hasChoice && isRenamed(union) ? unmatched(union) : decoder(union.actualAction, wanted, position);
         } else if (action instanceof Resolver.WriterUnion union) {
             ValueDecoder[] branches = new ValueDecoder[union.actions.length];
             for (int i = 0; i < branches.length; i++) {
-                branches[i] = decoder(union.actions[i], wanted, position);
+                Resolver.Action branch = union.actions[i];
+                String name = taken(branch).reader.getName();
+                boolean isTakenForAnother = isRenamed(branch)
+                        && records(union.writer)
+                                .anyMatch(other -> other.getName().equals(name));
+                branches[i] = isTakenForAnother ? unmatched(branch) : decoder(branch, wanted, position);
             }
             return in -> branches[in.readIndex()].read(in);
         }
@@ -98,8 +106,9 @@ final class Resolution {
         if (kind == Schema.Type.NULL) {
             return in -> null;
         } else if (action instanceof Resolver.RecordAdjust record) {
-            if (isAny) {
-                return shared(new RecordAt(record, position), () -> recordAsMap(record, position));
+            ValueType values = CommonTypes.fieldType(wanted);
+            if (values != null) {
+                return shared(new RecordAt(record, position), () -> recordAsMap(record, values, position));
             } else if (wanted instanceof ValueType.Row row) {
                 return shared(
                         new RecordAt(record, position),
@@ -117,19 +126,30 @@ final class Resolution {
         throw ScalarConversions.incompatible(action.reader, wanted);
     }
 
+    private static Resolver.Action taken(Resolver.Action action) {
+        return action instanceof Resolver.ReaderUnion union ? union.actualAction : action;
+    }
+
+    private static Stream<Schema> records(Schema union) {
+        return union.getTypes().stream().filter(type -> type.getType() == Schema.Type.RECORD);
+    }
+
+    /** The library reads a record as any other whose fields fit, but in a union the name tells records apart. */
+    private static boolean isRenamed(Resolver.Action action) {
+        return taken(action) instanceof Resolver.RecordAdjust record
+                && !record.writer.getName().equals(record.reader.getName());
+    }
+
+    private static ValueDecoder unmatched(Resolver.Action action) {
+        return mismatch("no record has the name or alias " + action.writer.getFullName());
+    }
+
     /** Returns the decoder of a field that the file lacks. It reads no input, and each row gets a value of its own. */
     ValueDecoder defaultOf(Schema.Field field, ValueType wanted, int position) {
         if (!field.hasDefaultValue()) {
             return mismatch("the field " + field.name() + " is missing and has no default");
         }
-        ByteArrayOutputStream encoded = new ByteArrayOutputStream();
-        try {
-            new GenericDatumWriter<>(field.schema(), data)
-                    .write(data.getDefaultValue(field), EncoderFactory.get().directBinaryEncoder(encoded, null));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        byte[] bytes = encoded.toByteArray();
+        byte[] bytes = Defaults.encoded(field);
         // A default is in today's calendar, whichever the file has.
         ValueDecoder value = (legacyZone == null ? this : new Resolution(types, null))
                 .decoder(Resolver.resolve(field.schema(), field.schema(), data), wanted, position);
@@ -216,11 +236,11 @@ final class Resolution {
         return created[0];
     }
 
-    private ValueDecoder recordAsMap(Resolver.RecordAdjust record, int position) {
+    private ValueDecoder recordAsMap(Resolver.RecordAdjust record, ValueType wanted, int position) {
         List<String> names = Objects.requireNonNull(types.get(position).keys().get(record.reader.getFullName()));
         Map<String, RecordDecoder.Target> targets = new HashMap<>();
         for (int i = 0; i < names.size(); i++) {
-            targets.put(names.get(i), new RecordDecoder.Target(i, ANY, field(position, names.get(i))));
+            targets.put(names.get(i), new RecordDecoder.Target(i, wanted, field(position, names.get(i))));
         }
         RecordDecoder fields = new RecordDecoder(record, targets, this);
         return in -> {

@@ -50,17 +50,17 @@ final class RowBinding {
     /**
      * Binds the rows to a file.
      *
-     * @param reader the reader schema, or else the stored one
      * @param path the partition columns, which have precedence over fields
      * @param legacyZone the writer's time zone if the file has Spark's legacy calendar
      * @throws FieldException if the rows do not fit the file
      */
-    RowBinding(AvroRows rows, Schema stored, Schema reader, List<PathColumn> path, @Nullable ZoneId legacyZone) {
+    RowBinding(AvroRows rows, Schema stored, List<PathColumn> path, @Nullable ZoneId legacyZone) {
+        String expected = rows.readerSchema();
+        this.reader = expected == null ? stored : Container.parse(expected);
         Resolution resolution = new Resolution(rows.types(), legacyZone);
         Resolver.RecordAdjust record = resolution.resolve(stored, reader);
         this.rows = rows;
         this.stored = stored;
-        this.reader = reader;
         this.columns = new RowDecoder(
                 rows.rowClass(), rows.form() == AvroRows.Form.RECORDS, record, path, CommonType.ROW, resolution);
         ConditionNode condition = predicateFor(rows, reader, path);
@@ -99,12 +99,11 @@ final class RowBinding {
         }
     }
 
-    /** Returns the type in which a predicate reads a field: its own, unless the rows have a UUID as a string. */
+    /** Returns the type in which a predicate reads a field: its own, unless the rows have a UUID or bytes as a string. */
     private ValueType comparedType(Schema.Field field) {
         OptionalInt index = RecordColumns.of(rows.rowClass()).componentOf(field.name());
-        if (rows.form() == AvroRows.Form.RECORDS
-                && index.isPresent()
-                && AvroTypes.scalarType(List.of(field.schema())).javaClass() == UUID.class) {
+        Class<?> own = AvroTypes.scalarType(List.of(field.schema())).javaClass();
+        if (rows.form() == AvroRows.Form.RECORDS && index.isPresent() && (own == UUID.class || own == byte[].class)) {
             ValueType declared =
                     rows.rowClass().properties().get(index.getAsInt()).type();
             if (declared.javaClass() == String.class) {

@@ -7,6 +7,8 @@ import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.internal.record.ValueType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The conversions from the natural Java values of scalars to a wanted type. None loses information. Stateless. */
 final class ScalarConversions {
+
+    private static final int INT_DIGITS = 9;
+    private static final int LONG_DIGITS = 18;
 
     private ScalarConversions() {}
 
@@ -35,6 +40,15 @@ final class ScalarConversions {
             return hasScale
                     ? value -> scaled(value, common)
                     : AvroTypes.isNumber(type) ? widening(common.number()) : value -> value;
+        }
+        if (wanted instanceof ValueType.Scalar to
+                && type.getLogicalType() instanceof LogicalTypes.Decimal decimal
+                && decimal.getScale() == 0) {
+            if (to.kind() == ScalarType.LONG && decimal.getPrecision() <= LONG_DIGITS) {
+                return number -> ((BigDecimal) number).longValueExact();
+            } else if (to.kind() == ScalarType.INT && decimal.getPrecision() <= INT_DIGITS) {
+                return number -> ((BigDecimal) number).intValueExact();
+            }
         }
         UnaryOperator<Object> conversion = wanted instanceof ValueType.Scalar to ? conversion(natural, to) : null;
         if (conversion == null) {
@@ -117,6 +131,8 @@ final class ScalarConversions {
             return kind == ScalarType.BYTES
                     ? text -> ((String) text).getBytes(StandardCharsets.UTF_8)
                     : TableValues.accepts(TableType.Kind.STRING, kind) ? parser(to) : null;
+        } else if (from == byte[].class && kind == ScalarType.STRING) {
+            return bytes -> text((byte[]) bytes);
         } else if (from == UUID.class && kind == ScalarType.STRING) {
             return Object::toString;
         } else if (from == Instant.class
@@ -146,6 +162,17 @@ final class ScalarConversions {
         return isInt && kind == ScalarType.SHORT
                 ? number -> BigInteger.valueOf((Integer) number).shortValueExact()
                 : null;
+    }
+
+    private static String text(byte[] bytes) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException("it is not UTF-8; declare the component as byte[]", e);
+        }
     }
 
     private static boolean isExactDouble(long number) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.file.SaveMode;
+import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Decimal;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -21,20 +22,25 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 import org.apache.avro.file.DataFileWriter;
 import org.apache.avro.generic.GenericData;
+import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.generic.GenericRecord;
+import org.apache.avro.io.DecoderFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -63,6 +69,8 @@ class AvroFilesTest {
     record Price(BigDecimal price) {}
 
     record Nested(Price v) {}
+
+    record Untyped(Map<String, Long> v, String text, long whole) {}
 
     record Misspelled(Sale v) {}
 
@@ -470,6 +478,115 @@ class AvroFilesTest {
         assertThatThrownBy(() ->
                         after.readerSchema(record(fields.replace("-1", "0"))).rows())
                 .hasMessageContainingAll("after.avro", "aliases");
+    }
+
+    private static String named(String name, String fields) {
+        return "{'type':'record','name':'" + name + "','fields':[" + fields + "]}";
+    }
+
+    /** Writes one row, which is given in Avro's JSON encoding. */
+    private AvroInput readOne(String fields, String json) throws IOException {
+        Schema schema = new Schema.Parser().parse(record(fields));
+        GenericRecord row = new GenericDatumReader<GenericRecord>(schema)
+                .read(null, DecoderFactory.get().jsonDecoder(schema, json.replace('\'', '"')));
+        List<Object> values =
+                schema.getFields().stream().map(field -> row.get(field.pos())).toList();
+        return AvroFiles.read(session, write(UUID.randomUUID() + ".avro", fields, List.of(values)));
+    }
+
+    @Test
+    void aliasesOfFieldsApplyInRecordsOfAnotherNameOrNamespace() throws IOException {
+        String old = "{'name':'a','type':'long'}";
+        String renamed = "{'name':'b','aliases':['a'],'type':'long','default':-1}";
+        for (String name : List.of("shop.R", "Other")) {
+            assertThat(readOne(old, "{'a':7}")
+                            .readerSchema(named(name, renamed).replace('\'', '"'))
+                            .rows()
+                            .collect())
+                    .containsExactly(List.of(7L));
+        }
+        String list = "{'name':'v','type':{'type':'array','items':['null',%s,{'type':'enum','name':%s}]}}";
+        assertThat(readOne(
+                                list.formatted(named("x.V", old), "'x.E','symbols':['A']"),
+                                "{'v':[{'x.V':{'a':7}},{'x.E':'A'}]}")
+                        .readerSchema(record(list.formatted(named("y.V", renamed), "'y.E','symbols':['B','A']")))
+                        .rows()
+                        .collect())
+                .containsExactly(List.of(List.of(Map.of("b", 7L), "A")));
+
+        String two = "{'name':'v','type':%s},{'name':'w','type':%s}";
+        AvroInput ambiguous = readOne(two.formatted(named("O", old), "'O'"), "{'v':{'a':7},'w':{'a':8}}")
+                .readerSchema(record(two.formatted(named("V", renamed), named("W", renamed))));
+        assertThatThrownBy(ambiguous::rows).hasMessageContaining("alias 'a' does not apply");
+    }
+
+    @Test
+    void theDefaultOfAUnionHasTheFirstTypeForWhichItIsValid() throws IOException {
+        String list = "[{'type':'array','items':['int','long']},'null']";
+        String symbol = "{'type':'enum','name':'E','symbols':['A']}";
+        String nested = named("V", "{'name':'a','type':" + list + ",'default':null}");
+        Map<String, @Nullable Object> expected = new HashMap<>();
+        for (String type : List.of("{'type':'array','items':'int'}", "{'type':'map','values':'int'}", symbol, nested)) {
+            expected.put("[" + type + ",'null'],'default':null", null);
+        }
+        expected.put(list + ",'default':[1,5000000000]", List.of(1L, 5_000_000_000L));
+        expected.put("['int','double'],'default':1.5", 1.5);
+        expected.put("[" + symbol + ",'string'],'default':'B'", "B");
+        expected.put(
+                "{'type':'map','values':" + nested + "},'default':{'k':{}}",
+                Map.of("k", Collections.singletonMap("a", null)));
+        AvroInput input = readOne("{'name':'id','type':'long'}", "{'id':1}");
+        expected.forEach((type, value) -> assertThat(input.readerSchema(record("{'name':'v','type':" + type + "}"))
+                        .rows()
+                        .collect())
+                .as(type)
+                .containsExactly(Collections.singletonList(value)));
+    }
+
+    @Test
+    void aRecordOfAUnionIsNotReadAsAnotherWithTheSameFields() throws IOException {
+        String id = "{'name':'id','type':'long'}";
+        String field = "{'name':'v','type':%s}";
+        String both = field.formatted("[" + named("Made", id) + "," + named("Gone", id) + "]");
+        AvroInput made = readOne(both, "{'v':{'Made':{'id':1}}}");
+        AvroInput gone = readOne(both, "{'v':{'Gone':{'id':1}}}");
+        for (String type : List.of(named("Made", id), "[" + named("Moved", id) + "," + named("x.Made", id) + "]")) {
+            String reader = record(field.formatted(type));
+            assertThat(made.readerSchema(reader).rows().collect()).containsExactly(List.of(Map.of("id", 1L)));
+            assertThatThrownBy(() -> gone.readerSchema(reader).rows().collect())
+                    .hasMessageContaining("no record has the name or alias Gone");
+        }
+    }
+
+    @Test
+    void recordsBytesAndWholeDecimalsAreReadAsInParquet() throws IOException {
+        String fields =
+                "{'name':'v','type':" + named("V", "{'name':'a','type':'int'}") + "},{'name':'text','type':'bytes'},"
+                        + "{'name':'whole','type':{'type':'bytes','logicalType':'decimal','precision':10}}";
+        AvroInput input = readOne(fields, "{'v':{'a':1},'text':'x','whole':'A'}");
+        assertThat(input.where(column("whole").equalTo(65))
+                        .records(Untyped.class)
+                        .collect())
+                .containsExactly(new Untyped(Map.of("a", 1L), "x", 65));
+        assertThat(input.where(column("text").equalTo("x"))
+                        .records(Untyped.class)
+                        .count())
+                .isEqualTo(1);
+        AvroInput binary = readOne(fields, "{'v':{'a':1},'text':'\u00ff','whole':'A'}");
+        assertThatThrownBy(() -> binary.records(Untyped.class).collect()).hasMessageContaining("not UTF-8");
+    }
+
+    @Test
+    void manyRecordsThatReferToEachOtherAreAnObject() throws IOException {
+        String type = "'long'";
+        for (int i = 12; i >= 0; i--) {
+            String references = IntStream.range(0, 13)
+                    .mapToObj(other -> ",{'name':'f" + other + "','type':['null','T" + other + "']}")
+                    .collect(Collectors.joining());
+            type = named("T" + i, "{'name':'next','type':" + type + "}" + references);
+        }
+        String file = write("graph.avro", "{'name':'v','type':" + type + "}", List.of());
+        assertThat(AvroFiles.read(session, file).schema().column(0).type()).isEqualTo(ColumnType.ANY);
     }
 
     @Test
