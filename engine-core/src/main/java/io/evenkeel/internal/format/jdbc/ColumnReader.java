@@ -1,5 +1,8 @@
 package io.evenkeel.internal.format.jdbc;
 
+import java.time.temporal.Temporal;
+import java.sql.SQLDataException;
+import java.util.function.Function;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.jdbc.Database.Trait;
@@ -124,14 +127,25 @@ record ColumnReader(
 
     /** How the value is read for a property. */
     Getter readerFor(RecordField field) {
+        ColumnConversion.requireSupported(column, times.database());
+        ColumnConversion conversion = ColumnConversion.of(column, times.database());
         Class<?> type = field.type();
         if (field.elements().isPresent()) {
+            if (conversion == ColumnConversion.BY_ELEMENT && !field.hasLegacyInstants()) {
+                RecordField element = field.elements().orElseThrow();
+                return result -> readElements(result.getArray(place), reader -> reader.elementReaderFor(element));
+            }
             boolean isForDriver = field.hasLegacyInstants() || column.type() != Types.ARRAY;
             return result -> {
                 Object given = isForDriver ? readAsGiven(result) : readJavaTime(result);
                 return given != null && given.getClass().isArray() && !(given instanceof byte[])
                         ? TypeMapping.of(given.getClass()).toStored(given)
                         : given;
+            };
+        } else if (type == Time.class && (is(VendorColumn.Type.TIME_OR_DURATION) || is(VendorColumn.Type.TIME_WITH_OFFSET))) {
+            return result -> {
+                Object exact = read(result); // The driver would wrap what is not a time of day.
+                return exact instanceof Temporal ? TypeMapping.storedForm(result.getTime(place)) : exact;
             };
         } else if (field.isForDriver()
                 && !((isInSessionZone() || isInMicros()) && type != Date.class && type != Time.class)) {
@@ -141,7 +155,7 @@ record ColumnReader(
                             : type == Time.class ? result.getTime(place) : result.getTimestamp(place));
         }
         if (times.database() == Database.POSTGRESQL && PostgresValues.isInterval(column) && type == Duration.class) {
-            return result -> PostgresValues.duration(result.getObject(place));
+            return result -> PostgresValues.duration(result.getString(place));
         }
         if (times.database() == Database.H2 && column.title().startsWith("INTERVAL") && type == Duration.class) {
             return result -> result.getObject(place, Duration.class);
@@ -151,7 +165,7 @@ record ColumnReader(
                 && Number.class.isAssignableFrom(type)) {
             return this::readBits;
         }
-        if ((times.database().isBinaryJson(column) || PostgresValues.isHstore(column)) && type == String.class) {
+        if (times.database().isBinaryJson(column) && type == String.class) {
             return result -> result.getString(place);
         }
         if (is(VendorColumn.Type.YEAR) && type == LocalDate.class) {
@@ -167,7 +181,36 @@ record ColumnReader(
             // The bits of a BIT(64) are an unsigned number; only a long takes them as they are.
             return result -> read(result) instanceof byte[] bits ? new BigInteger(1, bits) : readNumber(result);
         }
+        if (conversion == ColumnConversion.TEXT || (column.type() == Types.ARRAY && type == String.class)) {
+            return result -> result.getString(place);
+        }
+        boolean mayBeBits = column.kind() == ColumnKind.TRUTH && type == String.class;
+        if ((conversion == ColumnConversion.SCALAR_OR_TEXT || mayBeBits) && vendor == null) {
+            return this::readScalarOrText;
+        }
         return Number.class.isAssignableFrom(type) ? this::readNumber : this::read;
+    }
+
+    /** Returns how this column, which has the elements of an array, is read for the elements of a property. */
+    private Getter elementReaderFor(RecordField element) {
+        if (column.type() == Types.ARRAY) {
+            return this::readJavaTime; // A list, which the property rejects.
+        }
+        boolean isText = element.type() == String.class
+                && (column.kind() == ColumnKind.TRUTH || is(VendorColumn.Type.MONEY));
+        return isText ? result -> result.getString(place) : readerFor(element);
+    }
+
+    private @Nullable Object readScalarOrText(ResultSet result) throws SQLException {
+        Object given = result.getObject(place);
+        if (given == null || ColumnValue.isReadable(given.getClass())) {
+            return given;
+        }
+        String text = result.getString(place);
+        if (text == null) {
+            throw new SQLDataException("the driver has no text for " + column.describe() + "; cast it in the query");
+        }
+        return text;
     }
 
     /** The same for a component that is a number: some drivers take columns of small numbers for true and false. */
@@ -201,6 +244,9 @@ record ColumnReader(
         }
         if (hasShiftedElements()) {
             return elementsOf(array, new ColumnReader(column.elements(), 2, times)::read);
+        }
+        if (ColumnConversion.hasInexactElements(column, times.database())) {
+            return javaTimesOf(array);
         }
         Object elements = listOf(array.getArray());
         try {
@@ -238,14 +284,22 @@ record ColumnReader(
     }
 
     /** Reads the elements like the values of a column, because converting those of {@code java.sql} would lose some. */
-    private List<@Nullable Object> javaTimesOf(Array array) throws SQLException {
+    private @Nullable Object javaTimesOf(Array array) throws SQLException {
+        return readElements(array, reader -> reader::readJavaTime);
+    }
+
+    private @Nullable Object readElements(@Nullable Array array, Function<ColumnReader, Getter> getterOf)
+            throws SQLException {
+        if (array == null) {
+            return null;
+        }
         try (ResultSet elements = array.getResultSet()) {
             SqlColumn values =
                     SqlColumn.of(elements.getMetaData(), times.database()).get(1);
-            ColumnReader reader = new ColumnReader(values, 2, times);
+            Getter getter = getterOf.apply(new ColumnReader(values.withName(column.name()), 2, times));
             List<@Nullable Object> list = new ArrayList<>();
             while (elements.next()) {
-                list.add(reader.readJavaTime(elements));
+                list.add(getter.get(elements));
             }
             return list;
         }
@@ -277,6 +331,9 @@ record ColumnReader(
         }
         Object given = result.getObject(place);
         if (given instanceof Array array) {
+            if (ColumnConversion.hasInexactElements(column, times.database())) {
+                return readElements(array, reader -> reader::readAsGiven);
+            }
             return hasShiftedElements()
                     ? elementsOf(array, new ColumnReader(column.elements(), 2, times)::readAsGiven)
                     : listOf(array);

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.jdbc;
 
+import java.time.Duration;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.text.FieldType;
@@ -63,7 +64,9 @@ record ColumnValue(RecordField field, Class<?> type, SqlColumn column, Zones zon
         } catch (ArithmeticException | DateTimeException e) {
             throw bad(shown(value), ": " + e.getMessage());
         }
-        return converted.orElseThrow(() -> bad(shown(value), ""));
+        boolean isNoTimeOfDay = value instanceof Duration && type == LocalTime.class;
+        return converted.orElseThrow(() -> bad(
+                shown(value), isNoTimeOfDay ? "; read it as a Duration or a String, or cast it to text in the query" : ""));
     }
 
     private Optional<?> convert(Object value, Class<?> type) {
@@ -102,7 +105,8 @@ record ColumnValue(RecordField field, Class<?> type, SqlColumn column, Zones zon
         if (value instanceof byte[] bytes) {
             return type == UUID.class && bytes.length == 16 ? Optional.of(uuid(bytes)) : Optional.empty();
         }
-        return ofText(value.toString(), type);
+        // The string of a driver's object need not be the value.
+        return isReadable(value.getClass()) ? ofText(value.toString(), type) : Optional.empty();
     }
 
     private static Optional<?> number(Number value, Class<?> type) {

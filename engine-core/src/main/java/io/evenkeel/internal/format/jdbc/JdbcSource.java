@@ -41,8 +41,10 @@ public record JdbcSource<R>(ConnectionFactory connections, String query, QueryCu
         ResultSetMapper<R> maker = new ResultSetMapper.OfRecords<>(type, zones);
         if (RecordField.of(type).stream().anyMatch(field -> field.elements().isPresent())) {
             // Only the database knows whether their columns are arrays.
-            QueryColumns.of(connections, query)
-                    .ifPresent(columns -> maker.bind(columns, new DriverTimes(Database.OTHER)));
+            QueryColumns.describe(
+                    connections,
+                    query,
+                    (described, database) -> maker.bind(SqlColumn.of(described, database), new DriverTimes(database)));
         }
         return new JdbcSource<>(connections, query, cut, maker);
     }

@@ -92,6 +92,7 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
             if (value instanceof Object[] array && PostgresValues.needsLiteral(array, column)) {
                 return PostgresValues.literal(
                         array,
+                        column,
                         new ParameterValue(component, PostgresValues.elementsOf(column), database, zones)::element);
             }
             if (value instanceof TemporalAmount) {

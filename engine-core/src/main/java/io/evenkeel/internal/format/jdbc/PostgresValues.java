@@ -1,5 +1,10 @@
 package io.evenkeel.internal.format.jdbc;
 
+import java.time.DateTimeException;
+import java.sql.SQLDataException;
+import java.math.BigDecimal;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
@@ -23,12 +28,14 @@ import org.jspecify.annotations.Nullable;
 /** Converts the arrays and intervals that PostgreSQL's driver does not map to Java's classes. Stateless. */
 final class PostgresValues {
 
-    private PostgresValues() {}
+    /** Intervals without months, in the styles {@code postgres} and {@code postgres_verbose}. */
+    private static final Pattern INTERVAL =
+            Pattern.compile("(?:([+-]?\\d+) days? ?)?(?:([+-]?)(\\d+):(\\d\\d):(\\d\\d(?:\\.\\d+)?))?|0");
 
-    /** Returns whether the driver reads a column as a map, whose string is not the server's. */
-    static boolean isHstore(SqlColumn column) {
-        return column.title().equals("hstore");
-    }
+    private static final Pattern VERBOSE_INTERVAL = Pattern.compile(
+            "@(?: (-?\\d+) days?)?(?: (-?\\d+) hours?)?(?: (-?\\d+) mins?)?(?: (-?[\\d.]+) secs?)?( ago)?|@ 0");
+
+    private PostgresValues() {}
 
     /** Returns an instant in UTC, or the driver's value for the infinity that it was read from. */
     static OffsetDateTime inUtc(Instant instant) {
@@ -69,10 +76,10 @@ final class PostgresValues {
     }
 
     /** Returns an array literal; {@code convert} is applied to each element that is not null. */
-    static String literal(@Nullable Object[] array, UnaryOperator<Object> convert) {
+    static String literal(@Nullable Object[] array, SqlColumn column, UnaryOperator<Object> convert) {
         return Arrays.stream(array)
                 .map(element -> element == null ? "NULL" : quoted(convert.apply(element)))
-                .collect(Collectors.joining(",", "{", "}"));
+                .collect(Collectors.joining(column.title().equals("_box") ? ";" : ",", "{", "}"));
     }
 
     private static String quoted(Object element) {
@@ -94,31 +101,43 @@ final class PostgresValues {
                 + (day.getYear() < 1 ? " BC" : "");
     }
 
-    /** Reads a {@code timetz}. The driver returns every {@code 24:00} with the offset -18:00. */
-    static @Nullable OffsetTime timeWithOffset(ResultSet result, int place) throws SQLException {
-        OffsetTime time = result.getObject(place, OffsetTime.class);
-        return OffsetTime.MAX.equals(time)
-                ? LocalTime.MAX.atOffset(ZoneOffset.of(result.getString(place).substring("24:00:00".length())))
-                : time;
-    }
-
-    /** Converts the driver's {@code PGInterval}, with days of 24 hours. One that has months is returned unchanged. */
-    static @Nullable Object duration(@Nullable Object given) throws SQLException {
-        if (given == null || 12L * part(given, "getYears") + part(given, "getMonths") != 0) {
-            return given;
-        }
-        return Duration.ofDays(part(given, "getDays"))
-                .plusHours(part(given, "getHours"))
-                .plusMinutes(part(given, "getMinutes"))
-                .plusSeconds(part(given, "getWholeSeconds"))
-                .plusNanos(1_000L * part(given, "getMicroSeconds"));
-    }
-
-    private static int part(Object interval, String getter) throws SQLException {
+    /** Reads a {@code timetz}. Java has no time {@code 24:00}, so that is returned as the server's text. */
+    static @Nullable Object timeWithOffset(ResultSet result, int place) throws SQLException {
+        OffsetTime time;
         try {
-            return ((Number) interval.getClass().getMethod(getter).invoke(interval)).intValue();
-        } catch (ReflectiveOperationException e) {
-            throw new SQLException("the driver's " + interval.getClass().getName() + " has no " + getter, e);
+            time = result.getObject(place, OffsetTime.class);
+        } catch (DateTimeException e) {
+            throw new SQLDataException("the driver cannot read the timetz 24:00 in binary; cast the column to text", e);
         }
+        return OffsetTime.MAX.equals(time) ? result.getString(place) : time;
+    }
+
+    /**
+     * Parses an interval, with days of 24 hours. Returns the text if it has months or another style. The driver's parser is
+     * not used, because it ignores what it does not understand.
+     */
+    static @Nullable Object duration(@Nullable String text) {
+        if (text == null) {
+            return null;
+        }
+        Matcher plain = INTERVAL.matcher(text);
+        if (plain.matches()) {
+            Duration clock = duration(null, plain.group(3), plain.group(4), plain.group(5));
+            return duration(plain.group(1), null, null, null).plus("-".equals(plain.group(2)) ? clock.negated() : clock);
+        }
+        Matcher verbose = VERBOSE_INTERVAL.matcher(text);
+        if (verbose.matches()) {
+            Duration length = duration(verbose.group(1), verbose.group(2), verbose.group(3), verbose.group(4));
+            return verbose.group(5) == null ? length : length.negated();
+        }
+        return text;
+    }
+
+    private static Duration duration(
+            @Nullable String days, @Nullable String hours, @Nullable String minutes, @Nullable String seconds) {
+        return Duration.ofDays(days == null ? 0 : Long.parseLong(days))
+                .plusHours(hours == null ? 0 : Long.parseLong(hours))
+                .plusMinutes(minutes == null ? 0 : Long.parseLong(minutes))
+                .plusNanos(seconds == null ? 0 : new BigDecimal(seconds).movePointRight(9).longValueExact());
     }
 }

@@ -23,11 +23,6 @@ final class QueryColumns {
 
     private QueryColumns() {}
 
-    /** Returns the columns; empty if the driver cannot tell, or fails, which the job then reports. */
-    static Optional<List<SqlColumn>> of(ConnectionFactory connections, String query) {
-        return describe(connections, query, SqlColumn::of);
-    }
-
     /** Returns the types of the table columns that the decimals of a row class are read from. */
     static DecimalTypes decimalTypes(ConnectionFactory connections, String query, RowClass rowClass) {
         if (rowClass.type().isRecord() && !RecordShape.isPlain(rowClass.type())) {
@@ -71,6 +66,7 @@ final class QueryColumns {
         D of(ResultSetMetaData metadata, Database database) throws SQLException;
     }
 
+    /** Empty if the driver cannot tell, or fails, which the job then reports. */
     static <D> Optional<D> describe(ConnectionFactory connections, String query, Description<D> description) {
         try (Connection connection = connections.open();
                 PreparedStatement statement = connection.prepareStatement(query)) {

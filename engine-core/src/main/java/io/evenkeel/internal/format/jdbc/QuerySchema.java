@@ -51,6 +51,7 @@ public final class QuerySchema {
         List<Schema.Column> typed = new ArrayList<>();
         for (SqlColumn column : columns) {
             column.requireUniqueIn(columns);
+            ColumnConversion.requireSupported(column, database);
             int place = typed.size() + 1;
             boolean hasManyBits = column.type() == Types.BIT && described.getPrecision(place) >= Integer.SIZE;
             Optional<VendorColumn> vendor = hasManyBits ? Optional.empty() : VendorColumn.of(column, place, database);
@@ -73,7 +74,9 @@ public final class QuerySchema {
 
     private static ColumnType typeOf(SqlColumn column, ResultSetMetaData described, int place, Database database)
             throws SQLException {
-        if (column.type() == Types.ARRAY) {
+        if (ColumnConversion.of(column, database) == ColumnConversion.TEXT) {
+            return ColumnType.STRING;
+        } else if (column.type() == Types.ARRAY) {
             return ColumnType.list(elementType(column.elements()));
         } else if (column.kind() == ColumnKind.TRUTH
                 && column.type() == Types.BIT

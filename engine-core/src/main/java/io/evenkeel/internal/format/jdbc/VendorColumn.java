@@ -39,7 +39,7 @@ final class VendorColumn {
     enum Type {
         /** {@link BigDecimal}. The driver cannot parse the locale's grouping separators. */
         MONEY,
-        /** {@link OffsetTime}. */
+        /** {@link OffsetTime}, or the server's text for 24:00. */
         TIME_WITH_OFFSET,
         /** {@link LocalTime}, or {@link Duration} if it is negative or 24 hours or more. */
         TIME_OR_DURATION,
@@ -64,6 +64,7 @@ final class VendorColumn {
         if (database == Database.POSTGRESQL) {
             return switch (column.title()) {
                 case "money" -> Optional.of(Type.MONEY);
+                case "time" -> Optional.of(Type.TIME_OR_DURATION);
                 case "timetz" -> Optional.of(Type.TIME_WITH_OFFSET);
                 default -> Optional.empty();
             };
@@ -123,6 +124,14 @@ final class VendorColumn {
     /** Reads a {@link Type#TIME_OR_DURATION} as a duration whatever its value. */
     @Nullable
     Duration duration(ResultSet result) throws SQLException {
+        if (database == Database.POSTGRESQL) {
+            LocalTime time = result.getObject(place, LocalTime.class);
+            if (time == null) {
+                return null;
+            }
+            // The driver returns 24:00 as LocalTime.MAX, which is no value of the server: that has only microseconds.
+            return time.equals(LocalTime.MAX) ? Duration.ofDays(1) : Duration.ofNanos(time.toNanoOfDay());
+        }
         if (database == Database.MYSQL) { // Its driver drops the sign of -00:30:00, except in the raw bytes.
             byte[] raw = result.getBytes(place);
             if (raw == null) {

@@ -3,6 +3,7 @@ package io.evenkeel.internal.scheduler.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.sql.Time;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.JdbcReader;
@@ -57,6 +58,8 @@ class MariaDbTest {
     record Legacy(Timestamp v) {}
 
     record Clock(LocalTime v) {}
+
+    record LegacyClock(Time v) {}
 
     MariaDbTest() throws Exception {
         TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
@@ -187,6 +190,8 @@ class MariaDbTest {
         assertThatThrownBy(() -> query(database, "select long_time v from t")
                         .records(Clock.class)
                         .first())
+                .hasMessageContaining("PT30H");
+        assertThatThrownBy(() -> query(database, "select long_time v from t").records(LegacyClock.class).first())
                 .hasMessageContaining("PT30H");
     }
 

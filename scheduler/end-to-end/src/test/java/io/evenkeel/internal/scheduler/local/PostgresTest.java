@@ -3,6 +3,12 @@ package io.evenkeel.internal.scheduler.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.stream.Collectors;
+import java.util.function.IntFunction;
+import java.util.ArrayList;
+import io.evenkeel.error.EngineException;
+import io.evenkeel.dataset.Dataset;
+import java.sql.DriverManager;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.JdbcReader;
 import java.io.IOException;
@@ -92,6 +98,7 @@ class PostgresTest {
                         .first()
                         .v())
                 .isEqualTo("12:00+02:00");
+        assertThat(query("select B'001' v").records(Text.class).first().v()).isEqualTo("001");
         assertThat(query("select true v").records(Int.class).first().v()).isEqualTo(1);
         assertThat(query("select B'101' v").records(Int.class).first().v()).isEqualTo(5);
     }
@@ -254,7 +261,7 @@ class PostgresTest {
     @Test
     void aTableIsCopiedByTheSchemaOfItsQuery() throws SQLException {
         database.execute(
-                "create extension hstore",
+                "create extension if not exists hstore",
                 "create table original (a timestamptz, b timestamptz, c date[], d timestamp[], e timestamptz[], f hstore)",
                 "create table copied (like original)",
                 "insert into original select 'infinity', '-infinity', v::date[], v::timestamp[], v::timestamptz[],"
@@ -270,6 +277,127 @@ class PostgresTest {
                 .isEqualTo(5);
     }
 
+    /** A type and some of its values. Those after {@code !} are rejected unless the query casts them to text. */
+    private static final String TYPES = """
+            bool|t|f
+            int2|-32768
+            int4|-2147483648
+            int8|9223372036854775807
+            oid|4000000000
+            float4|NaN|-0|1e-45
+            float8|-Infinity|5e-324
+            numeric|1.10|1e40|!NaN|!Infinity
+            text|NULL|a"b\\c,{
+            varchar(3)|a
+            char(3)|a
+            uuid|00000000-0000-0000-0000-000000000001
+            date|infinity|1582-10-10|0044-03-15 BC
+            time|00:00|23:59:59.999999|!24:00
+            timestamp|-infinity|2026-03-29 02:30:00.000001
+            timestamptz|infinity|1500-03-01 00:00+00
+            money|-1234.56|92233720368547758.07
+            bit(1)|1|0
+            varbit|00101
+            interval|1 year -1 sec|2562047788 hours|-0.000001 sec
+            hstore|a=>NULL
+            jsonb|{"a": 1.10}
+            xml|<a>b</a>
+            inet|10.0.0.1/8
+            box|(1,2),(0.1,1e300)
+            path|[(1,2),(3,4)]
+            circle|<(1,2),3>
+            int4range|empty|[1,5)
+            pg_lsn|16/B374D848
+            refcursor|name
+            pair|(1,"x y")
+            """;
+
+    /** Copies a row of values and a row of nulls, as they are and cast to text. */
+    private void assertCopied(List<String> values, boolean needsCast) throws SQLException {
+        database.execute(
+                "drop table if exists a, b",
+                "create table a as select " + columns(values.size(), i -> values.get(i) + " c" + i),
+                "insert into a default values",
+                "create table b (like a)");
+        String texts = columns(values.size(), i -> "c" + i + "::text");
+        for (String selected : List.of("*", texts)) {
+            Runnable copy = () -> query("select " + selected + " from a")
+                    .records()
+                    .writeJdbc(database.connections())
+                    .withoutLedger()
+                    .insert("b");
+            if (needsCast && selected.equals("*")) {
+                assertThatThrownBy(copy::run).as("%s", values).isInstanceOf(EngineException.class);
+                continue;
+            }
+            copy.run();
+            assertThat(database.query("select " + texts + " from b order by 1"))
+                    .isEqualTo(database.query("select " + texts + " from a order by 1"));
+            database.execute("delete from b");
+        }
+    }
+
+    private static String columns(int count, IntFunction<String> column) {
+        return IntStream.range(0, count).mapToObj(column).collect(Collectors.joining(", "));
+    }
+
+    @Test
+    void everyTypeIsCopiedExactlyOrRejected() throws SQLException {
+        database.execute("create extension if not exists hstore", "create type pair as (a int, b text)");
+        List<String> exact =
+                new ArrayList<>(List.of("'{001}'::bit(3)[]", "'{24:00+02,01:00:00.5+05:30:15}'::timetz[]", "'{}'::date[]"));
+        List<String> rejected = new ArrayList<>(List.of("'001'::bit(3)", "'24:00+02'::timetz"));
+        for (String line : TYPES.lines().toList()) {
+            String[] parts = line.split("\\|", -1);
+            for (int i = 1; i < parts.length; i++) {
+                String value = "'" + parts[i].replace("!", "") + "'::" + parts[0];
+                (parts[i].startsWith("!") ? rejected : exact)
+                        .addAll(List.of(value, "array[" + value + ", null, " + value + "]"));
+            }
+        }
+        assertCopied(exact, false);
+        for (String value : rejected) {
+            assertCopied(List.of(value), true);
+        }
+    }
+
+    @Test
+    void theEndOfTheDayIsExactOrRejected() {
+        JdbcReader end = query("select '24:00'::time v");
+        assertThat(end.records(Length.class).first().v()).isEqualTo(Duration.ofHours(24));
+        assertThat(end.records(Text.class).first().v()).isEqualTo("24:00:00");
+        assertThat(value(end)).isEqualTo(Duration.ofHours(24));
+        assertThatThrownBy(() -> end.records().collect()).hasMessageContaining("read it as a Duration");
+        assertThatThrownBy(() -> end.records(LegacyClock.class).collect()).hasMessageContaining("read it as a Duration");
+        assertThatThrownBy(() -> query("select '24:00+02'::timetz v").records(LegacyClock.class).collect())
+                .hasMessageContaining("'24:00:00+02', which is not a valid");
+        assertThat(value(query("select '{{24:00,12:00:00.000001}}'::time[] v")))
+                .isEqualTo(List.of(List.of(Duration.ofHours(24), LocalTime.parse("12:00:00.000001"))));
+    }
+
+    @Test
+    void intervalsAreExactOrRejectedInEveryStyle() {
+        Map<String, String> intervals = Map.of(
+                "0", "PT0S",
+                "-0.5 sec", "-PT0.5S",
+                "-1 day 2 hours 0.25 sec", "-PT21H59M59.75S",
+                "1 day -61.5 sec", "PT23H58M58.5S",
+                "3 days", "PT72H",
+                "2562047788 hours", "PT2562047788H");
+        for (String style : List.of("postgres", "postgres_verbose", "iso_8601", "sql_standard")) {
+            String url = server.url("postgresql", "postgres?user=test&options=-c%20IntervalStyle=" + style);
+            intervals.forEach((sql, expected) -> {
+                Dataset<Length> read = session.jdbc(() -> DriverManager.getConnection(url), "select interval '" + sql + "' v")
+                        .records(Length.class);
+                if (style.equals("sql_standard") && sql.contains("day")) {
+                    assertThatThrownBy(read::collect).hasMessageContaining("which is not a valid");
+                } else {
+                    assertThat(read.first().v()).as("%s in %s", sql, style).isEqualTo(Duration.parse(expected));
+                }
+            });
+        }
+    }
+
     @Test
     void valuesThatTheDriverWouldChangeAreKeptOrRejected() throws SQLException {
         assertThat(stored("numeric[]", new Doubles(List.of(0.1 + 0.2)), Doubles.class))
@@ -282,7 +410,7 @@ class PostgresTest {
                 .hasMessageContaining("unpaired surrogate");
         assertThatThrownBy(() -> stored("text[]", new Strings(List.of("\uDE00a")), Strings.class))
                 .hasMessageContaining("unpaired surrogate");
-        assertThat(value(query("select '24:00+02'::timetz v"))).isEqualTo(OffsetTime.parse("23:59:59.999999999+02:00"));
+        assertThat(value(query("select '24:00+02'::timetz v"))).isEqualTo("24:00:00+02");
         assertThatThrownBy(() -> query("select '{{a,b},{c,d}}'::text[] v")
                         .records(Strings.class)
                         .collect())
