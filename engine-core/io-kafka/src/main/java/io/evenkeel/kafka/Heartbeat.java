@@ -3,6 +3,7 @@ package io.evenkeel.kafka;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -49,7 +50,21 @@ final class Heartbeat implements AutoCloseable {
 
     /** Whether the id has an open transaction whose writer is alive. Returns at once if none is open. */
     static boolean isWriting(Admin admin, String transactionalId) {
-        if (!isOpen(admin, transactionalId)) {
+        return isBeating(admin, transactionalId, Set.of(TransactionState.ONGOING));
+    }
+
+    /**
+     * Whether the id has a live writer, which may still be computing its first message: the coordinator learns of a transaction
+     * only with that. Takes seconds for a writer that ended before it, so it is meant for further attempts of a task.
+     */
+    static boolean isAlive(Admin admin, String transactionalId) {
+        return lastBeat(admin, transactionalId).isPresent()
+                ? isBeating(admin, transactionalId, Set.of(TransactionState.ONGOING, TransactionState.EMPTY))
+                : isWriting(admin, transactionalId);
+    }
+
+    private static boolean isBeating(Admin admin, String transactionalId, Set<TransactionState> open) {
+        if (!isIn(admin, transactionalId, open)) {
             return false;
         }
         Optional<Integer> first = lastBeat(admin, transactionalId);
@@ -57,7 +72,7 @@ final class Heartbeat implements AutoCloseable {
         while (System.nanoTime() - since < SILENCE.toNanos()) {
             KafkaFailures.pause("waiting for the transaction " + transactionalId, POLL);
             boolean hasBeaten = !lastBeat(admin, transactionalId).equals(first);
-            boolean isOpen = isOpen(admin, transactionalId);
+            boolean isOpen = isIn(admin, transactionalId, open);
             if (hasBeaten || !isOpen) {
                 return isOpen;
             }
@@ -65,9 +80,9 @@ final class Heartbeat implements AutoCloseable {
         return false;
     }
 
-    private static boolean isOpen(Admin admin, String transactionalId) {
+    private static boolean isIn(Admin admin, String transactionalId, Set<TransactionState> states) {
         return describe(admin, transactionalId)
-                .filter(transaction -> transaction.state() == TransactionState.ONGOING)
+                .filter(transaction -> states.contains(transaction.state()))
                 .isPresent();
     }
 

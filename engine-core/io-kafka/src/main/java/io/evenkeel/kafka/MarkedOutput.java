@@ -22,7 +22,8 @@ record MarkedOutput(ClientSettings settings, String topic, Duration timeout, Run
         String id = mark.topic().topic();
         try (Admin admin = settings.admin()) {
             // Another run or attempt that began to write first is allowed to finish.
-            while (Interrupts.aside(() -> Heartbeat.isWriting(admin, id))) {
+            boolean isFirst = context.attempt().attempt().value() == 0;
+            while (Interrupts.aside(() -> isFirst ? Heartbeat.isWriting(admin, id) : Heartbeat.isAlive(admin, id))) {
                 context.checkCancelled();
             }
             try (KafkaTransaction transaction = Interrupts.aside(

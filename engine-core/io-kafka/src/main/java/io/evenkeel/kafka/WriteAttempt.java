@@ -59,14 +59,14 @@ final class WriteAttempt {
     }
 
     /**
-     * Waits while the latest attempt is alive and sending. A speculative attempt would otherwise abort it, be slow in turn, and
+     * Waits while the latest attempt is alive. A speculative attempt would otherwise abort it, be slow in turn, and
      * be aborted by the next one.
      *
      * @param checkCancelled called while waiting
      */
     static void awaitLiveAttempt(Admin admin, String output, Runnable checkCancelled) {
         while (Heartbeat.describe(admin, counterOf(output))
-                .filter(counter -> Heartbeat.isWriting(admin, output + "/" + counter.producerEpoch()))
+                .filter(counter -> Heartbeat.isAlive(admin, output + "/" + counter.producerEpoch()))
                 .isPresent()) {
             checkCancelled.run();
         }

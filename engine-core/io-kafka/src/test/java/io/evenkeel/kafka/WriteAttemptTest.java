@@ -125,6 +125,29 @@ class WriteAttemptTest {
     }
 
     @Test
+    @SuppressWarnings("try") // both only have to be open
+    void aSpeculativeAttemptWaitsForOneThatHasNotSentYet() {
+        try (Admin admin = broker.admin()) {
+            String id = new WriteAttempt(admin, output, TIMEOUT).transactionalId();
+            Runnable cancel = () -> {
+                throw new CancellationException();
+            };
+            try (KafkaTransaction transaction =
+                            KafkaTransaction.open(broker.settings(), admin, id, TIMEOUT, Set.of(topic));
+                    Heartbeat heartbeat = new Heartbeat(admin, id)) {
+                Awaitility.await()
+                        .atMost(TIMEOUT)
+                        .until(() ->
+                                Heartbeat.describe(admin, id + "/heartbeat").isPresent());
+                assertThat(Heartbeat.isWriting(admin, id)).isFalse();
+                assertThatThrownBy(() -> WriteAttempt.awaitLiveAttempt(admin, output, cancel))
+                        .isInstanceOf(CancellationException.class);
+            }
+            Awaitility.await().atMost(TIMEOUT).until(() -> !Heartbeat.isAlive(admin, id));
+        }
+    }
+
+    @Test
     void theTimeoutStepsDownToWhatTheBrokerAccepts() {
         try (Admin admin = broker.admin()) {
             assertThat(TransactionTimeout.of(admin, broker.settings(), output)).isEqualTo(Duration.ofSeconds(400));

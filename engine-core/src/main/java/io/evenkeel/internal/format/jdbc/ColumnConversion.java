@@ -39,8 +39,9 @@ enum ColumnConversion {
             if (column.type() == Types.ARRAY) {
                 return POSTGRES_PLAIN.contains(column.elements().title()) ? TYPED : BY_ELEMENT;
             }
-            boolean isListed =
-                    POSTGRES_PLAIN.contains(title) || POSTGRES_SINGLE.contains(title) || POSTGRES_SERIAL.contains(title);
+            boolean isListed = POSTGRES_PLAIN.contains(title)
+                    || POSTGRES_SINGLE.contains(title)
+                    || POSTGRES_SERIAL.contains(title);
             return isListed ? TYPED : TEXT;
         }
         if (column.kind() != ColumnKind.OTHER) {

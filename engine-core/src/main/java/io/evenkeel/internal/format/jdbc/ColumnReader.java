@@ -1,8 +1,5 @@
 package io.evenkeel.internal.format.jdbc;
 
-import java.time.temporal.Temporal;
-import java.sql.SQLDataException;
-import java.util.function.Function;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.jdbc.Database.Trait;
@@ -12,6 +9,7 @@ import java.math.BigInteger;
 import java.sql.Array;
 import java.sql.Date;
 import java.sql.ResultSet;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Time;
@@ -24,10 +22,12 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,7 +142,8 @@ record ColumnReader(
                         ? TypeMapping.of(given.getClass()).toStored(given)
                         : given;
             };
-        } else if (type == Time.class && (is(VendorColumn.Type.TIME_OR_DURATION) || is(VendorColumn.Type.TIME_WITH_OFFSET))) {
+        } else if (type == Time.class
+                && (is(VendorColumn.Type.TIME_OR_DURATION) || is(VendorColumn.Type.TIME_WITH_OFFSET))) {
             return result -> {
                 Object exact = read(result); // The driver would wrap what is not a time of day.
                 return exact instanceof Temporal ? TypeMapping.storedForm(result.getTime(place)) : exact;
@@ -196,8 +197,8 @@ record ColumnReader(
         if (column.type() == Types.ARRAY) {
             return this::readJavaTime; // A list, which the property rejects.
         }
-        boolean isText = element.type() == String.class
-                && (column.kind() == ColumnKind.TRUTH || is(VendorColumn.Type.MONEY));
+        boolean isText =
+                element.type() == String.class && (column.kind() == ColumnKind.TRUTH || is(VendorColumn.Type.MONEY));
         return isText ? result -> result.getString(place) : readerFor(element);
     }
 

@@ -1,6 +1,5 @@
 package io.evenkeel.internal.format.jdbc;
 
-import java.time.Duration;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.text.FieldType;
@@ -12,6 +11,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -66,7 +66,8 @@ record ColumnValue(RecordField field, Class<?> type, SqlColumn column, Zones zon
         }
         boolean isNoTimeOfDay = value instanceof Duration && type == LocalTime.class;
         return converted.orElseThrow(() -> bad(
-                shown(value), isNoTimeOfDay ? "; read it as a Duration or a String, or cast it to text in the query" : ""));
+                shown(value),
+                isNoTimeOfDay ? "; read it as a Duration or a String, or cast it to text in the query" : ""));
     }
 
     private Optional<?> convert(Object value, Class<?> type) {

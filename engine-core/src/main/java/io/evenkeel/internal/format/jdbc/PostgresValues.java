@@ -1,18 +1,15 @@
 package io.evenkeel.internal.format.jdbc;
 
-import java.time.DateTimeException;
-import java.sql.SQLDataException;
 import java.math.BigDecimal;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import java.sql.ResultSet;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.sql.Types;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.ZoneOffset;
@@ -22,6 +19,8 @@ import java.time.temporal.TemporalAmount;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -123,7 +122,8 @@ final class PostgresValues {
         Matcher plain = INTERVAL.matcher(text);
         if (plain.matches()) {
             Duration clock = duration(null, plain.group(3), plain.group(4), plain.group(5));
-            return duration(plain.group(1), null, null, null).plus("-".equals(plain.group(2)) ? clock.negated() : clock);
+            return duration(plain.group(1), null, null, null)
+                    .plus("-".equals(plain.group(2)) ? clock.negated() : clock);
         }
         Matcher verbose = VERBOSE_INTERVAL.matcher(text);
         if (verbose.matches()) {
@@ -138,6 +138,9 @@ final class PostgresValues {
         return Duration.ofDays(days == null ? 0 : Long.parseLong(days))
                 .plusHours(hours == null ? 0 : Long.parseLong(hours))
                 .plusMinutes(minutes == null ? 0 : Long.parseLong(minutes))
-                .plusNanos(seconds == null ? 0 : new BigDecimal(seconds).movePointRight(9).longValueExact());
+                .plusNanos(
+                        seconds == null
+                                ? 0
+                                : new BigDecimal(seconds).movePointRight(9).longValueExact());
     }
 }

@@ -53,10 +53,14 @@ class DuckDbJdbcTest {
         ConnectionFactory database = () -> DriverManager.getConnection("jdbc:duckdb:");
         try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
             for (String value : List.of("{'a': 1}", "MAP {'a': 1}", "[{'a': 1}]")) {
-                assertThatThrownBy(() -> session.jdbc(database, "SELECT " + value + " v").records())
+                assertThatThrownBy(() ->
+                                session.jdbc(database, "SELECT " + value + " v").records())
                         .hasMessageContainingAll("column 'v'", "is not supported");
             }
-            assertThat(session.jdbc(database, "SELECT {'a': 1}::VARCHAR v").records().first().getString("v"))
+            assertThat(session.jdbc(database, "SELECT {'a': 1}::VARCHAR v")
+                            .records()
+                            .first()
+                            .getString("v"))
                     .isEqualTo("{'a': 1}");
         }
     }

@@ -3,7 +3,6 @@ package io.evenkeel.internal.scheduler.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.sql.Time;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.JdbcReader;
@@ -11,6 +10,7 @@ import io.evenkeel.dataset.JdbcWriter;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -191,7 +191,9 @@ class MariaDbTest {
                         .records(Clock.class)
                         .first())
                 .hasMessageContaining("PT30H");
-        assertThatThrownBy(() -> query(database, "select long_time v from t").records(LegacyClock.class).first())
+        assertThatThrownBy(() -> query(database, "select long_time v from t")
+                        .records(LegacyClock.class)
+                        .first())
                 .hasMessageContaining("PT30H");
     }
 

@@ -3,16 +3,13 @@ package io.evenkeel.internal.scheduler.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.stream.Collectors;
-import java.util.function.IntFunction;
-import java.util.ArrayList;
-import io.evenkeel.error.EngineException;
 import io.evenkeel.dataset.Dataset;
-import java.sql.DriverManager;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.JdbcReader;
+import io.evenkeel.error.EngineException;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Time;
 import java.sql.Timestamp;
@@ -22,11 +19,14 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Future;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -344,8 +344,8 @@ class PostgresTest {
     @Test
     void everyTypeIsCopiedExactlyOrRejected() throws SQLException {
         database.execute("create extension if not exists hstore", "create type pair as (a int, b text)");
-        List<String> exact =
-                new ArrayList<>(List.of("'{001}'::bit(3)[]", "'{24:00+02,01:00:00.5+05:30:15}'::timetz[]", "'{}'::date[]"));
+        List<String> exact = new ArrayList<>(
+                List.of("'{001}'::bit(3)[]", "'{24:00+02,01:00:00.5+05:30:15}'::timetz[]", "'{}'::date[]"));
         List<String> rejected = new ArrayList<>(List.of("'001'::bit(3)", "'24:00+02'::timetz"));
         for (String line : TYPES.lines().toList()) {
             String[] parts = line.split("\\|", -1);
@@ -368,8 +368,11 @@ class PostgresTest {
         assertThat(end.records(Text.class).first().v()).isEqualTo("24:00:00");
         assertThat(value(end)).isEqualTo(Duration.ofHours(24));
         assertThatThrownBy(() -> end.records().collect()).hasMessageContaining("read it as a Duration");
-        assertThatThrownBy(() -> end.records(LegacyClock.class).collect()).hasMessageContaining("read it as a Duration");
-        assertThatThrownBy(() -> query("select '24:00+02'::timetz v").records(LegacyClock.class).collect())
+        assertThatThrownBy(() -> end.records(LegacyClock.class).collect())
+                .hasMessageContaining("read it as a Duration");
+        assertThatThrownBy(() -> query("select '24:00+02'::timetz v")
+                        .records(LegacyClock.class)
+                        .collect())
                 .hasMessageContaining("'24:00:00+02', which is not a valid");
         assertThat(value(query("select '{{24:00,12:00:00.000001}}'::time[] v")))
                 .isEqualTo(List.of(List.of(Duration.ofHours(24), LocalTime.parse("12:00:00.000001"))));
@@ -387,7 +390,8 @@ class PostgresTest {
         for (String style : List.of("postgres", "postgres_verbose", "iso_8601", "sql_standard")) {
             String url = server.url("postgresql", "postgres?user=test&options=-c%20IntervalStyle=" + style);
             intervals.forEach((sql, expected) -> {
-                Dataset<Length> read = session.jdbc(() -> DriverManager.getConnection(url), "select interval '" + sql + "' v")
+                Dataset<Length> read = session.jdbc(
+                                () -> DriverManager.getConnection(url), "select interval '" + sql + "' v")
                         .records(Length.class);
                 if (style.equals("sql_standard") && sql.contains("day")) {
                     assertThatThrownBy(read::collect).hasMessageContaining("which is not a valid");
