@@ -58,6 +58,44 @@ final class RowContainerTest {
         });
     }
 
+    @Test
+    void aColumnTakesNoMemoryUntilItVaries() {
+        Seeds.each("RowContainerTest.constants", 12, seed -> {
+            Random random = new Random(seed);
+            RowType type = TestBatches.typeOf(new Row(0, "", 0, ""));
+            RowContainer container = new RowContainer(type, byte[]::new, 1 << 16);
+            int[] variesFrom = random.ints(3, 0, 12_000).toArray();
+            List<Row> rows = new ArrayList<>();
+            Batch taken = new Batch(type);
+            while (rows.size() < 10_000) {
+                int from = rows.size();
+                for (int row = from + 1 + random.nextInt(2000); rows.size() < row; ) {
+                    rows.add(new Row(
+                            rows.size() < variesFrom[0] ? -7 : random.nextInt(),
+                            "same",
+                            rows.size() < variesFrom[1] ? Long.MIN_VALUE : random.nextLong(),
+                            rows.size() < variesFrom[2] ? null : "t" + random.nextInt(9)));
+                }
+                Batch batch = TestBatches.batch(type, rows.subList(from, rows.size()));
+                batch.settle();
+                container.add(batch);
+                int[] positions = random.ints(300, 0, rows.size()).toArray();
+                container.take(positions, positions.length, taken);
+                assertThat(TestBatches.rows(taken))
+                        .isEqualTo(Arrays.stream(positions).mapToObj(rows::get).toList());
+            }
+        });
+
+        Batch sevens = new Batch(RowType.LONG);
+        sevens.column(0).fill(7);
+        sevens.size(1000);
+        RowContainer numbers = new RowContainer(RowType.LONG, byte[]::new, 1 << 16);
+        numbers.add(sevens);
+        assertThat(numbers.bytes(sevens)).isZero();
+        sevens.column(0).fill(8);
+        assertThat(numbers.bytes(sevens)).isGreaterThanOrEqualTo(2000L * Long.BYTES);
+    }
+
     /** Returns the rows with dictionaries that are not flat. */
     private static Batch withDictionaries(Batch flat) {
         for (int column = 0; column < flat.columns(); column++) {
