@@ -159,9 +159,11 @@ public final class RowContainer {
             for (int i = 0; i < columns.length; i++) {
                 Column column = columns[i];
                 if (column.stripe != null && column.width == Long.BYTES) {
-                    column.stripe.takeLongs(positions, from, to, column.start, into.column(i).open(count));
+                    column.stripe.takeLongs(
+                            positions, from, to, column.start, into.column(i).open(count));
                 } else if (column.stripe != null) {
-                    column.stripe.takeInts(positions, from, to, column.start, into.column(i).open(count));
+                    column.stripe.takeInts(
+                            positions, from, to, column.start, into.column(i).open(count));
                 }
             }
         }

@@ -6,6 +6,7 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.group.ValueList;
 import io.evenkeel.internal.exec.project.RowDecoder;
+import io.evenkeel.internal.sort.ObjectSort;
 import io.evenkeel.internal.sort.SortOrder;
 import io.evenkeel.internal.sort.Sorter;
 import io.evenkeel.internal.spill.BatchList;
@@ -13,7 +14,6 @@ import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
 import io.evenkeel.internal.vector.BatchSource;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.function.IntFunction;
@@ -24,7 +24,7 @@ final class RowSorter {
     private final ReduceInputs inputs;
     private final RowOrder order;
     private final RowDecoder decoder;
-    private final Comparator<SortedRows.Entry> byKey;
+    private final ObjectSort byKey;
 
     /** Its type widens until it accepts all sort keys. */
     private final BatchBuilder keys;
@@ -33,7 +33,7 @@ final class RowSorter {
         this.inputs = inputs;
         this.order = order;
         this.decoder = new RowDecoder(inputs.pairType(input).parts().get(1));
-        this.byKey = (left, right) -> order.compare(left.key(), right.key());
+        this.byKey = new ObjectSort(Objects.requireNonNullElse(order.comparator(), order::compare));
         this.keys = BatchBuilder.ofValues(inputs.codecs());
     }
 
@@ -65,13 +65,14 @@ final class RowSorter {
     }
 
     private SortedRows sortObjects(ValueList values) throws Exception {
-        SortedRows.Entry[] entries = new SortedRows.Entry[(int) values.count()];
+        @Nullable Object[] rows = new Object[(int) values.count()];
+        @Nullable Object[] sortKeys = new Object[rows.length];
         int next = 0;
         for (Object row : values) {
-            entries[next++] = new SortedRows.Entry(order.keyOf(row), row);
+            rows[next] = row;
+            sortKeys[next++] = order.keyOf(row);
         }
-        Arrays.sort(entries, byKey);
-        return new SortedRows.InMemory(entries);
+        return new SortedRows.InMemory(rows, sortKeys, byKey.order(sortKeys));
     }
 
     /** Returns false, with nothing added, if a later batch has widened the type of the keys. That happens a few times. */

@@ -16,20 +16,23 @@ sealed interface SortedRows extends Closeable {
 
     RowCursor cursor();
 
-    /** A row with its sort key. */
-    record Entry(@Nullable Object key, @Nullable Object row) {}
-
     /** Few rows, as objects. */
     final class InMemory implements SortedRows, RowCursor {
-        private final Entry[] entries;
+        private final @Nullable Object[] rows;
+        private final @Nullable Object[] keys;
 
-        InMemory(Entry[] entries) {
-            this.entries = entries;
+        /** The index of the row at each position. */
+        private final int[] order;
+
+        InMemory(@Nullable Object[] rows, @Nullable Object[] keys, int[] order) {
+            this.rows = rows;
+            this.keys = keys;
+            this.order = order;
         }
 
         @Override
         public long count() {
-            return entries.length;
+            return order.length;
         }
 
         @Override
@@ -39,12 +42,12 @@ sealed interface SortedRows extends Closeable {
 
         @Override
         public @Nullable Object row(long position) {
-            return entries[(int) position].row();
+            return rows[order[(int) position]];
         }
 
         @Override
         public @Nullable Object key(long position) {
-            return entries[(int) position].key();
+            return keys[order[(int) position]];
         }
 
         @Override
