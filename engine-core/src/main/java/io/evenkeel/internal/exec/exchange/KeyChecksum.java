@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.exchange;
 
 import io.evenkeel.internal.codec.RecordShape;
+import io.evenkeel.internal.codec.RoundedValues;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.vector.Batch;
@@ -19,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * sum over the rows before they are combined, so it depends neither on their order nor on memory.
  *
  * <p>A row adds the hash of its key, or its partition in a sort. That misses two rows that trade places, as sums of doubles
- * easily do, so a row with a fractional key also adds its content. Other rows do not: a sum that is only a value may differ without
- * harm. Confined to the task's thread.
+ * easily do, so a row with a fractional key also adds its content. That is {@linkplain RoundedValues rounded}: a sum may differ
+ * without harm if its row stays in its partition. Confined to the task's thread.
  */
 public final class KeyChecksum {
 
@@ -52,7 +53,7 @@ public final class KeyChecksum {
         ofKeys += hash;
         try {
             if (hashesContents && isFractional(key)) {
-                addContent(hash, StructuralHash.hash(value));
+                addContent(hash, roundedHash(value));
             }
         } catch (RuntimeException e) {
             hashesContents = false;
@@ -80,22 +81,33 @@ public final class KeyChecksum {
         }
         try {
             if (hashesContents && mayBeFractional(pairs.keys().rowType())) {
-                addContents(pairs.keys(), pairs.values(), keyHashes);
+                addContents(pairs.keys(), pairs.values(), keyHashes, partitions);
             }
         } catch (RuntimeException e) {
             hashesContents = false;
         }
     }
 
-    private void addContents(Batch keys, Batch values, long[] keyHashes) {
+    private void addContents(Batch keys, Batch values, long[] keyHashes, int[] partitions) {
+        boolean rounds = mayBeFractional(values.rowType());
         long[] valueHashes = null;
         for (int row = 0; row < keys.size(); row++) {
             Object key = keys.value(row);
-            if (isFractional(key)) {
+            if (!isFractional(key)) {
+                continue;
+            }
+            long place = hashesKeys ? keyHashes[row] : StructuralHash.step(roundedHash(key), partitions[row]);
+            if (rounds) {
+                addContent(place, roundedHash(values.value(row)));
+            } else {
                 valueHashes = valueHashes == null ? hasher.of(values) : valueHashes;
-                addContent(hashesKeys ? keyHashes[row] : StructuralHash.hash(key), valueHashes[row]);
+                addContent(place, valueHashes[row]);
             }
         }
+    }
+
+    private static long roundedHash(@Nullable Object value) {
+        return StructuralHash.hash(RoundedValues.of(value));
     }
 
     private void addContent(long keyHash, long valueHash) {

@@ -2,6 +2,7 @@ package io.evenkeel.internal.format.jdbc;
 
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.RoundedValues;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.operator.TaskContext;
@@ -9,7 +10,8 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * A checksum of the rows of one partition, whatever their order. A resumed run compares it with that of the interrupted one, to
+ * A checksum of the rows of one partition, whatever their order and the last digits of their doubles.
+ * A resumed run compares it with that of the interrupted one, to
  * see whether rows have moved between partitions. Confined to the task's thread.
  *
  * <p>Its {@link RunNote#ROWS note} has the partition in as many low bits as the number of partitions needs, and the checksum in the
@@ -37,7 +39,7 @@ final class PartitionChecksum {
         }
         try {
             encoded.reset();
-            codec.write(DetachedRows.detach(row), encoded);
+            codec.write(RoundedValues.of(DetachedRows.detach(row)), encoded);
             sum += StructuralHash.hashBytes(encoded.array(), 0, encoded.position());
         } catch (RuntimeException e) {
             // A row that cannot be serialised can still be written, but the run cannot be resumed.

@@ -72,6 +72,40 @@ class KeyChecksumTest {
         assertThat(new KeyChecksum(RULE).tryAdd(batch(keys))).isFalse();
     }
 
+    static Stream<DoubleFunction<Object>> valuesWithDoubles() {
+        return Stream.of(
+                sum -> sum,
+                sum -> Pair.of(1L, new Total("a", sum)),
+                sum -> Row.from(new Total("a", sum)),
+                sum -> List.of(1, sum),
+                sum -> new double[] {sum},
+                Optional::of);
+    }
+
+    @ParameterizedTest
+    @MethodSource("valuesWithDoubles")
+    void theLastDigitsOfValuesDoNotCount(DoubleFunction<Object> value) {
+        List<Object> keys = List.of(0.5, 1.5);
+        assertThat(checksum(keys, List.of(value.apply(3), value.apply(3.00001))))
+                .isEqualTo(checksum(keys, List.of(value.apply(Math.nextDown(3.0)), value.apply(Math.nextUp(3.00001)))))
+                .isNotEqualTo(checksum(keys, List.of(value.apply(3.00001), value.apply(3))));
+    }
+
+    @Test
+    void aSortKeyMayDifferInItsLastDigitsUnlessItsRowMoves() {
+        double above = Math.nextUp(3.0);
+        assertThat(ofSort(List.of(3.0, above), 0, 1))
+                .isEqualTo(ofSort(List.of(Math.nextDown(3.0), Math.nextUp(above)), 0, 1))
+                .isNotEqualTo(ofSort(List.of(above, 3.0), 1, 0));
+    }
+
+    @SuppressWarnings("NullAway") // the checksum reads no bounds
+    private long ofSort(List<Double> keys, int... partitions) {
+        KeyChecksum checksum = new KeyChecksum(new PartitionRule.ByRange(2, null, (left, right) -> 0));
+        checksum.add(Batch.pairs(batch(keys), batch(List.of("a", "b"))), new long[0], partitions);
+        return checksum.value();
+    }
+
     @Test
     void theValuesOfOtherKeysDoNotCount() {
         List<Object> keys = List.of(Pair.of("a", 1L), Pair.of("b", 2L));

@@ -220,18 +220,52 @@ class RecomputedValuesTest {
         assertThat(database.number("SELECT count(DISTINCT n) FROM numbers")).isEqualTo(KEYS);
     }
 
-    private static long write(Routing routing, TestDatabase database, int failingRow) {
-        try (EngineSession session = EngineSession.builder()
+    @Test
+    void aRunIsResumedIfOnlyTheLastDigitsOfItsSumsDiffer() throws SQLException {
+        TestDatabase database = TestDatabase.embedded("SQLite", "jdbc:sqlite:" + directory.resolve("db"));
+        database.execute("CREATE TABLE totals (n BIGINT, total DOUBLE)");
+        COMPUTED.set(0);
+        assertThatThrownBy(() -> writeTotals(database, KEYS * 3 / 8)).hasMessageContaining("the test's");
+        long written = database.number("SELECT count(*) FROM totals");
+        assertThat(written).isPositive();
+
+        ROUNDING.incrementAndGet();
+        assertThat(writeTotals(database, -1)).isEqualTo(KEYS / 2 - written);
+        assertThat(database.number("SELECT count(DISTINCT n) FROM totals")).isEqualTo(KEYS / 2);
+    }
+
+    record Total(long n, double total) {}
+
+    private static long writeTotals(TestDatabase database, int failingRow) {
+        try (EngineSession session = oneTaskAtATime()) {
+            return sums(session)
+                    .mapToPair(sum -> Pair.of(sum.key() / 2, sum.value()))
+                    .reduceByKey(Double::sum)
+                    .map(sum -> new Total(failingAt(failingRow, sum.key()), sum.value()))
+                    .writeJdbc(database.connections())
+                    .runId("totals")
+                    .insert("totals", Total.class);
+        }
+    }
+
+    private static long failingAt(int failingRow, long key) {
+        if (COMPUTED.incrementAndGet() == failingRow) {
+            throw new EngineException(ErrorCode.MALFORMED_INPUT, "the test's");
+        }
+        return key;
+    }
+
+    private static EngineSession oneTaskAtATime() {
+        return EngineSession.builder()
                 .master("local[1]")
                 .config("evenkeel.default.parallelism", "4")
-                .build()) {
+                .build();
+    }
+
+    private static long write(Routing routing, TestDatabase database, int failingRow) {
+        try (EngineSession session = oneTaskAtATime()) {
             return routing.keys(session)
-                    .map(key -> {
-                        if (COMPUTED.incrementAndGet() == failingRow) {
-                            throw new EngineException(ErrorCode.MALFORMED_INPUT, "the test's");
-                        }
-                        return new Row(key);
-                    })
+                    .map(key -> new Row(failingAt(failingRow, key)))
                     .writeJdbc(database.connections())
                     .runId("sums")
                     .insert("numbers", Row.class);
