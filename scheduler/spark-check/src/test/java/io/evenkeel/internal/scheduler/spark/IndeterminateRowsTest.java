@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.error.EngineException;
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.AttemptNumber;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.StageAttempt;
 import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.record.Pair;
+import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.testing.Seeds;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -96,6 +98,42 @@ class IndeterminateRowsTest {
         rows.unpersist();
         assertThat(later.collect()).as("not from shuffles of the mixed rows").containsExactlyInAnyOrderElementsOf(ROWS);
         assertThat(rows.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
+    }
+
+    /** Spark keeps the first partition, but drops the reports of the task that has stored it. */
+    private static void cacheInAFailingTask(Dataset<Long> rows) {
+        Dataset<Long> failing = rows.map(row -> {
+            throw new IllegalStateException("the test's");
+        });
+        assertThatThrownBy(failing::first).hasMessageContaining("the test's");
+    }
+
+    @Test
+    void aPartitionThatAFailedTaskHasCachedKeepsItsVersion() {
+        int before = context.sc().newShuffleId();
+        Dataset<Long> rows = shuffled().cache();
+        cacheInAFailingTask(rows);
+        loseMapsAfter(before);
+        assertThatThrownBy(rows::collect).hasMessageContaining("a cached dataset lost partitions");
+        rows.unpersist();
+    }
+
+    @Test
+    void partitionsThatAFailedTaskHasCachedAddToAccumulatorsOnce() {
+        LongAccumulator counted = session.longAccumulator("rows");
+        SerializableFunction<Long, Long> count = row -> {
+            counted.add(1);
+            return row;
+        };
+        Dataset<Long> inner = session.range(0, ROWS.size()).map(count).cache();
+        Dataset<Long> outer = inner.map(count).cache();
+        cacheInAFailingTask(outer);
+        for (int action = 0; action < 2; action++) {
+            assertThat(outer.collect()).isEqualTo(ROWS);
+            assertThat(counted.value()).isEqualTo(2L * ROWS.size());
+        }
+        outer.unpersist();
+        inner.unpersist();
     }
 
     /** A job fails or is right, whenever its map outputs are lost. */

@@ -1,12 +1,14 @@
 package io.evenkeel.internal.scheduler.spark;
 
 import io.evenkeel.id.NodeId;
+import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.cache.SerializedBatch;
 import io.evenkeel.internal.cache.SerializedBatches;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -25,6 +27,7 @@ final class CachedInputs {
 
     private final FrameStore store;
     private final Map<Key, List<Integer>> stored = new HashMap<>();
+    private final Map<TaskAttemptId, CachedOrigin> origins = new LinkedHashMap<>();
     private final @Nullable Iterator<byte[]> streamed;
 
     /**
@@ -35,12 +38,23 @@ final class CachedInputs {
      */
     CachedInputs(List<Supplier<Iterator<byte[]>>> partitions, boolean isReadOnce, FrameStore store) throws IOException {
         this.store = store;
-        this.streamed = isReadOnce && partitions.size() == 1 ? partitions.get(0).get() : null;
+        this.streamed = isReadOnce && partitions.size() == 1 ? request(partitions.get(0)) : null;
         if (streamed == null) {
             for (Supplier<Iterator<byte[]>> partition : partitions) {
-                copy(partition.get());
+                copy(request(partition));
             }
         }
+    }
+
+    /** Returns the frames after the header. */
+    private Iterator<byte[]> request(Supplier<Iterator<byte[]>> partition) {
+        Iterator<byte[]> frames = partition.get();
+        CachedOrigin.ofHeader(frames.next()).forEach(origin -> origins.put(origin.attempt(), origin));
+        return frames;
+    }
+
+    List<CachedOrigin> origins() {
+        return List.copyOf(origins.values());
     }
 
     private void copy(Iterator<byte[]> frames) throws IOException {

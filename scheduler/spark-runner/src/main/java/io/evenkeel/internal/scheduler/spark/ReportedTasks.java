@@ -7,6 +7,7 @@ import io.evenkeel.id.JobId;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.ShuffleId;
 import io.evenkeel.id.StageId;
+import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.event.EventBus;
 import io.evenkeel.internal.id.AccumulatorId;
@@ -30,6 +31,7 @@ import io.evenkeel.internal.shuffle.sketch.SketchSettings;
 import io.evenkeel.internal.task.AddedAmounts;
 import io.evenkeel.stats.Accumulator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,6 +74,7 @@ final class ReportedTasks implements AutoCloseable {
     private final ReadPlanner planner;
     private final Map<JobId, RunningJob> jobs = new HashMap<>();
     private final Map<ShuffleId, WrittenShuffle> shuffles = new HashMap<>();
+    private final Set<StageId> cachedStages = new HashSet<>();
 
     private final ShuffleVersions versions = new ShuffleVersions();
 
@@ -150,15 +153,26 @@ final class ReportedTasks implements AutoCloseable {
         }
     }
 
-    private void count(TaskReport report) {
-        Map<AccumulatorId, Object> added = AddedAmounts.decode(report.added(), codecs);
-        accumulations.ended(report.attempt(), added);
-        List<Accumulator> unsettled = accumulations.accepted(report.attempt());
-        RunningJob job = jobs.get(report.job());
+    /** Counts accumulator updates, unless another attempt or an earlier report of this one has counted. */
+    private void accumulate(JobId id, TaskAttemptId attempt, Map<AccumulatorId, Object> added) {
+        accumulations.ended(attempt, added);
+        List<Accumulator> unsettled = accumulations.accepted(attempt);
+        RunningJob job = jobs.get(id);
         if (!unsettled.isEmpty() && job != null) {
             job.tell(new RunningJob.Counted(unsettled));
         }
-        accumulations.forget(report.attempt());
+        accumulations.forget(attempt);
+    }
+
+    private void count(TaskReport report) {
+        for (CachedOrigin origin : report.cachedInputs()) {
+            if (cachedStages.contains(origin.attempt().stage())) {
+                accumulate(report.job(), origin.attempt(), AddedAmounts.decode(origin.added(), codecs));
+                versions.read(origin.attempt(), origin.inputVersion());
+            }
+        }
+        Map<AccumulatorId, Object> added = AddedAmounts.decode(report.added(), codecs);
+        accumulate(report.job(), report.attempt(), added);
         versions.read(report.attempt(), report.inputVersion());
         MapStatus status = report.status();
         MapStatistics statistics = report.statistics();
@@ -190,7 +204,10 @@ final class ReportedTasks implements AutoCloseable {
 
     /** Decides on the stage that computes a cached dataset. */
     StageReads decide(NodeId dataset, StageSpec spec) {
-        return ask(() -> planner.decideStored(dataset, spec));
+        return ask(() -> {
+            cachedStages.add(spec.id());
+            return planner.decideStored(dataset, spec);
+        });
     }
 
     private WrittenShuffle shuffle(ShuffleId id) {
@@ -268,6 +285,7 @@ final class ReportedTasks implements AutoCloseable {
     void forget(StageId stage, NodeId dataset) {
         post(() -> {
             planner.forget(dataset);
+            cachedStages.remove(stage);
             if (versions.isMixed(stage)) {
                 shuffles.values().stream()
                         .filter(shuffle -> statistics(shuffle.writer().output()).maps() > 0)

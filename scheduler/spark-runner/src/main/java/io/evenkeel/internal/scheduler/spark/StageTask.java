@@ -80,8 +80,6 @@ record StageTask(
     /** Computes a partition of a cached dataset completely, which frees its memory, and returns the encoded rows. */
     Iterator<byte[]> rowsToCache(StagePartition partition, List<Supplier<Iterator<byte[]>>> cached, TaskContext spark)
             throws IOException {
-        TaskAttempt attempt = TaskAttempt.start(this, partition, cached, spark);
-        attempt.finish();
-        return attempt.rowsToCache().drain();
+        return TaskAttempt.start(this, partition, cached, spark).finishBlock();
     }
 }

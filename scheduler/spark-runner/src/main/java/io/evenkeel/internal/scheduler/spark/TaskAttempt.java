@@ -49,6 +49,7 @@ final class TaskAttempt {
     private final SparkMemory memory;
     private final FrameStore cachedInput;
     private final FrameStore rowsToCache;
+    private List<CachedOrigin> origins = List.of();
 
     private TaskAttempt(StageTask stage, PartitionIndex task, TaskContext spark) {
         this.stage = stage;
@@ -77,6 +78,7 @@ final class TaskAttempt {
     }
 
     private void run(StagePartition partition, CachedInputs cached) {
+        origins = cached.origins();
         ExecutorServices services = side.services();
         Map<ShuffleId, List<MapStatus>> statuses = new HashMap<>();
         stage.shuffles()
@@ -121,12 +123,42 @@ final class TaskAttempt {
         return thread.take();
     }
 
-    FrameStore rowsToCache() {
-        return rowsToCache;
+    /** Works like {@link #finish}, and returns the block that Spark is to cache: a header, then the frames of the rows. */
+    Iterator<byte[]> finishBlock() throws IOException {
+        byte[] header = CachedOrigin.header(report(awaitSuccess()));
+        Iterator<byte[]> frames = rowsToCache.drain();
+        return new Iterator<>() {
+            private boolean isAtHeader = true;
+
+            @Override
+            public boolean hasNext() {
+                return isAtHeader || frames.hasNext();
+            }
+
+            @Override
+            public byte[] next() {
+                byte[] next = isAtHeader ? header : frames.next();
+                isAtHeader = false;
+                return next;
+            }
+        };
     }
 
     /** Waits for the end of the task, which must have no frames left, and reports it to the driver or throws its failure. */
     TaskOutcome finish() {
+        TaskOutcome outcome = awaitSuccess();
+        report(outcome);
+        return outcome;
+    }
+
+    private TaskReport report(TaskOutcome outcome) {
+        TaskReport report =
+                TaskReport.of(stage.job(), id, stage.inputVersion().value(), origins, outcome, side.services());
+        stage.reports().add(report.toBytes());
+        return report;
+    }
+
+    private TaskOutcome awaitSuccess() {
         if (!thread.take().isEmpty()) {
             throw new IllegalStateException(id + " has frames that Spark did not take");
         }
@@ -138,9 +170,6 @@ final class TaskAttempt {
         if (outcome instanceof TaskOutcome.Failed failed) {
             throw failure(failed);
         }
-        stage.reports()
-                .add(TaskReport.of(stage.job(), id, stage.inputVersion().value(), outcome, side.services())
-                        .toBytes());
         return outcome;
     }
 

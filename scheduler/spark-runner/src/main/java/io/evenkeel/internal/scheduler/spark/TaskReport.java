@@ -22,6 +22,7 @@ import java.io.OutputStream;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param status of what it wrote for a shuffle; null if it answered
  * @param statistics what it counted of that; null if it answered
  * @param added what it added to accumulators
+ * @param cachedInputs the origins of the cached partitions that it has read
  */
 record TaskReport(
         JobId job,
@@ -42,6 +44,7 @@ record TaskReport(
         @Nullable MapStatus status,
         @Nullable MapStatistics statistics,
         HashMap<AccumulatorId, EncodedRows> added,
+        List<CachedOrigin> cachedInputs,
         TaskMetrics metrics,
         RowCounts rows,
         TaskSplit split)
@@ -49,7 +52,12 @@ record TaskReport(
 
     /** Describes a task that has succeeded. */
     static TaskReport of(
-            JobId job, TaskAttemptId attempt, long inputVersion, TaskOutcome outcome, ExecutorServices services) {
+            JobId job,
+            TaskAttemptId attempt,
+            long inputVersion,
+            List<CachedOrigin> cachedInputs,
+            TaskOutcome outcome,
+            ExecutorServices services) {
         if (outcome instanceof TaskOutcome.Mapped mapped) {
             return new TaskReport(
                     job,
@@ -59,6 +67,7 @@ record TaskReport(
                     mapped.status(),
                     mapped.statistics(),
                     AddedAmounts.encode(mapped.added(), services.codecs()),
+                    cachedInputs,
                     mapped.metrics(),
                     mapped.rows(),
                     mapped.split());
@@ -72,6 +81,7 @@ record TaskReport(
                 null,
                 null,
                 AddedAmounts.encode(answered.added(), services.codecs()),
+                cachedInputs,
                 answered.metrics(),
                 answered.rows(),
                 answered.split());

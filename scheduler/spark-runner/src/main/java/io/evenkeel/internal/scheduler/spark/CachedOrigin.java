@@ -1,0 +1,38 @@
+package io.evenkeel.internal.scheduler.spark;
+
+import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.internal.codec.EncodedRows;
+import io.evenkeel.internal.id.AccumulatorId;
+import io.evenkeel.internal.task.JavaBytes;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+
+/**
+ * What the driver must know about the computation of a cached partition. Spark keeps the block even if the task that stored it then
+ * fails or is killed, which drops that task's reports. So a block starts with a header of its origins, and every task that reads
+ * it reports them again. Immutable by convention.
+ *
+ * @param inputVersion the {@link InputVersion} that the attempt has read
+ * @param added what it added to accumulators
+ */
+record CachedOrigin(TaskAttemptId attempt, long inputVersion, HashMap<AccumulatorId, EncodedRows> added)
+        implements Serializable {
+
+    /** Returns the header of a task's block. It includes the origins of the cached partitions that the task has read. */
+    static byte[] header(TaskReport report) {
+        ArrayList<CachedOrigin> origins = new ArrayList<>(report.cachedInputs());
+        if (report.inputVersion() != 0 || !report.added().isEmpty()) {
+            origins.add(new CachedOrigin(report.attempt(), report.inputVersion(), report.added()));
+        }
+        return origins.isEmpty() ? new byte[0] : JavaBytes.write(origins);
+    }
+
+    @SuppressWarnings("unchecked") // written by header
+    static List<CachedOrigin> ofHeader(byte[] header) {
+        return header.length == 0
+                ? List.of()
+                : (List<CachedOrigin>) JavaBytes.read(header, CachedOrigin.class.getClassLoader());
+    }
+}
