@@ -11,6 +11,7 @@ import io.evenkeel.internal.vector.BatchHasher;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
@@ -101,7 +102,7 @@ class KeyChecksumTest {
 
     @SuppressWarnings("NullAway") // the checksum reads no bounds
     private long ofSort(List<Double> keys, int... partitions) {
-        KeyChecksum checksum = new KeyChecksum(new PartitionRule.ByRange(2, null, (left, right) -> 0));
+        KeyChecksum checksum = new KeyChecksum(new PartitionRule.ByRange(2, null, Comparator.comparing(Double.class::cast)));
         checksum.add(Batch.pairs(batch(keys), batch(List.of("a", "b"))), new long[0], partitions);
         return checksum.value();
     }
