@@ -102,7 +102,8 @@ class KeyChecksumTest {
 
     @SuppressWarnings("NullAway") // the checksum reads no bounds
     private long ofSort(List<Double> keys, int... partitions) {
-        KeyChecksum checksum = new KeyChecksum(new PartitionRule.ByRange(2, null, Comparator.comparing(Double.class::cast)));
+        KeyChecksum checksum =
+                new KeyChecksum(new PartitionRule.ByRange(2, null, Comparator.comparing(Double.class::cast)));
         checksum.add(Batch.pairs(batch(keys), batch(List.of("a", "b"))), new long[0], partitions);
         return checksum.value();
     }

@@ -31,7 +31,12 @@ import java.util.stream.Stream;
 import org.apache.spark.MapOutputTrackerMaster;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkEnv;
+import org.apache.spark.TaskContext;
 import org.apache.spark.api.java.JavaSparkContext;
+import org.apache.spark.memory.MemoryConsumer;
+import org.apache.spark.memory.MemoryManager;
+import org.apache.spark.memory.MemoryMode;
+import org.apache.spark.memory.TaskMemoryManager;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -165,6 +170,46 @@ class ConfiguredSparkTest {
         assertThat(heldAndSpilled.get(0)).as("more than the slot's share").isGreaterThan(pool * 55 / 100);
         assertThat(heldAndSpilled.get(1)).isZero();
         assertThat(SparkEnv.get().memoryManager().executionMemoryUsed()).isZero();
+    }
+
+    @Test
+    void aWriterGetsItsPageAfterTheLimitOfItsTaskHasShrunk() {
+        List<Long> granted = context.parallelize(List.of(0), 1)
+                .map(row -> {
+                    MemoryManager manager = SparkEnv.get().memoryManager();
+                    SparkMemory engine = new SparkMemory(TaskContext.get(), 4 * Writer.PAGE_BYTES, 1);
+                    Writer writer = new Writer(TaskContext.get().taskMemoryManager());
+                    Writer ofOtherTask = new Writer(new TaskMemoryManager(manager, Long.MAX_VALUE));
+                    try {
+                        engine.acquireMemory(manager.maxOnHeapStorageMemory() * 3 / 4);
+                        writer.acquireMemory(Writer.PAGE_BYTES);
+                        ofOtherTask.acquireMemory(1);
+                        writer.acquireMemory(Writer.PAGE_BYTES);
+                        return writer.getUsed();
+                    } finally {
+                        engine.release();
+                        writer.freeMemory(writer.getUsed());
+                        ofOtherTask.freeMemory(ofOtherTask.getUsed());
+                    }
+                })
+                .collect();
+        assertThat(granted).as("the first page is spilled").containsExactly(Writer.PAGE_BYTES);
+    }
+
+    /** Spills only for itself, as Spark's sorting shuffle writer does. */
+    private static final class Writer extends MemoryConsumer {
+        static final long PAGE_BYTES = 1 << 20;
+
+        Writer(TaskMemoryManager task) {
+            super(task, PAGE_BYTES, MemoryMode.ON_HEAP);
+        }
+
+        @Override
+        public long spill(long size, MemoryConsumer trigger) {
+            long freed = equals(trigger) ? getUsed() : 0;
+            freeMemory(freed);
+            return freed;
+        }
     }
 
     /** Returns the contents of the engine's files in Spark's local directories. */

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.scheduler.spark;
 
 import io.evenkeel.internal.memory.MemoryLender;
+import java.io.IOException;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkEnv;
 import org.apache.spark.TaskContext;
@@ -83,13 +84,18 @@ final class SparkMemory extends MemoryConsumer implements MemoryLender {
     /**
      * The engine spills by its own accounts, on its own thread. But blocks that were stored after a loan can leave Spark's
      * shuffle writer less than its fifth, and it would fail the task. Then the writer gets part of the reservation.
+     *
+     * <p>A writer that holds enough is spilled from here instead. Spark asks a consumer again only if it has freed something,
+     * and the writer may need the reservation even after its own spill.
      */
     @Override
     @SuppressWarnings("ReferenceEquality") // consumers have identity
-    public long spill(long size, MemoryConsumer trigger) {
+    public long spill(long size, MemoryConsumer trigger) throws IOException {
         long writerBytes = (long) (shareBytes * (1 - ENGINE_SHARE) / ENGINE_SHARE);
-        if (trigger == this || trigger.getUsed() >= writerBytes / 2) {
+        if (trigger == this) {
             return 0;
+        } else if (trigger.getUsed() >= writerBytes / 2) {
+            return trigger.spill(size, trigger);
         }
         long freed = Math.min(size, getUsed());
         freeMemory(freed);
