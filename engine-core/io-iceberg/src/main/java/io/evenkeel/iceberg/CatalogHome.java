@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.iceberg.CatalogProperties;
 import org.apache.iceberg.CatalogUtil;
 import org.apache.iceberg.PartitionSpec;
@@ -19,6 +20,10 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.NoSuchNamespaceException;
 import org.apache.iceberg.exceptions.NoSuchTableException;
 import org.apache.iceberg.jdbc.JdbcCatalog;
+import org.apache.iceberg.rest.RESTCatalog;
+import org.apache.iceberg.rest.RESTCatalogProperties;
+import org.apache.iceberg.rest.RESTClient;
+import org.apache.iceberg.rest.RESTSessionCatalog;
 import org.slf4j.LoggerFactory;
 
 /** A table in a catalog of the Iceberg library. Confined to one thread. */
@@ -34,14 +39,22 @@ final class CatalogHome implements TableHome {
 
     static CatalogHome open(String name, Map<String, String> properties, String table) {
         Map<String, String> all = new HashMap<>(properties);
-        all.putIfAbsent(CatalogProperties.FILE_IO_IMPL, StoreFileIO.class.getName());
-        if (!IcebergCatalog.hasType(all, "jdbc", CatalogUtil.ICEBERG_CATALOG_JDBC)) {
-            return new CatalogHome(CatalogUtil.buildIcebergCatalog(name, all, null), TableIdentifier.parse(table));
+        // The engine's stores read the data files, so they also serve the metadata, whichever class Spark would use.
+        all.put(CatalogProperties.FILE_IO_IMPL, StoreFileIO.class.getName());
+        Catalog catalog;
+        if (IcebergCatalog.hasType(all, "jdbc", CatalogUtil.ICEBERG_CATALOG_JDBC)) {
+            // Other programs cannot resolve a relative location.
+            all.computeIfPresent(CatalogProperties.WAREHOUSE_LOCATION, (key, path) -> TableStorage.locate(path));
+            catalog = new JdbcCatalog(null, JdbcConnections::new, true);
+            catalog.initialize(name, all);
+        } else if (IcebergCatalog.hasType(all, "rest", CatalogUtil.ICEBERG_CATALOG_REST)) {
+            // Reports are sent in the background, and fail with a stack trace once the connection is closed.
+            all.putIfAbsent(RESTCatalogProperties.METRICS_REPORTING_ENABLED, "false");
+            catalog = new StoreRestCatalog();
+            catalog.initialize(name, all);
+        } else {
+            catalog = CatalogUtil.buildIcebergCatalog(name, all, null);
         }
-        // Other programs cannot resolve a relative location.
-        all.computeIfPresent(CatalogProperties.WAREHOUSE_LOCATION, (key, path) -> TableStorage.locate(path));
-        Catalog catalog = new JdbcCatalog(null, JdbcConnections::new, true);
-        catalog.initialize(name, all);
         return new CatalogHome(catalog, TableIdentifier.parse(table));
     }
 
@@ -81,6 +94,14 @@ final class CatalogHome implements TableHome {
             }
         } catch (IOException | RuntimeException e) {
             LoggerFactory.getLogger(CatalogHome.class).warn("The catalog {} could not be closed", catalog.name(), e);
+        }
+    }
+
+    /** Ignores the {@code io-impl} of the server, which has precedence over the client's. */
+    private static final class StoreRestCatalog extends RESTCatalog {
+        @Override
+        protected RESTSessionCatalog newSessionCatalog(Function<Map<String, String>, RESTClient> clients) {
+            return new RESTSessionCatalog(clients, (context, properties) -> new StoreFileIO());
         }
     }
 }

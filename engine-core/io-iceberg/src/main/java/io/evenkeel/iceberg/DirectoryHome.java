@@ -4,10 +4,12 @@ import io.evenkeel.internal.iceberg.StoreFileIO;
 import io.evenkeel.internal.parquet.TableStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.iceberg.BaseTable;
+import org.apache.iceberg.CatalogProperties;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.StaticTableOperations;
@@ -16,9 +18,14 @@ import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableOperations;
 import org.apache.iceberg.Transaction;
 import org.apache.iceberg.Transactions;
+import org.apache.iceberg.util.PropertyUtil;
 
-/** A table without a catalog, as a Hadoop catalog keeps it, or one metadata file of any table. Immutable. */
-record DirectoryHome(String location) implements TableHome {
+/**
+ * A table without a catalog, as a Hadoop catalog keeps it, or one metadata file of any table. Immutable.
+ *
+ * @param catalog the properties of the Hadoop catalog, which may set those of a new table
+ */
+record DirectoryHome(String location, Map<String, String> catalog) implements TableHome {
 
     /** Returns whether a path is a metadata file, or a directory whose {@code metadata} has one. */
     static boolean isTable(String location) throws IOException {
@@ -46,7 +53,11 @@ record DirectoryHome(String location) implements TableHome {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        TableMetadata metadata = TableMetadata.newTableMetadata(schema, spec, location, properties);
+        Map<String, String> all =
+                new HashMap<>(PropertyUtil.propertiesWithPrefix(catalog, CatalogProperties.TABLE_DEFAULT_PREFIX));
+        all.putAll(properties);
+        all.putAll(PropertyUtil.propertiesWithPrefix(catalog, CatalogProperties.TABLE_OVERRIDE_PREFIX));
+        TableMetadata metadata = TableMetadata.newTableMetadata(schema, spec, location, all);
         return Transactions.createTableTransaction(location, new DirectoryOperations(location, metadata), metadata);
     }
 

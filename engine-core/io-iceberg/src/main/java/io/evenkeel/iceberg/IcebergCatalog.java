@@ -2,8 +2,10 @@ package io.evenkeel.iceberg;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.parquet.TableStorage;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.iceberg.CatalogUtil;
 
 /** The name and properties of an Iceberg catalog. Each read or write opens its own connection. Immutable. */
@@ -38,15 +40,20 @@ public final class IcebergCatalog {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT, "'" + table + "' is not a table name such as sales.orders");
         }
+        // A name of one part is more likely a namespace, and a REST catalog rejects it as a table.
+        Optional<TableAddress> versionOf = TableAddress.withoutVersion(table, '.')
+                .filter(owner -> owner.contains("."))
+                .map(this::address);
         if (!hasType(properties, "hadoop", CatalogUtil.ICEBERG_CATALOG_HADOOP)) {
-            return new TableAddress(name + "." + table, () -> CatalogHome.open(name, properties, table));
+            return new TableAddress(name + "." + table, () -> CatalogHome.open(name, properties, table), versionOf);
         }
         String warehouse = properties.get("warehouse");
         if (warehouse == null) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT, "the Hadoop catalog '" + name + "' needs the property 'warehouse'");
         }
-        return TableAddress.ofLocation(warehouse + "/" + table.replace('.', '/'));
+        String location = TableStorage.locate(warehouse + "/" + table.replace('.', '/'));
+        return new TableAddress(location, () -> new DirectoryHome(location, properties), versionOf);
     }
 
     /** Returns whether properties select a kind of catalog, by its type or its class. */

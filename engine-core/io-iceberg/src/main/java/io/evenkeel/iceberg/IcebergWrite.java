@@ -107,6 +107,7 @@ final class IcebergWrite<R> {
     }
 
     private Transaction create() {
+        address.requireNoVersion();
         Schema schema = IcebergTypes.toIceberg(RowSchemas.of(rowClass, rows.decimalTypes()));
         return home.create(
                 schema, PartitionSpecs.parse(options.partitioning(), schema, rowClass), options.properties());

@@ -3,6 +3,8 @@ package io.evenkeel.iceberg;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.dataset.Dataset;
+import io.evenkeel.file.SaveMode;
 import io.evenkeel.internal.iceberg.StoreFileIO;
 import java.io.IOException;
 import java.net.URL;
@@ -34,7 +36,9 @@ class IcebergCatalogTest extends TableFixture {
                 "uri",
                 "jdbc:sqlite:" + root.resolve(name + ".db"),
                 "warehouse",
-                root.resolve(name).toString());
+                root.resolve(name).toString(),
+                "io-impl",
+                RestServer.FILE_IO);
     }
 
     private void createsUpsertsAndReads(IcebergCatalog catalog) {
@@ -53,6 +57,32 @@ class IcebergCatalogTest extends TableFixture {
                         .records(Sale.class)
                         .collect())
                 .containsExactlyInAnyOrder(new Sale(1, "old"), new Sale(2, "new"));
+
+        Dataset<Sale> more = session.of(List.of(new Sale(3, "new")));
+        assertThatThrownBy(() -> IcebergTables.write(more, catalog, "shop.sales.branch_audit")
+                        .mode(SaveMode.APPEND)
+                        .saveRecords(Sale.class))
+                .hasMessageContaining("only the main branch");
+        assertThat(IcebergTables.write(more, catalog, "shop.branch_offices").saveRecords(Sale.class))
+                .isTrue();
+    }
+
+    @Test
+    void aHadoopCatalogSetsThePropertiesOfNewTables() {
+        IcebergCatalog catalog = IcebergCatalog.of(
+                "lake",
+                Map.of(
+                        "type", "hadoop",
+                        "warehouse", root + "/defaults",
+                        "table-default.a", "default",
+                        "table-default.b", "default",
+                        "table-override.c", "override"));
+        IcebergTables.write(session.of(List.of(new Sale(1, "new"))), catalog, "sales")
+                .tableProperty("b", "own")
+                .tableProperty("c", "own")
+                .saveRecords(Sale.class);
+        assertThat(load(root + "/defaults/sales").properties())
+                .containsAllEntriesOf(Map.of("a", "default", "b", "own", "c", "override"));
     }
 
     @Test
@@ -62,6 +92,10 @@ class IcebergCatalogTest extends TableFixture {
                         .rows()
                         .count())
                 .isEqualTo(2);
+        assertThatThrownBy(() -> IcebergTables.write(
+                                session.of(List.of(new Sale(3, "new"))), root + "/hadoop/shop/sales#branch_audit")
+                        .saveRecords(Sale.class))
+                .hasMessageContaining("only the main branch");
     }
 
     @Test
@@ -116,6 +150,7 @@ class IcebergCatalogTest extends TableFixture {
             createsUpsertsAndReads(
                     IcebergCatalog.of("lake", Map.of("type", "rest", "uri", server.uri(), "token", RestServer.TOKEN)));
             assertThat(server.commits()).isEqualTo(2);
+            assertThat(server.reports()).isZero();
         }
     }
 }

@@ -28,16 +28,20 @@ import org.apache.iceberg.rest.requests.CreateTableRequest;
 import org.apache.iceberg.rest.requests.UpdateTableRequest;
 import org.apache.iceberg.rest.responses.ConfigResponse;
 import org.apache.iceberg.rest.responses.ErrorResponse;
+import org.apache.iceberg.rest.responses.LoadTableResponse;
 
 /**
- * A REST catalog on loopback, which serves another catalog with the library's own handlers. It requires a token, and
- * answers the first commit to an existing table with a conflict. Its creator closes it.
+ * A REST catalog on loopback, which serves another catalog with the library's own handlers. It requires a token, names
+ * a {@code FileIO} that the engine lacks, and answers the first commit to an existing table with a conflict. Its creator
+ * closes it.
  */
 final class RestServer implements Closeable {
 
     static final String TOKEN = "test-token";
+    static final String FILE_IO = "com.example.VendorFileIO";
 
     private final AtomicInteger commits = new AtomicInteger();
+    private final AtomicInteger reports = new AtomicInteger();
     private final Catalog catalog;
     private final HttpServer server;
     private final ObjectMapper json = new ObjectMapper()
@@ -59,6 +63,11 @@ final class RestServer implements Closeable {
     /** Returns the number of attempts to commit to an existing table. */
     int commits() {
         return commits.get();
+    }
+
+    /** Returns the number of metrics reports. */
+    int reports() {
+        return reports.get();
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -90,7 +99,7 @@ final class RestServer implements Closeable {
         if (!("Bearer " + TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
             throw new IllegalArgumentException("the token is missing");
         } else if (path[2].equals("config")) {
-            return ConfigResponse.builder().build();
+            return ConfigResponse.builder().withOverride("io-impl", FILE_IO).build();
         } else if (path.length == 3) {
             return CatalogHandlers.createNamespace(namespaces, json.readValue(body, CreateNamespaceRequest.class));
         } else if (path.length == 4) {
@@ -99,11 +108,16 @@ final class RestServer implements Closeable {
             return CatalogHandlers.stageTableCreate(
                     catalog, Namespace.of(path[3]), json.readValue(body, CreateTableRequest.class));
         } else if (path.length > 6) {
+            reports.incrementAndGet();
             return Map.of();
         }
         TableIdentifier table = TableIdentifier.of(path[3], path[5]);
         if (exchange.getRequestMethod().equals("GET")) {
-            return CatalogHandlers.loadTable(catalog, table, RESTCatalogProperties.SnapshotMode.ALL);
+            return LoadTableResponse.builder()
+                    .withTableMetadata(CatalogHandlers.loadTable(catalog, table, RESTCatalogProperties.SnapshotMode.ALL)
+                            .tableMetadata())
+                    .addConfig("io-impl", FILE_IO)
+                    .build();
         } else if (catalog.tableExists(table) && commits.incrementAndGet() == 1) {
             throw new CommitFailedException("another writer was first");
         }

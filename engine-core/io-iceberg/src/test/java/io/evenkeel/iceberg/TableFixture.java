@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -52,7 +53,7 @@ abstract class TableFixture {
     }
 
     static Table load(String location) {
-        return new DirectoryHome(location).load().orElseThrow();
+        return new DirectoryHome(location, Map.of()).load().orElseThrow();
     }
 
     static List<FileScanTask> files(String location) {
