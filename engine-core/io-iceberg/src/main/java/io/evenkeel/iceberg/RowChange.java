@@ -21,10 +21,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.iceberg.AppendFiles;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.ManifestFile;
 import org.apache.iceberg.OverwriteFiles;
+import org.apache.iceberg.PartitionField;
+import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.ReplacePartitions;
 import org.apache.iceberg.RowDelta;
 import org.apache.iceberg.Schema;
@@ -35,6 +39,7 @@ import org.apache.iceberg.Transaction;
 import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Comparators;
+import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /** What a write adds to a table and deletes from it, planned for each attempt to commit. Confined to one thread. */
@@ -89,17 +94,44 @@ final class RowChange {
         if (mode == SaveMode.OVERWRITE_PARTITIONS && table.spec().isUnpartitioned() && isExplicitlyDynamic) {
             throw invalid("OVERWRITE_PARTITIONS needs a partitioned table; use OVERWRITE to replace all of it");
         }
-        Snapshot current = table.currentSnapshot();
         if (mode == SaveMode.OVERWRITE_PARTITIONS
                 && !table.spec().isUnpartitioned()
-                && current != null
-                && current.dataManifests(table.io()).stream()
-                        .anyMatch(manifest ->
-                                manifest.partitionSpecId() != table.spec().specId()
-                                        && (manifest.hasAddedFiles() || manifest.hasExistingFiles()))) {
+                && specsInUse(table)
+                        .anyMatch(spec -> spec.specId() != table.spec().specId())) {
             throw invalid("it has files of an earlier partitioning, whose rows a dynamic partition overwrite would"
                     + " keep; use overwriteWhere()");
         }
+        if (!keys.columns().isEmpty() || replaced != null) {
+            untypedPartitionField(table).ifPresent(field -> {
+                throw invalid("it has files that are partitioned by " + field + ", whose column was dropped, so rows"
+                        + " cannot be deleted; rewrite these files first, for example with Spark's rewrite_data_files");
+            });
+        }
+    }
+
+    /** Returns the partition specs of the current data files. */
+    private static Stream<PartitionSpec> specsInUse(Table table) {
+        Snapshot current = table.currentSnapshot();
+        return current == null
+                ? Stream.empty()
+                : current.dataManifests(table.io()).stream()
+                        .filter(manifest -> manifest.hasAddedFiles() || manifest.hasExistingFiles())
+                        .map(ManifestFile::partitionSpecId)
+                        .distinct()
+                        .map(table.specs()::get);
+    }
+
+    /**
+     * Returns a partition field of the current files that lost its type when its column was dropped. The library writes
+     * its values as null in each manifest that it adds or merges, and data files then no longer match their deletes.
+     */
+    private static Optional<String> untypedPartitionField(Table table) {
+        return specsInUse(table)
+                .flatMap(spec -> spec.fields().stream()
+                        .filter(field -> !field.transform().isVoid()
+                                && spec.partitionType().field(field.fieldId()).type() instanceof Types.UnknownType))
+                .map(PartitionField::name)
+                .findFirst();
     }
 
     /** Takes the new data files, whose keys must be unique for an upsert. */
@@ -134,7 +166,9 @@ final class RowChange {
         } else if (base.isPresent() && (mode == SaveMode.OVERWRITE || mode == SaveMode.OVERWRITE_PARTITIONS)) {
             return overwrite(transaction, base.get(), deleteFiles);
         }
-        AppendFiles append = transaction.newAppend();
+        AppendFiles append = base.flatMap(RowChange::untypedPartitionField).isPresent()
+                ? transaction.newFastAppend() // merges no manifests
+                : transaction.newAppend();
         added.forEach(append::appendFile);
         return append;
     }

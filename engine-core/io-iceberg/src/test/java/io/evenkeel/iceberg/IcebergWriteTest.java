@@ -55,6 +55,41 @@ class IcebergWriteTest extends TableFixture {
         return table;
     }
 
+    record Visit(long id, int shop) {}
+
+    record Visitor(long id) {}
+
+    @Test
+    void filesKeepTheirPartitionValuesAfterTheColumnIsDropped() {
+        for (String version : List.of("2", "3")) {
+            String table = newLocation();
+            IcebergTables.write(session.of(List.of(new Visit(1, 7), new Visit(2, 7))), table)
+                    .partitionBy("shop")
+                    .tableProperty("format-version", version)
+                    .saveRecords(Visit.class);
+            IcebergTables.write(session.of(List.of(new Visit(2, 8))), table)
+                    .upsertBy("id")
+                    .saveRecords(Visit.class);
+            load(table).updateSpec().removeField("shop").commit();
+            load(table).updateSchema().deleteColumn("shop").commit();
+
+            IcebergOutput<Visitor> write = IcebergTables.write(session.of(List.of(new Visitor(3))), table);
+            write.mode(SaveMode.APPEND).saveRecords(Visitor.class);
+            assertThat(IcebergTables.read(session, table).records(Visitor.class).collect())
+                    .containsExactlyInAnyOrder(new Visitor(1), new Visitor(2), new Visitor(3));
+            for (IcebergOutput<Visitor> deleting : List.of(
+                    write.upsertBy("id"), write.overwriteWhere(column("id").equalTo(1)))) {
+                assertThatThrownBy(() -> deleting.saveRecords(Visitor.class))
+                        .hasMessageContaining("partitioned by shop, whose column was dropped");
+            }
+
+            write.mode(SaveMode.OVERWRITE).saveRecords(Visitor.class);
+            write.upsertBy("id").saveRecords(Visitor.class);
+            assertThat(IcebergTables.read(session, table).records(Visitor.class).collect())
+                    .containsExactly(new Visitor(3));
+        }
+    }
+
     @Test
     void saveModes() {
         String table = table();
