@@ -221,14 +221,13 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
 
     /**
      * Returns the rows of both datasets, including duplicates. The partitions of {@code other} follow those of this
-     * dataset.
+     * dataset. {@link Row}s with known schemas and the same column names get the column order of this dataset, and
+     * numeric columns are widened to their common type.
      */
     public Dataset<T> union(Dataset<? extends T> other) {
         requireSameSession("union", other);
         CallSite site = CallSites.of("union");
-        return new Dataset<>(
-                session,
-                new UnionNode(session.newNode(), site, List.of(node, SetOperands.inColumnOrderOf(this, other, site))));
+        return new Dataset<>(session, new UnionNode(session.newNode(), site, SetOperands.ofUnion(this, other, site)));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.optimizer.SchemaLineage;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
+import io.evenkeel.internal.record.ColumnTypes;
 import io.evenkeel.internal.record.RowProducer;
 import io.evenkeel.internal.record.ScalarConversions;
 import io.evenkeel.record.ColumnType;
@@ -17,15 +18,43 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Adapts the second input of a set operation on {@link Row}s to the first, as far as their plans show their columns. Rows
+ * Adapts the inputs of a set operation on {@link Row}s to each other, as far as their plans show their columns. Rows
  * are equal only if they have values of the same classes at the same positions. Stateless.
  */
 final class SetOperands {
 
     private SetOperands() {}
 
+    /** Returns both inputs of a union. If they have the same column names, numeric columns get their common type. */
+    static List<PlanNode> ofUnion(Dataset<?> first, Dataset<?> second, CallSite site) {
+        Schema right = SchemaLineage.of(second.node).orElse(null);
+        Schema left = right == null ? null : SchemaLineage.of(first.node).orElse(null);
+        if (left == null || right == null || !Set.copyOf(left.names()).equals(Set.copyOf(right.names()))) {
+            return List.of(first.node, inColumnOrderOf(first, second, site));
+        }
+        Schema ordered = right.select(left.names().toArray(String[]::new));
+        return List.of(
+                converted(first, left, widened(left, right), site),
+                converted(second, right, widened(ordered, left), site));
+    }
+
+    private static Schema widened(Schema schema, Schema other) {
+        List<Schema.Column> columns = new ArrayList<>();
+        for (Schema.Column column : schema.columns()) {
+            Optional<ColumnType> common = isNumber(column.type())
+                    ? ColumnTypes.common(column.type(), other.typeOf(column.name()))
+                    : Optional.empty();
+            columns.add(new Schema.Column(column.name(), common.orElse(column.type())));
+        }
+        return Schema.of(columns);
+    }
+
+    private static PlanNode converted(Dataset<?> rows, Schema own, Schema wanted, CallSite site) {
+        return wanted.equals(own) ? rows.node : RowConversions.toRows(rows, wanted, site).node;
+    }
+
     /** Returns the second input with its columns in the order of the first, if both have the same names. */
-    static PlanNode inColumnOrderOf(Dataset<?> first, Dataset<?> second, CallSite site) {
+    private static PlanNode inColumnOrderOf(Dataset<?> first, Dataset<?> second, CallSite site) {
         List<String> own = SchemaLineage.names(second.node).orElse(null);
         List<String> order =
                 own == null ? null : SchemaLineage.names(first.node).orElse(null);

@@ -122,7 +122,7 @@ class SchemaRowsTest {
     void columnsAreStillMatchedByNameAfterOperationsThatKeepRows() throws IOException {
         Dataset<Row> first = session.csv(file("a,b\n1,10\n2,20\n")).records();
         Dataset<Row> second = session.csv(file("b,a\n1,10\n20,2\n")).records();
-        Dataset<Row> ofDoubles = session.csv(file("a,b\n0.5,0.5\n")).records();
+        Dataset<Row> ofStrings = session.csv(file("a,b\nx,y\n")).records();
         List<Dataset<Row>> same = List.of(
                 first.intersection(first),
                 first.subtract(second.filter(row -> false)),
@@ -131,12 +131,35 @@ class SchemaRowsTest {
                 first.antiJoin(second, row -> row.get("a"), row -> row.get("a"), (one, other) -> false),
                 first.localCheckpoint(),
                 first.checkpoint(directory.resolve("checkpoint").toString()),
-                first.union(ofDoubles));
+                first.union(ofStrings));
 
         for (Dataset<Row> rows : same) {
             assertThat(rows.intersection(second).map(Row::toString).collect()).containsExactly("{a=2, b=20}");
             assertThat(second.subtract(rows).map(Row::toString).collect()).containsExactly("{b=1, a=10}");
         }
+    }
+
+    @Test
+    void aUnionWidensNumericColumns() throws IOException {
+        Schema narrow = Schema.of().with("x", ColumnType.INT).with("y", ColumnType.decimal(4, 2));
+        Dataset<Row> first = session.csv(file("x,y\n1,7\n2,0.25\n,\n")).records(narrow);
+        Dataset<Row> longs = session.csv(file("y,x\n7,1\n1000,4294967298\n")).records();
+        Dataset<Row> doubles = session.csv(file("x,y\n1,7\n0.5,3\n")).records();
+
+        assertThat(first.union(longs).schema())
+                .isEqualTo(Schema.of().with("x", ColumnType.LONG).with("y", ColumnType.decimal(21, 2)));
+        assertThat(longs.union(first).distinct().map(Row::toString).collect())
+                .containsExactlyInAnyOrder(
+                        "{y=7.00, x=1}", "{y=0.25, x=2}", "{y=null, x=null}", "{y=1000.00, x=4294967298}");
+        assertThat(first.union(longs)
+                        .union(doubles)
+                        .subtract(longs)
+                        .map(Row::toString)
+                        .collect())
+                .containsExactlyInAnyOrder("{x=2.0, y=0.25}", "{x=null, y=null}", "{x=0.5, y=3.00}");
+        Dataset<Row> inexact = session.csv(file("x,y\n9007199254740993,1\n")).records();
+        assertThatThrownBy(() -> doubles.union(inexact).collect())
+                .hasMessageContaining("can't hold '9007199254740993'");
     }
 
     @Test
