@@ -5,12 +5,18 @@ import io.evenkeel.internal.codec.ByteReader;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.shuffle.sketch.KeyEntry;
 import io.evenkeel.internal.shuffle.sketch.KeySample;
 import io.evenkeel.internal.shuffle.sketch.KeySketch;
 import io.evenkeel.internal.shuffle.sketch.KeySketcher;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchHasher;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Feeds the keys that a map task writes to its hot-key sketch and its checksum. Confined to the task's thread. */
@@ -18,11 +24,17 @@ public final class KeyTracker {
 
     private static final long[] NO_HASHES = {};
 
+    /** The driver keeps the sketch of every map, so longer keys stay whole only within {@link #LONG_KEYS_BYTES}. */
+    private static final int SHORT_KEY_BYTES = 256;
+
+    private static final int LONG_KEYS_BYTES = 2 * KeySample.MAX_KEY_BYTES;
+
     /** Null if keys are not tracked, or turned out to have no hash. */
     private @Nullable KeySketcher sketcher;
 
     private final @Nullable KeyChecksum checksum;
     private final ByteWriter encoded = new ByteWriter(0);
+    private final Map<String, Codec<Object>> codecsOfLongKeys = new HashMap<>();
     private int[] rowBytes = {};
     private int[] selected = {};
 
@@ -96,14 +108,43 @@ public final class KeyTracker {
         }
     }
 
-    private static KeySample sample(Codec<Object> codec, byte[] key, int length) {
-        return length <= KeySample.MAX_KEY_BYTES
-                ? new KeySample.Whole(codec.descriptor(), Arrays.copyOf(key, length))
-                : new KeySample.Shortened(KeySample.textOf(codec.read(new ByteReader(key))));
+    private KeySample sample(Codec<Object> codec, byte[] key, int length) {
+        if (length > KeySample.MAX_KEY_BYTES) {
+            return shortened(codec, key);
+        }
+        String descriptor = codec.descriptor();
+        if (length > SHORT_KEY_BYTES) {
+            codecsOfLongKeys.put(descriptor, codec);
+        }
+        return new KeySample.Whole(descriptor, Arrays.copyOf(key, length));
+    }
+
+    private static KeySample shortened(Codec<Object> codec, byte[] key) {
+        return new KeySample.Shortened(KeySample.textOf(codec.read(new ByteReader(key))));
     }
 
     /** Returns the sketch, which is empty if keys were not tracked. */
     public KeySketch sketch() {
-        return sketcher == null ? KeySketch.none() : sketcher.finish();
+        return sketcher == null ? KeySketch.none() : withFewLongKeys(sketcher.finish());
+    }
+
+    /** Keeps the most frequent of the long keys whole, and shortens the others. */
+    private KeySketch withFewLongKeys(KeySketch sketch) {
+        if (codecsOfLongKeys.isEmpty()) {
+            return sketch;
+        }
+        List<KeyEntry> entries = new ArrayList<>();
+        int bytes = 0;
+        for (KeyEntry entry : sketch.entries()) {
+            KeySample sample = entry.sample();
+            if (sample instanceof KeySample.Whole whole && whole.key().length > SHORT_KEY_BYTES) {
+                bytes += whole.key().length;
+                if (bytes > LONG_KEYS_BYTES) {
+                    sample = shortened(Objects.requireNonNull(codecsOfLongKeys.get(whole.codec())), whole.key());
+                }
+            }
+            entries.add(new KeyEntry(entry.hash(), entry.recordsAtLeast(), entry.recordsAtMost(), entry.bytesAtLeast(), entry.bytesAtMost(), sample));
+        }
+        return new KeySketch(sketch.records(), sketch.bytes(), sketch.untrackedRecords(), sketch.untrackedBytes(), entries);
     }
 }

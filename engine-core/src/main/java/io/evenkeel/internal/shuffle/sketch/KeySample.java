@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface KeySample extends Serializable {
 
     /** Keys whose encoding is longer are kept as text only. */
-    int MAX_KEY_BYTES = 256;
+    int MAX_KEY_BYTES = 2_048;
 
     /** An order in which whole keys come first, so that which sample is kept does not depend on who comes first. */
     Comparator<KeySample> ORDER = Comparator.<KeySample>comparingInt(sample -> sample instanceof Whole ? 0 : 1)

@@ -53,6 +53,9 @@ public final class KeySketcher {
     /** A key with a record of so many bytes is asked for at once; others when they come a second time. */
     private static final int LARGE_BYTES = 1 << 14;
 
+    /** So is a key whose record is as large as this many average ones, such as a large state, which comes once per map. */
+    private static final int LARGE_WEIGHT = 64;
+
     /** After so many records, a power of two, it is seen again how many bytes an average one has. */
     private static final int SIZED_EVERY = 64;
 
@@ -226,7 +229,7 @@ public final class KeySketcher {
             byteShift = 63 - Long.numberOfLeadingZeros(bytes / records | 1);
         }
         last = set * WAYS + way;
-        return recordBytes >= sampledFromBytes && taken != 0;
+        return (recordBytes >= sampledFromBytes || weight > LARGE_WEIGHT) && taken != 0;
     }
 
     /** How many lives a record is worth: one, and one for the bytes that an average record has. */

@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -190,6 +191,25 @@ final class ExchangeTest {
                                         : 0));
             }
         }
+    }
+
+    @Test
+    void onlyTheMostFrequentLongKeysStayWholeInTheSketch() throws Exception {
+        List<Pair<Object, Object>> pairs = new ArrayList<>();
+        for (int key = 0; key < 10; key++) {
+            pairs.addAll(Collections.nCopies(20 - key, new Pair<>(key + "x".repeat(1_000), 0L)));
+        }
+        KeyTracker tracker = new KeyTracker(256);
+        try (SpillScene scene = new SpillScene(directory, 1 << 26, SpillScene.small(4));
+                ExchangeWriter writer = new ExchangeWriter(
+                        PartitionFunction.of(new PartitionRule.ByHash(2, NullKeys.TOGETHER), 0, codecs), new Shuffle(new Random(1)), tracker, codecs, scene.memory(), 1 << 25)) {
+            write(pairs, false, writer);
+            writer.flush();
+        }
+        List<KeyEntry> entries = tracker.sketch().entries();
+        assertThat(entries).hasSize(10);
+        assertThat(entries.subList(0, 4)).allMatch(entry -> entry.sample() instanceof KeySample.Whole);
+        assertThat(entries.subList(4, 10)).allMatch(entry -> entry.sample() instanceof KeySample.Shortened);
     }
 
     @Test

@@ -83,7 +83,7 @@ public record SkewedPlan(KeyedDataset<Object, Long> dataset, List<Pair<Object, L
             case 0 -> (long) number;
             case 1 -> "key " + number;
             case 2 -> new Account("north", number);
-            default -> number % 2 == 0 ? "x".repeat(300) + number : (Object) number;
+            default -> number % 2 == 0 ? "x".repeat(number == 2 ? 2_100 : 300) + number : (Object) number;
         };
     }
 
