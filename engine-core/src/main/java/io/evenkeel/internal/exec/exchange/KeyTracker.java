@@ -143,8 +143,15 @@ public final class KeyTracker {
                     sample = shortened(Objects.requireNonNull(codecsOfLongKeys.get(whole.codec())), whole.key());
                 }
             }
-            entries.add(new KeyEntry(entry.hash(), entry.recordsAtLeast(), entry.recordsAtMost(), entry.bytesAtLeast(), entry.bytesAtMost(), sample));
+            entries.add(new KeyEntry(
+                    entry.hash(),
+                    entry.recordsAtLeast(),
+                    entry.recordsAtMost(),
+                    entry.bytesAtLeast(),
+                    entry.bytesAtMost(),
+                    sample));
         }
-        return new KeySketch(sketch.records(), sketch.bytes(), sketch.untrackedRecords(), sketch.untrackedBytes(), entries);
+        return new KeySketch(
+                sketch.records(), sketch.bytes(), sketch.untrackedRecords(), sketch.untrackedBytes(), entries);
     }
 }

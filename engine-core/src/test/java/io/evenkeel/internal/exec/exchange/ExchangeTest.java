@@ -202,7 +202,12 @@ final class ExchangeTest {
         KeyTracker tracker = new KeyTracker(256);
         try (SpillScene scene = new SpillScene(directory, 1 << 26, SpillScene.small(4));
                 ExchangeWriter writer = new ExchangeWriter(
-                        PartitionFunction.of(new PartitionRule.ByHash(2, NullKeys.TOGETHER), 0, codecs), new Shuffle(new Random(1)), tracker, codecs, scene.memory(), 1 << 25)) {
+                        PartitionFunction.of(new PartitionRule.ByHash(2, NullKeys.TOGETHER), 0, codecs),
+                        new Shuffle(new Random(1)),
+                        tracker,
+                        codecs,
+                        scene.memory(),
+                        1 << 25)) {
             write(pairs, false, writer);
             writer.flush();
         }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -114,6 +115,11 @@ record ByKeyRule(AdaptiveSettings settings) {
                     + keys + ", and " + (tasks.restTasks == 1 ? "one task" : tasks.restTasks + " tasks")
                     + " for all others";
             outcomes.add(new RuleOutcome("by-key", true, change, loads.describe(partition.reducer())));
+            if (tasks.largestWhole > Math.max(Cut.WORTHWHILE * level, loads.total() / loads.slots())) {
+                String whole = "a part of partition " + partition.reducer() + " stays whole, with a load of "
+                        + (long) tasks.largestWhole + " where the median is " + (long) loads.typical();
+                outcomes.add(new RuleOutcome("by-key", false, whole, tasks.whyWhole));
+            }
         }
         return groups;
     }
@@ -125,11 +131,17 @@ record ByKeyRule(AdaptiveSettings settings) {
         private final List<ShuffleId> shuffles;
         private final List<ShuffleVolume> volumes;
         private final double level;
+        private final boolean hasCondition;
         private final AdaptiveSettings settings;
         private final List<TaskReadSpec> tasks = new ArrayList<>();
         private final int keyTasks;
         private final int restTasks;
         private double weight;
+
+        /** The largest load of a lane that is not split, and the reason. */
+        private double largestWhole;
+
+        private String whyWhole = "";
 
         LaneTasks(
                 ReadSite site,
@@ -142,12 +154,13 @@ record ByKeyRule(AdaptiveSettings settings) {
             this.shuffles = shuffles;
             this.volumes = volumes;
             this.level = level;
+            this.hasCondition = !(site.operator() instanceof ReduceOperator.Join);
             this.settings = settings;
             int empty = partition.part(0).sharedLane();
             int rest = partition.part(0).restLane();
             IntPredicate byJoinType = side -> site.mayBeSplit(side, partition.reducer());
             // Under an extra condition equal keys do not imply a match.
-            IntPredicate ofOneKey = site.operator() instanceof ReduceOperator.Join ? null : byJoinType;
+            IntPredicate ofOneKey = hasCondition ? byJoinType : null;
             for (int lane = 0; lane < partition.parts(); lane++) {
                 KeyEntry key = partition.keys().get(lane);
                 if (key.hash() == JoinKeys.NULL_HASH) { // null matches nothing, so each side is joined with no rows
@@ -174,8 +187,13 @@ record ByKeyRule(AdaptiveSettings settings) {
             double produced = Math.max(isKey ? (double) rows[0] * rows[1] : 0, (double) Math.max(rows[0], rows[1]));
             Load load = new Load(
                     rows, bytes, produced, side -> sides.get(side).maxParts().applyAsLong(0));
-            Cut cut = Cut.of(load, mayBeSplit == null ? side -> rows[side] > 0 : mayBeSplit, level, settings)
-                    .orElse(new Cut(List.of(1, 1), load.total(), 0));
+            Optional<Cut> possible =
+                    Cut.of(load, mayBeSplit == null ? side -> rows[side] > 0 : mayBeSplit, level, settings);
+            if (possible.isEmpty() && load.total() > largestWhole) {
+                largestWhole = load.total();
+                whyWhole = whyWhole(isKey, mayBeSplit == null);
+            }
+            Cut cut = possible.orElse(new Cut(List.of(1, 1), load.total(), 0));
             Redirect redirect = new Redirect(shuffles, mayBeSplit == null, null, 0);
             int lefts = cut.parts().get(0);
             int rights = cut.parts().get(1);
@@ -186,6 +204,17 @@ record ByKeyRule(AdaptiveSettings settings) {
                 tasks.add(new TaskReadSpec(partition.reducer(), shares, redirect));
             }
             weight = Math.max(weight, cut.perTask());
+        }
+
+        private String whyWhole(boolean isKey, boolean allRowsMatch) {
+            if (!isKey) {
+                return "its keys are too many or too rare to be separated, and the join may not be split otherwise";
+            } else if (allRowsMatch) {
+                return "no split of its hot key would make its tasks smaller";
+            }
+            return hasCondition
+                    ? "the join has an extra condition, and returns unmatched rows of the large side"
+                    : "its hot key is too long, or too rare in each map task, to be known by more than its hash";
         }
 
         private Load side(int side, int lane) {

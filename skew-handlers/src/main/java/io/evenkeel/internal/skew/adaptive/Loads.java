@@ -103,9 +103,13 @@ final class Loads {
         };
     }
 
-    /** Ignores empty partitions, unless few keys are spread over any number of tasks. Returns the lower one of two. */
+    /**
+     * Ignores empty partitions, unless few keys are spread over any number of tasks, or there are only two partitions: a full one
+     * beside an empty one would not stand out from the mean. Returns the lower one of two.
+     */
     private double median() {
-        boolean countsAll = site.operator() instanceof ReduceOperator.Sort sort && sort.isInParts();
+        boolean countsAll =
+                all.length == 2 || (site.operator() instanceof ReduceOperator.Sort sort && sort.isInParts());
         double[] filled = Arrays.stream(all)
                 .filter(load -> load > 0 || countsAll)
                 .sorted()

@@ -73,6 +73,11 @@ record SplitRule(AdaptiveSettings settings) {
                 return Optional.of("no hot range is known to have a single key");
             } else if (site.operator() instanceof ReduceOperator.AnyJoin join) {
                 return Optional.of("neither side of a " + join.type().describe() + " may be split here");
+            } else if (site.operator() instanceof ReduceOperator.Window window
+                    && window.redistribution()
+                            .filter(ranges -> !loads.exceedsSlot(hot.get(0), ranges.minSlotShares()))
+                            .isPresent()) {
+                return Optional.of("splitting it by ranges would add more work than it saves");
             }
             return Optional.of("'" + site.operator().describe() + "' needs all rows of a key in one task");
         });

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.dataset.WindowFunctions;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
@@ -185,6 +186,53 @@ final class HotPartitionsTest {
         assertThat(rules()).contains("count", "by-key");
         assertThat(cluster.events(EngineEvent.TaskEnded.class).flatMap(task -> task.added().stream()))
                 .allMatch(update -> update.amount() < produced.value() / 6);
+    }
+
+    /** Returns a full outer join in which half of the left rows have one key of the given length. */
+    private KeyedDataset<String, Pair<Long, Long>> joinedOnLongKey(int length) {
+        String hot = "x".repeat(length);
+        KeyedDataset<String, Long> right = cluster.session().range(0, KEYS).keyBy(n -> n == 0 ? hot : "key " + n);
+        return cluster.session()
+                .range(0, 2 * KEYS)
+                .keyBy(n -> n % 2 == 0 ? hot : "key " + (n % KEYS))
+                .fullOuterJoin(right);
+    }
+
+    @Test
+    void aLongHotKeyOfAnOuterJoinIsSplitOrReported() {
+        long rows = 2 * KEYS + KEYS / 2 - 1;
+        assertThat(joinedOnLongKey(600).count()).isEqualTo(rows);
+        assertThat(rules()).contains("by-key");
+        assertThat(metrics(TaskMetrics::shuffleBytesRead).max().orElseThrow())
+                .isLessThan(metrics(TaskMetrics::shuffleBytesRead).sum() / 16);
+        assertThat(cluster.events(EngineEvent.SkewRemains.class)).isEmpty();
+
+        assertThat(joinedOnLongKey(2_100).count()).isEqualTo(rows);
+        assertThat(cluster.events(EngineEvent.SkewRemains.class))
+                .singleElement()
+                .matches(event -> event.reason().contains("too long"));
+    }
+
+    @Test
+    void aWindowThatIsNotWorthSplittingSaysSo() {
+        Dataset<Long> counts = cluster.session()
+                .range(0, ROWS)
+                .window(n -> n % 4 == 0 ? 0 : n % KEYS)
+                .select(WindowFunctions.overPartition(Aggregators.count()), (row, count) -> count);
+        assertThat(counts.collect()).hasSize(ROWS);
+        assertThat(cluster.events(EngineEvent.SkewRemains.class))
+                .singleElement()
+                .matches(event -> event.reason().contains("more work than it saves"));
+    }
+
+    @Test
+    void aFullPartitionBesideAnEmptyOneIsSplit() {
+        KeyedDataset<Long, Long> left = cluster.session().range(0, ROWS).keyBy(n -> 0L);
+        assertThat(left.join(keys().filter(pair -> pair.key() == 0).mapToPair(pair -> pair))
+                        .withPartitions(2)
+                        .count())
+                .isEqualTo(ROWS);
+        assertBalanced();
     }
 
     @Test

@@ -206,7 +206,8 @@ final class IsolatedKeysTest {
     @Test
     void aStateThatIsLargeOnlyBesideTheOthersOfItsMapIsMergedAlone() throws Exception {
         Dataset<Pair<Object, List<Long>>> lists = lists(pairs(0, 6_000, 1));
-        assertThat(lists.collect().stream().mapToInt(row -> row.value().size()).sum()).isEqualTo(6_000);
+        assertThat(lists.collect().stream().mapToInt(row -> row.value().size()).sum())
+                .isEqualTo(6_000);
         assertThat(lists.explain()).contains("hot states: partition");
     }
 
