@@ -7,7 +7,8 @@ import java.util.Set;
 
 /**
  * How the values of a column type become properties of rows. Only listed types are converted, so a type that nobody has thought
- * of is read as text or rejected. The string form of a driver's object is never used.
+ * of is read as text or rejected. The string form of a driver's object is used only if a program asks for DuckDB's
+ * nested types as strings.
  */
 enum ColumnConversion {
     /** By the typed getter of its {@link ColumnKind}, or by a {@link VendorColumn}. */
@@ -62,7 +63,14 @@ enum ColumnConversion {
                 && POSTGRES_SINGLE.contains(array.elements().title());
     }
 
-    /** Rejects a column that no property can be read from. */
+    /** Rejects a column that a property cannot be read from. A declared string gets the text of DuckDB's driver. */
+    static void requireSupported(SqlColumn column, Database database, RecordField field) {
+        if (database != Database.DUCKDB || field.type() != String.class) {
+            requireSupported(column, database);
+        }
+    }
+
+    /** Rejects a column for which no type can be derived. */
     static void requireSupported(SqlColumn column, Database database) {
         if (of(column, database) == UNSUPPORTED) {
             throw new EngineException(

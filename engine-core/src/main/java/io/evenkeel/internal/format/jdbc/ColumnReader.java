@@ -3,6 +3,7 @@ package io.evenkeel.internal.format.jdbc;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.jdbc.Database.Trait;
+import io.evenkeel.internal.format.text.FieldType;
 import io.evenkeel.internal.record.TypeMapping;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -20,6 +21,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.Year;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.Temporal;
@@ -127,7 +129,7 @@ record ColumnReader(
 
     /** How the value is read for a property. */
     Getter readerFor(RecordField field) {
-        ColumnConversion.requireSupported(column, times.database());
+        ColumnConversion.requireSupported(column, times.database(), field);
         ColumnConversion conversion = ColumnConversion.of(column, times.database());
         Class<?> type = field.type();
         if (field.elements().isPresent()) {
@@ -150,10 +152,10 @@ record ColumnReader(
             };
         } else if (field.isForDriver()
                 && !((isInSessionZone() || isInMicros()) && type != Date.class && type != Time.class)) {
-            return result -> TypeMapping.storedForm(
-                    type == Date.class
-                            ? result.getDate(place)
-                            : type == Time.class ? result.getTime(place) : result.getTimestamp(place));
+            return result -> readLegacy(result, type);
+        }
+        if (conversion == ColumnConversion.UNSUPPORTED) {
+            return result -> Objects.toString(result.getObject(place), null);
         }
         if (times.database() == Database.POSTGRESQL && PostgresValues.isInterval(column) && type == Duration.class) {
             return result -> PostgresValues.duration(result.getString(place));
@@ -171,6 +173,10 @@ record ColumnReader(
         }
         if (is(VendorColumn.Type.YEAR) && type == LocalDate.class) {
             return result -> times.date(result, place);
+        }
+        if (is(VendorColumn.Type.YEAR) && type == String.class) { // The server would take "0" for 2000.
+            return result ->
+                    read(result) instanceof Year year ? "%4s".formatted(year).replace(' ', '0') : null;
         }
         if (is(VendorColumn.Type.TIME_OR_DURATION) && type == Duration.class) {
             return Objects.requireNonNull(vendor)::duration;
@@ -192,6 +198,43 @@ record ColumnReader(
         return Number.class.isAssignableFrom(type) ? this::readNumber : this::read;
     }
 
+    /** Reads the stored form of a property of {@code java.sql}'s classes or {@link java.util.Date}. */
+    private @Nullable Object readLegacy(ResultSet result, Class<?> type) throws SQLException {
+        if (column.kind() == ColumnKind.ANY && result.getObject(place) instanceof String text) {
+            // SQLite's driver takes any fraction of a second for milliseconds.
+            Object local = FieldType.of(LegacyTimes.localClassOf(type))
+                    .flatMap(known -> known.parse(text))
+                    .orElse(null);
+            if (local != null) {
+                return local instanceof LocalDateTime time ? timestampOf(time).toInstant() : local;
+            }
+        }
+        if (type == Date.class) {
+            return column.kind() == ColumnKind.DATE ? read(result) : TypeMapping.storedForm(result.getDate(place));
+        }
+        return TypeMapping.storedForm(
+                type == Time.class ? result.getTime(place) : requireExact(result.getTimestamp(place), result));
+    }
+
+    /** Rejects a timestamp of the driver that stands for another value than the column has. */
+    private @Nullable Timestamp requireExact(@Nullable Timestamp given, ResultSet result) throws SQLException {
+        if (given != null && column.kind() == ColumnKind.TIMESTAMP) {
+            LocalDateTime exact = timestamp(result);
+            if (exact != null && LegacyTimes.isMoved(given, exact)) {
+                throw notRepresentable(exact);
+            }
+        } else if (given != null
+                && times.database() == Database.POSTGRESQL
+                && column.kind() == ColumnKind.MOMENT
+                && LegacyTimes.isBefore1583(given)) {
+            OffsetDateTime exact = times.moment(result, place);
+            if (exact != null && !exact.isEqual(LegacyTimes.inPostgres(given))) {
+                throw notRepresentable(exact);
+            }
+        }
+        return given;
+    }
+
     /** Returns how this column, which has the elements of an array, is read for the elements of a property. */
     private Getter elementReaderFor(RecordField element) {
         if (column.type() == Types.ARRAY) {
@@ -204,7 +247,9 @@ record ColumnReader(
 
     private @Nullable Object readScalarOrText(ResultSet result) throws SQLException {
         Object given = result.getObject(place);
-        if (given == null || ColumnValue.isReadable(given.getClass())) {
+        // HSQLDB's driver returns only the first bit of a bit string.
+        boolean isCut = given instanceof Boolean && column.type() == Types.BIT && times.database() == Database.HSQLDB;
+        if (given == null || (ColumnValue.isReadable(given.getClass()) && !isCut)) {
             return given;
         }
         String text = result.getString(place);
@@ -333,34 +378,46 @@ record ColumnReader(
         Object given = result.getObject(place);
         if (given instanceof Array array) {
             if (ColumnConversion.hasInexactElements(column, times.database())) {
-                return readElements(array, reader -> reader::readAsGiven);
+                return readElements(array, reader -> reader::readElementAsGiven);
             }
             return hasShiftedElements()
                     ? elementsOf(array, new ColumnReader(column.elements(), 2, times)::readAsGiven)
                     : listOf(array);
         }
         if (given instanceof Timestamp && column.kind() == ColumnKind.TIMESTAMP) {
-            LocalDateTime exact = Objects.requireNonNull(timestamp(result));
-            Timestamp timestamp = Timestamp.valueOf(exact);
-            requireSame(timestamp.toLocalDateTime(), exact);
-            return timestamp;
+            return timestampOf(Objects.requireNonNull(timestamp(result)));
         }
         if (given instanceof Date && column.kind() == ColumnKind.DATE) {
             LocalDate exact = Objects.requireNonNull(times.date(result, place));
-            Date date = Date.valueOf(exact);
-            requireSame(date.toLocalDate(), exact);
-            return date;
+            if (!LegacyTimes.isRepresentable(exact)) {
+                throw notRepresentable(exact);
+            }
+            return Date.valueOf(exact);
         }
-        return given;
+        return given instanceof Timestamp timestamp ? requireExact(timestamp, result) : given;
     }
 
-    private void requireSame(Object held, Object exact) {
-        if (!held.equals(exact)) {
-            throw new EngineException(
-                    ErrorCode.MALFORMED_INPUT,
-                    column.describe() + " has the value " + exact
-                            + ", which java.sql cannot represent in the time zone " + ZoneId.systemDefault()
-                            + "; javaTime() reads it as it is");
+    /** Infinities in PostgreSQL's arrays are the driver's extreme dates. */
+    private @Nullable Object readElementAsGiven(ResultSet result) throws SQLException {
+        boolean hasDate = column.kind() == ColumnKind.DATE || column.kind() == ColumnKind.TIMESTAMP;
+        return hasDate && result.getObject(place) instanceof java.util.Date time && LegacyTimes.isInfinite(time)
+                ? time
+                : readAsGiven(result);
+    }
+
+    private Timestamp timestampOf(LocalDateTime exact) {
+        Timestamp timestamp = Timestamp.valueOf(exact);
+        if (!timestamp.toLocalDateTime().equals(exact)) {
+            throw notRepresentable(exact);
         }
+        return timestamp;
+    }
+
+    private EngineException notRepresentable(Object exact) {
+        return new EngineException(
+                ErrorCode.MALFORMED_INPUT,
+                column.describe() + " has the value " + exact
+                        + ", which java.sql cannot represent in the time zone " + ZoneId.systemDefault()
+                        + "; javaTime() reads it as it is, and so does a property of a java.time class");
     }
 }

@@ -64,6 +64,11 @@ record ColumnValue(RecordField field, Class<?> type, SqlColumn column, Zones zon
         } catch (ArithmeticException | DateTimeException e) {
             throw bad(shown(value), ": " + e.getMessage());
         }
+        if (converted.orElse(null) instanceof LocalDate day
+                && field.hasLegacyDates()
+                && !LegacyTimes.isRepresentable(day)) {
+            throw bad(shown(value), "; read it as a LocalDate");
+        }
         boolean isNoTimeOfDay = value instanceof Duration && type == LocalTime.class;
         return converted.orElseThrow(() -> bad(
                 shown(value),

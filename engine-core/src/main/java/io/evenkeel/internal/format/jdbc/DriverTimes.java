@@ -37,6 +37,7 @@ final class DriverTimes {
     private final Database database;
     private boolean isWithoutClasses;
     private @Nullable SessionZone sessionZone;
+    private @Nullable Boolean usesJvmZone;
 
     DriverTimes(Database database) {
         this.database = database;
@@ -150,6 +151,29 @@ final class DriverTimes {
     void set(PreparedStatement statement, int place, Temporal value) throws SQLException {
         boolean isInSession = value instanceof OffsetDateTime && database.has(Trait.TIMESTAMP_IS_MOMENT);
         send(statement, place, isInSession ? sessionZone(statement).localTimeOf(Instant.from(value)) : value);
+    }
+
+    /** Sets a parameter for a column without a time zone. MySQL's driver may drop the fraction; see {@link #send}. */
+    void set(PreparedStatement statement, int place, Timestamp value) throws SQLException {
+        if (database == Database.MYSQL && value.getNanos() != 0 && usesJvmZone(statement.getConnection())) {
+            send(statement, place, value.toLocalDateTime());
+        } else {
+            statement.setObject(place, value);
+        }
+    }
+
+    /** Whether MySQL's driver converts timestamps in the JVM's time zone, which {@code connectionTimeZone} changes. */
+    private boolean usesJvmZone(Connection connection) throws SQLException {
+        if (usesJvmZone == null) {
+            try (Statement statement = connection.createStatement();
+                    ResultSet seasons = statement.executeQuery(
+                            "SELECT CAST('2026-01-01' AS DATETIME), CAST('2026-07-01' AS DATETIME)")) {
+                usesJvmZone = seasons.next()
+                        && Timestamp.valueOf("2026-01-01 00:00:00").equals(seasons.getTimestamp(1))
+                        && Timestamp.valueOf("2026-07-01 00:00:00").equals(seasons.getTimestamp(2));
+            }
+        }
+        return usesJvmZone;
     }
 
     private void send(PreparedStatement statement, int place, Temporal value) throws SQLException {

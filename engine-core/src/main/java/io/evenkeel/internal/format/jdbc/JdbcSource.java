@@ -45,6 +45,8 @@ public record JdbcSource<R>(ConnectionFactory connections, String query, QueryCu
                     connections,
                     query,
                     (described, database) -> maker.bind(SqlColumn.of(described, database), new DriverTimes(database)));
+        } else {
+            QueryColumns.requireSupported(connections, query, type);
         }
         return new JdbcSource<>(connections, query, cut, maker);
     }

@@ -3,6 +3,7 @@ package io.evenkeel.internal.format.jdbc;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.format.jdbc.Database.Trait;
+import io.evenkeel.internal.record.TypeMapping;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -10,17 +11,22 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.time.MonthDay;
+import java.time.OffsetDateTime;
 import java.time.Year;
+import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
 import java.util.Arrays;
 import java.util.Date;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param zones for times where only one side has a time zone
  */
 record ParameterValue(String component, SqlColumn column, Database database, Zones zones) implements Serializable {
+
+    private static final int MAX_DUCKDB_DIGITS = 38;
 
     /**
      * Sets it.
@@ -56,6 +64,8 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
             statement.setBytes(place, bytes);
         } else if (kept instanceof Temporal time) {
             times.set(statement, place, time);
+        } else if (kept instanceof Timestamp timestamp && column.kind() == ColumnKind.TIMESTAMP) {
+            times.set(statement, place, timestamp);
         } else {
             statement.setObject(place, kept);
         }
@@ -109,7 +119,7 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
             // HSQLDB takes single times as strings, but rejects these in an array.
             ParameterValue elements = new ParameterValue(component, column.elements(), Database.OTHER, zones);
             return Arrays.stream(array)
-                    .map(each -> each == null ? null : elements.element(each))
+                    .map(each -> each == null ? null : requireGregorian(elements.element(each)))
                     .toArray();
         }
         if (value instanceof String json && database.isBinaryJson(column)) {
@@ -130,8 +140,19 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
                 || (value instanceof Duration && kind != ColumnKind.OTHER)) {
             return value.toString();
         }
-        if (value instanceof Timestamp moment && kind == ColumnKind.MOMENT && database.has(Trait.TIMESTAMP_IS_MOMENT)) {
-            return kept(moment.toInstant());
+        if (value instanceof Timestamp moment
+                && kind == ColumnKind.MOMENT
+                && (database.has(Trait.TIMESTAMP_IS_MOMENT) || database == Database.DUCKDB)) {
+            return kept(moment.toInstant()); // The driver would send a local time.
+        }
+        if (value instanceof java.sql.Date date
+                && kind == ColumnKind.DATE
+                && database == Database.H2
+                && LegacyTimes.isInCommonEra(date)) {
+            return kept(date.toLocalDate()); // The driver would move early dates.
+        }
+        if (value instanceof Time time && kind == ColumnKind.TIME && database == Database.MYSQL) {
+            return kept(Objects.requireNonNull(TypeMapping.storedForm(time))); // The driver may drop the fraction.
         }
         if (value instanceof Number number && kind == ColumnKind.TRUTH && database.has(Trait.TEXT_FOR_ANY_TYPE)) {
             if (number.doubleValue() != 0 && number.doubleValue() != 1) {
@@ -167,6 +188,16 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
         }
     }
 
+    private Object requireGregorian(Object element) {
+        if (database == Database.HSQLDB
+                && element instanceof Temporal time
+                && time.isSupported(ChronoField.EPOCH_DAY)
+                && LocalDate.from(time).isBefore(LegacyTimes.FIRST_GREGORIAN_DAY)) {
+            throw new DateTimeException("the driver would move a date before 1582-10-15 in an array");
+        }
+        return element;
+    }
+
     private static boolean hasTimes(Object[] array) {
         Class<?> element = array.getClass().getComponentType();
         return TemporalAccessor.class.isAssignableFrom(element) || element == Duration.class;
@@ -176,6 +207,10 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
     private Object element(Object value) {
         if (value instanceof Timestamp timestamp) {
             boolean isLocal = column.kind() == ColumnKind.TIMESTAMP || column.kind() == ColumnKind.DATE;
+            if (database == Database.POSTGRESQL && (!isLocal || LegacyTimes.isInfinite(timestamp))) {
+                OffsetDateTime moment = LegacyTimes.inPostgres(timestamp);
+                return kept(isLocal ? moment.toLocalDateTime() : moment);
+            }
             return kept(isLocal ? timestamp.toLocalDateTime() : timestamp.toInstant());
         }
         return kept(value);
@@ -186,6 +221,11 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
             return value.intValue(); // Not all drivers know the small ones.
         }
         Number decimal = value instanceof BigInteger whole ? new BigDecimal(whole) : value;
+        if (database == Database.DUCKDB
+                && decimal instanceof BigDecimal exact
+                && (exact.scale() < 0 || Math.max(exact.precision(), exact.scale()) > MAX_DUCKDB_DIGITS)) {
+            return exact.toString(); // The driver would bind null.
+        }
         return database.has(Trait.TYPES_OF_VALUES) ? inSixtyFourBits(decimal) : decimal;
     }
 
@@ -218,9 +258,10 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
     }
 
     private EngineException refused(Object value, @Nullable String reason) {
+        Object shown = value instanceof Object[] array ? Arrays.deepToString(array) : value;
         return new EngineException(
                 ErrorCode.INVALID_ARGUMENT,
-                "component '" + component + "' has the value '" + value + "', which " + column.describe()
+                "component '" + component + "' has the value '" + shown + "', which " + column.describe()
                         + " can't hold: " + reason);
     }
 }

@@ -87,6 +87,11 @@ public final class QuerySchema {
         } else if (column.kind() != ColumnKind.NUMBER && column.kind() != ColumnKind.ANY) {
             return typeOf(column.kind());
         }
+        if (column.kind() == ColumnKind.ANY
+                && column.type() == Types.NUMERIC
+                && column.title().matches("(?i)(TIME|UUID|JSON).*")) {
+            return ColumnType.STRING; // SQLite's driver reports the names that it does not know as NUMERIC.
+        }
         // SQLite does not hold values to the width of their columns.
         boolean isWider = column.kind() == ColumnKind.ANY
                 || column.title().toUpperCase(Locale.ROOT).contains("UNSIGNED");

@@ -57,6 +57,11 @@ record RecordField(Property property, ValueType stored) {
         return property.declares(Timestamp.class) || property.declares(Date.class);
     }
 
+    /** Whether it or its elements are of the class {@link java.sql.Date}. */
+    boolean hasLegacyDates() {
+        return property.declares(java.sql.Date.class);
+    }
+
     /** The class of the values that are bound, never a primitive one. */
     Class<?> type() {
         return isForDriver()

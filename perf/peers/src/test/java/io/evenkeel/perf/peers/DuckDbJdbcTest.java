@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.JdbcReader;
 import io.evenkeel.jdbc.ConnectionFactory;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -28,6 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 class DuckDbJdbcTest {
 
     record Event(int id, Instant seen) {}
+
+    record Text(String v) {}
+
+    record Whole(BigInteger v) {}
 
     record OldEvent(Timestamp seen) {}
 
@@ -56,12 +62,43 @@ class DuckDbJdbcTest {
                 assertThatThrownBy(() ->
                                 session.jdbc(database, "SELECT " + value + " v").records())
                         .hasMessageContainingAll("column 'v'", "is not supported");
+                assertThatThrownBy(() ->
+                                session.jdbc(database, "SELECT " + value + " v").records(Whole.class))
+                        .hasMessageContainingAll("column 'v'", "is not supported");
             }
+            assertThat(session.jdbc(database, "SELECT MAP {1: 2} v")
+                            .records(Text.class)
+                            .collect())
+                    .containsExactly(new Text("{1=2}"));
             assertThat(session.jdbc(database, "SELECT {'a': 1}::VARCHAR v")
                             .records()
                             .first()
                             .getString("v"))
                     .isEqualTo("{'a': 1}");
+        }
+    }
+
+    @Test
+    void longNumbersAndLegacyInstantsAreWrittenExactly() throws SQLException {
+        record Values(BigInteger whole, BigDecimal third, BigDecimal round, Timestamp seen) {}
+        String url = "jdbc:duckdb:" + directory.resolve("values.duckdb");
+        ConnectionFactory database = () -> DriverManager.getConnection(url);
+        BigInteger largest = BigInteger.TWO.pow(127).subtract(BigInteger.ONE);
+        Timestamp seen = Timestamp.from(Instant.parse("2026-07-01T10:00:00.123456Z"));
+        try (Connection connection = database.open();
+                Statement statement = connection.createStatement();
+                EngineSession session =
+                        EngineSession.builder().master("local[1]").build()) {
+            statement.execute(
+                    "CREATE TABLE t (whole HUGEINT, third DECIMAL(9, 2), round DECIMAL(9, 2), seen TIMESTAMPTZ)");
+            session.of(List.of(
+                            new Values(largest, new BigDecimal("0." + "3".repeat(50)), new BigDecimal("1E+3"), seen)))
+                    .writeJdbc(database)
+                    .insert("t", Values.class);
+            assertThat(session.jdbc(database, "SELECT * FROM t")
+                            .records(Values.class)
+                            .collect())
+                    .containsExactly(new Values(largest, new BigDecimal("0.33"), new BigDecimal("1000.00"), seen));
         }
     }
 

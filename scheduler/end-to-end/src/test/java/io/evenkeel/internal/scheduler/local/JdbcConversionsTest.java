@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.JdbcReader;
 import io.evenkeel.jdbc.ConnectionFactory;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -22,6 +24,7 @@ import java.time.YearMonth;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Array elements and vendor types, which are stored as the database shows them and come back equal. */
 class JdbcConversionsTest {
@@ -68,6 +71,42 @@ class JdbcConversionsTest {
         Vendor row = new Vendor("{\"a\":1}", Duration.ofMinutes(90), Year.of(2026), "0.00000012");
         String columns = "doc JSON, took INTERVAL DAY TO SECOND, built INT, rate DECIMAL(20, 8)";
         assertThat(roundTrip(Vendor.class, row, columns, "doc")).isEqualTo(row.doc());
+    }
+
+    @Test
+    void earlyLegacyDatesKeepTheirDay() throws Exception {
+        record Day(java.sql.Date v) {}
+        assertThat(roundTrip(Day.class, new Day(java.sql.Date.valueOf("1500-01-01")), "v DATE", "v"))
+                .isEqualTo("1500-01-01");
+    }
+
+    @Test
+    void valuesThatEmbeddedDriversWouldChangeAreExactOrRejected(@TempDir Path directory) throws SQLException {
+        record Stamp(Timestamp v) {}
+        record Text(String v) {}
+        record Days(List<LocalDate> v) {}
+        TestDatabase sqlite = TestDatabase.embedded("SQLite", "jdbc:sqlite:" + directory.resolve("db"));
+        sqlite.execute(
+                "CREATE TABLE t (v TIMESTAMP, clock TIME)",
+                "INSERT INTO t VALUES ('2026-01-01 00:00:00.123456', '10:00:00')");
+        TestDatabase hsql = TestDatabase.embedded("HSQLDB", "jdbc:hsqldb:mem:" + UUID.randomUUID());
+        hsql.execute(
+                "CREATE TABLE bits (v BIT(3))", "INSERT INTO bits VALUES (B'101')", "CREATE TABLE days (v DATE ARRAY)");
+        try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
+            JdbcReader times = session.jdbc(sqlite.connections(), "SELECT * FROM t");
+            assertThat(times.records(Stamp.class).first().v())
+                    .isEqualTo(Timestamp.valueOf("2026-01-01 00:00:00.123456"));
+            assertThat(times.records().first().getString("clock")).isEqualTo("10:00:00");
+            assertThat(session.jdbc(hsql.connections(), "SELECT * FROM bits")
+                            .records(Text.class)
+                            .first()
+                            .v())
+                    .isEqualTo("101");
+            assertThatThrownBy(() -> session.of(List.of(new Days(List.of(LocalDate.of(1500, 1, 1)))))
+                            .writeJdbc(hsql.connections())
+                            .insert("days", Days.class))
+                    .hasMessageContaining("before 1582");
+        }
     }
 
     /** Inserts a row in a session that is not in UTC, checks that it is read back, and returns an expression of it. */

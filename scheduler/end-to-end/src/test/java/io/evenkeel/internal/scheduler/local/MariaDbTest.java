@@ -83,6 +83,26 @@ class MariaDbTest {
         return session.jdbc(database.connections(), sql);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"mariadb", "mysql"})
+    void legacyFractionsAndTheYearZeroAreCopied(String driver) throws SQLException {
+        record Copied(Timestamp stamp, Time clock, String y) {}
+        TestDatabase database = database(driver, "");
+        database.execute(
+                "create table a (stamp datetime(6), clock time(3), y year)",
+                "create table b like a",
+                "insert into a values ('2026-07-01 10:00:00.123456', '12:00:00.012', 0)");
+        query(database, "select * from a")
+                .records(Copied.class)
+                .writeJdbc(database.connections())
+                .insert("b", Copied.class);
+        assertThat(database.query("select count(*) from a natural join b")).containsExactly(List.of(1L));
+        assertThatThrownBy(() -> query(database, "select cast('2026-03-29 02:30' as datetime) v")
+                        .records(Legacy.class)
+                        .collect())
+                .hasMessageContaining(driver.equals("mysql") ? "HOUR_OF_DAY" : "cannot represent");
+    }
+
     /** Random ones, and the seconds around a change to daylight saving time; none in a repeated hour. */
     private static List<Instant> instants(long seed) {
         Instant change = Instant.parse("2026-03-08T07:00:00Z");

@@ -104,6 +104,40 @@ class PostgresTest {
     }
 
     @Test
+    void legacyClassesAreCopiedExactlyOrRejected() throws SQLException {
+        record Stamps(Timestamp v, List<Timestamp> list) {}
+        record SqlDay(java.sql.Date v) {}
+        record Days(List<java.sql.Date> v) {}
+        database.execute(
+                "create table stamps (v timestamptz, list timestamptz[])",
+                "create table copied_stamps (like stamps)",
+                "insert into stamps select v, array[v, null] from unnest('{1500-01-01Z, 0044-03-15Z BC, 1890-01-01Z,"
+                        + " 2026-10-25 00:30:00.123456Z, infinity, -infinity}'::timestamptz[]) v");
+        query("select * from stamps")
+                .records(Stamps.class)
+                .writeJdbc(database.connections())
+                .insert("copied_stamps", Stamps.class);
+        assertThat(database.query("select count(*) from (table stamps intersect table copied_stamps) same"))
+                .containsExactly(List.of(6L));
+
+        JdbcReader skipped = query("select '1582-10-10Z'::timestamptz v, null::timestamptz[] list");
+        assertThatThrownBy(() -> skipped.records(Stamps.class).collect()).hasMessageContaining("cannot represent");
+        assertThatThrownBy(() -> skipped.maps().collect()).hasMessageContaining("cannot represent");
+        for (String day : List.of("1582-10-10", "0044-03-15 BC", "-infinity")) {
+            assertThatThrownBy(() -> query("select '" + day + "'::date v")
+                            .records(SqlDay.class)
+                            .collect())
+                    .hasMessageContaining("read it as a LocalDate");
+            assertThatThrownBy(() -> query("select '{" + day + "}'::date[] v")
+                            .records(Days.class)
+                            .collect())
+                    .hasMessageContaining("read it as a LocalDate");
+        }
+        assertThat(value(query("select '{infinity}'::timestamp[] v")))
+                .isEqualTo(List.of(new Timestamp(9_223_372_036_825_200_000L)));
+    }
+
+    @Test
     void zeroAndOneAreWrittenAsBooleans() throws SQLException {
         database.execute("create table flags (v boolean)");
         session.of(List.of(new Int(1), new Int(0)))
