@@ -100,6 +100,77 @@ class IndeterminateRowsTest {
         assertThat(rows.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
     }
 
+    private static void evict(int partition) {
+        for (int rdd : context.getPersistentRDDs().keySet()) {
+            SparkEnv.get().blockManager().removeBlock(new RDDBlockId(rdd, partition), true);
+        }
+    }
+
+    private static Dataset<Long> reshuffled(Dataset<Long> rows) {
+        return rows.keyBy(row -> row % 7).partitionByHash().values();
+    }
+
+    @Test
+    void shufflesOfAnUnpersistedDatasetAreRecomputedFromOneVersion() {
+        int before = context.sc().newShuffleId();
+        Dataset<Long> cached = shuffled().cache();
+        Dataset<Long> rows = reshuffled(cached);
+        assertThat(rows.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
+        cached.unpersist();
+        for (int loss = 0; loss < 2; loss++) {
+            loseMapsAfter(before);
+            assertThat(rows.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
+        }
+    }
+
+    @Test
+    void aShuffleOfACacheThatWasRecomputedWholeIsRecomputedWhole() {
+        int before = context.sc().newShuffleId();
+        Dataset<Long> cached = shuffled().cache();
+        Dataset<Long> rows = reshuffled(cached);
+        assertThat(rows.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
+        for (int partition = 0; partition < 3; partition++) {
+            evict(partition);
+        }
+        loseMapsAfter(before);
+        assertThat(cached.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
+        assertThat(rows.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
+        cached.unpersist();
+    }
+
+    @Test
+    void aCacheOfTwoVersionsOfAnUnpersistedDatasetIsRejected() {
+        int before = context.sc().newShuffleId();
+        Dataset<Long> inner = shuffled().cache();
+        Dataset<Long> outer = inner.map(row -> row).cache();
+        assertThat(outer.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
+        inner.unpersist();
+        evict(0);
+        assertThat(outer.collect()).as("from the same shuffle").containsExactlyInAnyOrderElementsOf(ROWS);
+        evict(0);
+        loseMapsAfter(before);
+        assertThatThrownBy(outer::collect).hasMessageContaining("a cached dataset lost partitions");
+        outer.unpersist();
+        assertThat(outer.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
+    }
+
+    @Test
+    void partitionsThatAreFirstComputedAfterUnpersistAddToAccumulators() {
+        LongAccumulator counted = session.longAccumulator("rows");
+        Dataset<Long> inner = session.range(0, ROWS.size())
+                .map(row -> {
+                    counted.add(1);
+                    return row;
+                })
+                .cache();
+        Dataset<Long> outer = inner.map(row -> row).cache();
+        assertThat(outer.first()).isZero();
+        inner.unpersist();
+        assertThat(outer.collect()).isEqualTo(ROWS);
+        assertThat(counted.value()).isEqualTo(ROWS.size());
+        outer.unpersist();
+    }
+
     /** Spark keeps the first partition, but drops the reports of the task that has stored it. */
     private static void cacheInAFailingTask(Dataset<Long> rows) {
         Dataset<Long> failing = rows.map(row -> {

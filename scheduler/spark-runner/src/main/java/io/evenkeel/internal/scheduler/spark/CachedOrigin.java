@@ -8,6 +8,7 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What the driver must know about the computation of a cached partition. Spark keeps the block even if the task that stored it then
@@ -15,16 +16,18 @@ import java.util.List;
  * it reports them again. Immutable by convention.
  *
  * @param inputVersion the {@link InputVersion} that the attempt has read
+ * @param cachedVersions what it has read through other cached datasets
  * @param added what it added to accumulators
  */
-record CachedOrigin(TaskAttemptId attempt, long inputVersion, HashMap<AccumulatorId, EncodedRows> added)
+record CachedOrigin(TaskAttemptId attempt, long inputVersion, Set<CachedVersion> cachedVersions, HashMap<AccumulatorId, EncodedRows> added)
         implements Serializable {
 
     /** Returns the header of a task's block. It includes the origins of the cached partitions that the task has read. */
     static byte[] header(TaskReport report) {
         ArrayList<CachedOrigin> origins = new ArrayList<>(report.cachedInputs());
-        if (report.inputVersion() != 0 || !report.added().isEmpty()) {
-            origins.add(new CachedOrigin(report.attempt(), report.inputVersion(), report.added()));
+        Set<CachedVersion> cachedVersions = CachedVersion.of(origins);
+        if (report.inputVersion() != 0 || !cachedVersions.isEmpty() || !report.added().isEmpty()) {
+            origins.add(new CachedOrigin(report.attempt(), report.inputVersion(), cachedVersions, report.added()));
         }
         return origins.isEmpty() ? new byte[0] : JavaBytes.write(origins);
     }

@@ -122,6 +122,7 @@ final class ReportedTasks implements AutoCloseable {
     void end(RunningJob job) {
         ask(() -> {
             versions.forget(job.resultStage());
+            accumulations.stageEnded(job.resultStage());
             return jobs.remove(job.id());
         });
     }
@@ -169,16 +170,19 @@ final class ReportedTasks implements AutoCloseable {
             if (cachedStages.contains(origin.attempt().stage())) {
                 accumulate(report.job(), origin.attempt(), AddedAmounts.decode(origin.added(), codecs));
                 versions.read(origin.attempt(), origin.inputVersion());
+                versions.read(origin.attempt(), origin.cachedVersions());
             }
         }
         Map<AccumulatorId, Object> added = AddedAmounts.decode(report.added(), codecs);
         accumulate(report.job(), report.attempt(), added);
+        Set<CachedVersion> cachedVersions = CachedVersion.of(report.cachedInputs());
         versions.read(report.attempt(), report.inputVersion());
+        versions.read(report.attempt(), cachedVersions);
         MapStatus status = report.status();
         MapStatistics statistics = report.statistics();
         WrittenShuffle shuffle = status == null ? null : shuffles.get(status.shuffle());
         if (status != null && statistics != null && shuffle != null) {
-            if (shuffle.replace(status.map(), report.inputVersion(), statistics.routingChecksum())) {
+            if (shuffle.replace(status.map(), report.inputVersion(), cachedVersions, statistics.routingChecksum())) {
                 versions.changed(status.shuffle());
             }
             shuffle.layouts().addAll(status.layouts());
@@ -260,7 +264,7 @@ final class ReportedTasks implements AutoCloseable {
         return ask(() -> {
             WrittenShuffle shuffle = shuffles.get(id);
             if (shuffle == null
-                    || !versions.isStale(shuffle.writer().id(), shuffle.writer().inputs())) {
+                    || !(versions.isStale(shuffle.writer().id(), shuffle.writer().inputs()) || shuffle.takeIfMixed(versions))) {
                 return false;
             }
             versions.forget(shuffle.writer().id());
@@ -281,11 +285,10 @@ final class ReportedTasks implements AutoCloseable {
         return ask(() -> versions.isMixed(stage));
     }
 
-    /** Forgets the stage of a dataset that is no longer cached. If it was mixed, only determinate shuffles cannot have its rows. */
-    void forget(StageId stage, NodeId dataset) {
+    /** Records that a dataset is no longer cached. If it was mixed, only determinate shuffles cannot have its rows. */
+    void unpersisted(StageId stage, NodeId dataset) {
         post(() -> {
             planner.forget(dataset);
-            cachedStages.remove(stage);
             if (versions.isMixed(stage)) {
                 shuffles.values().stream()
                         .filter(shuffle -> statistics(shuffle.writer().output()).maps() > 0)
@@ -293,6 +296,14 @@ final class ReportedTasks implements AutoCloseable {
                         .filter(writer -> writer.determinism() != Determinism.DETERMINATE)
                         .forEach(writer -> versions.invalidate(writer.id()));
             }
+        });
+    }
+
+    /** Forgets the stage of an unpersisted dataset that Spark cannot run any more. */
+    void forget(StageId stage) {
+        post(() -> {
+            cachedStages.remove(stage);
+            accumulations.stageEnded(stage);
             versions.forget(stage);
         });
     }
@@ -312,7 +323,9 @@ final class ReportedTasks implements AutoCloseable {
                 accumulations.stageEnded(released.writer().id());
                 versions.forget(released.writer().id());
             }
-            versions.forget(shuffle);
+            if (!shuffle.isOfParts()) { // an unpersisted dataset releases these, but Spark may still recompute it from them
+                versions.forget(shuffle);
+            }
             readings.forget(shuffle);
         });
     }

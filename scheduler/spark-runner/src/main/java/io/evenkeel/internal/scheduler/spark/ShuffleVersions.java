@@ -7,11 +7,14 @@ import io.evenkeel.id.TaskAttemptId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Tracks which version of indeterminate shuffles each task has read. A recomputed map may send its rows to other reducers, so
  * tasks that have read different versions lose some rows and duplicate others. A shuffle that distributes
  * unordered rows by their values changes only if the routing checksum of a map does, and the shuffles downstream of it change with it.
+ *
+ * <p>A task also depends on the versions from which its cached input was computed, even after that has been unpersisted.
  *
  * <p>Spark's own rollback misses such cases: 4.2 recomputes only the lost maps if they were lost before its job began, and 3.4
  * accepts tasks of a stage attempt that it has rolled back. Confined to the thread of {@link ReportedTasks}.
@@ -22,6 +25,7 @@ final class ShuffleVersions {
     private final Map<ShuffleId, Long> outputs = new HashMap<>();
 
     private final Map<StageId, Map<PartitionIndex, Long>> read = new HashMap<>();
+    private final Map<StageId, Map<PartitionIndex, Set<CachedVersion>>> readFromCaches = new HashMap<>();
 
     /** Returns a number that grows whenever one of the shuffles changes; 0 if all are determinate. */
     long current(List<ShuffleId> shuffles) {
@@ -40,6 +44,13 @@ final class ShuffleVersions {
         }
     }
 
+    /** Records the versions that a successful task has read through cached datasets. */
+    void read(TaskAttemptId task, Set<CachedVersion> versions) {
+        if (!versions.isEmpty()) {
+            readFromCaches.computeIfAbsent(task.stage(), stage -> new HashMap<>()).put(task.partition(), versions);
+        }
+    }
+
     /** Makes a map stage stale whatever it has read. */
     void invalidate(StageId stage) {
         read.put(stage, new HashMap<>(Map.of(new PartitionIndex(0), -1L)));
@@ -53,11 +64,25 @@ final class ShuffleVersions {
 
     /** Returns whether the tasks of a stage have read different versions. */
     boolean isMixed(StageId stage) {
-        return read.getOrDefault(stage, Map.of()).values().stream().distinct().count() > 1;
+        return read.getOrDefault(stage, Map.of()).values().stream().distinct().count() > 1 || mixesCachedVersions(stage);
+    }
+
+    /** Returns whether the tasks of a stage have read different versions of one cached dataset. */
+    boolean mixesCachedVersions(StageId stage) {
+        List<CachedVersion> versions = readFromCaches.getOrDefault(stage, Map.of()).values().stream()
+                .flatMap(Set::stream)
+                .distinct()
+                .toList();
+        return versions.stream().map(CachedVersion::stage).distinct().count() < versions.size();
+    }
+
+    boolean hasReadCachedVersions(StageId stage) {
+        return readFromCaches.containsKey(stage);
     }
 
     void forget(StageId stage) {
         read.remove(stage);
+        readFromCaches.remove(stage);
     }
 
     void forget(ShuffleId shuffle) {

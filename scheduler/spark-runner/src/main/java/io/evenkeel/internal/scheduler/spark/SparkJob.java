@@ -45,6 +45,11 @@ final class SparkJob implements Runnable {
                     + " recomputed consistently because its input is indeterminate, as the rows of a query are."
                     + " Run the job again, or call checkpoint() on that input.";
 
+    static final String MIXED_CACHE =
+            "a cached dataset lost partitions, and the recomputed ones do not match the"
+                    + " others because its input is indeterminate, as the rows of a query are. Call unpersist() before"
+                    + " you use it again, and checkpoint() instead of cache().";
+
     /** Lets Spark fetch adjacent reducers of a map as one block, as it does for Spark SQL. */
     private static final String BATCH_FETCH = "__fetch_continuous_blocks_in_batch_enabled";
 
@@ -274,15 +279,11 @@ final class SparkJob implements Runnable {
     }
 
     private void requireOneVersion() {
+        if (cachedStages.stream().anyMatch(spark.reported()::isMixed)) {
+            throw new EngineException(ErrorCode.JOB_FAILED, name() + " failed: " + MIXED_CACHE);
+        }
         if (spark.reported().isMixed(job.resultStage())) {
             throw lostIndeterminateRows(null);
-        }
-        if (cachedStages.stream().anyMatch(spark.reported()::isMixed)) {
-            throw new EngineException(
-                    ErrorCode.JOB_FAILED,
-                    name() + " failed: a cached dataset lost partitions, and the recomputed ones do not match the"
-                            + " others because its input is indeterminate, as the rows of a query are. Call unpersist() before"
-                            + " you use it again, and checkpoint() instead of cache().");
         }
     }
 

@@ -46,6 +46,7 @@ import io.evenkeel.internal.task.JavaBytes;
 import io.evenkeel.internal.task.Step;
 import io.evenkeel.storage.StorageLevel;
 import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -107,6 +108,12 @@ public final class SparkRunner implements PlanRunner {
     private final Map<BroadcastId, String> destroyed = new ConcurrentHashMap<>();
     private final Set<NodeId> unpersisted = ConcurrentHashMap.newKeySet();
     private final Map<NodeId, StageId> keptBy = new ConcurrentHashMap<>();
+
+    /**
+     * The stages of unpersisted datasets. Spark runs them again for the shuffles and caches that were computed from them, which
+     * keep their RDDs reachable. Guarded by the planner's lock.
+     */
+    private final Map<StageId, Reference<RDD<byte[]>>> unpersistedStages = new HashMap<>();
 
     /** Cached datasets that are planned and not yet handed to Spark. Changed under the planner's lock. */
     private final Map<NodeId, SparkJob.Kept> plannedCaches = new ConcurrentHashMap<>();
@@ -370,17 +377,31 @@ public final class SparkRunner implements PlanRunner {
             plannedCaches.clear(); // their jobs have failed
             for (NodeId cached : Set.copyOf(keptBy.keySet())) {
                 if (!isKept(cached) || !spark.kept().containsKey(cached)) {
-                    Optional.ofNullable(spark.kept().remove(cached)).ifPresent(rows -> rows.unpersist(false));
+                    RDD<byte[]> rows = spark.kept().remove(cached);
+                    if (rows != null) {
+                        rows.unpersist(false);
+                    }
                     StageId stage = keptBy.remove(cached);
                     if (stage != null) {
-                        stages.remove(stage);
-                        spark.reported().forget(stage, cached);
+                        unpersistedStages.put(stage, new WeakReference<>(rows));
+                        spark.reported().unpersisted(stage, cached);
                         release(() -> planner.forget(cached));
                         release(() -> planner.forget(stage));
                     }
                 }
             }
+            forgetUnreachableStages();
         }
+    }
+
+    private void forgetUnreachableStages() {
+        Map.copyOf(unpersistedStages).forEach((stage, rows) -> {
+            if (rows.refersTo(null)) {
+                unpersistedStages.remove(stage);
+                stages.remove(stage);
+                spark.reported().forget(stage);
+            }
+        });
     }
 
     @Override

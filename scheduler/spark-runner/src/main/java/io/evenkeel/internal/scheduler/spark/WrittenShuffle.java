@@ -27,7 +27,10 @@ final class WrittenShuffle {
 
     private boolean isComplete;
 
-    private record Origin(long inputVersion, long checksum) {}
+    /** Whether the output was last discarded because its maps had read different versions of a cached dataset. */
+    private boolean wasMixed;
+
+    private record Origin(long inputVersion, Set<CachedVersion> cachedVersions, long checksum) {}
 
     WrittenShuffle(ShuffleMapStage writer, int maps, KnownLayouts layouts) {
         this.writer = writer;
@@ -44,12 +47,30 @@ final class WrittenShuffle {
     }
 
     /** Records the output of a map, and returns whether it is a new {@link ShuffleVersions version} of the shuffle. */
-    boolean replace(MapIndex map, long inputVersion, long checksum) {
+    boolean replace(MapIndex map, long inputVersion, Set<CachedVersion> cachedVersions, long checksum) {
         if (writer.determinism() == Determinism.INDETERMINATE) {
             return true;
         }
-        Origin origin = new Origin(inputVersion, checksum);
-        return (inputVersion != 0 || checksum != 0) && !origin.equals(origins.put(map, origin));
+        Origin origin = new Origin(inputVersion, cachedVersions, checksum);
+        return (inputVersion != 0 || !cachedVersions.isEmpty() || checksum != 0) && !origin.equals(origins.put(map, origin));
+    }
+
+    /**
+     * Returns whether the output must be recomputed because its maps have read different versions of a cached dataset.
+     *
+     * @throws EngineException if it is still mixed after that, because the cached partitions themselves do not match
+     */
+    boolean takeIfMixed(ShuffleVersions versions) {
+        if (!versions.hasReadCachedVersions(writer.id())) {
+            return false;
+        }
+        boolean isMixed = versions.mixesCachedVersions(writer.id());
+        if (isMixed && wasMixed) {
+            wasMixed = false; // the next job tries again
+            throw new EngineException(ErrorCode.JOB_FAILED, SparkJob.MIXED_CACHE);
+        }
+        wasMixed = isMixed;
+        return isMixed;
     }
 
     boolean isComplete() {
