@@ -42,9 +42,10 @@ record JdbcOutput<T>(
         int partition = context.partition().value();
         try (Connection connection = connections.open()) {
             connection.setAutoCommit(false);
+            boolean isWritten = isWritten(partition, connection);
             PartitionChecksum checksum =
-                    checkedPartitions == 0 ? null : new PartitionChecksum(context, checkedPartitions);
-            if (isWritten(partition, connection)) {
+                    checkedPartitions == 0 ? null : new PartitionChecksum(context, checkedPartitions, isWritten);
+            if (isWritten) {
                 requireSameRows(context);
                 long count = count(rows, checksum);
                 if (checksum != null) {

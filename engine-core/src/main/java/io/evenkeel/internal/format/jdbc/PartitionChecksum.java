@@ -8,6 +8,7 @@ import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.operator.TaskContext;
 import java.security.SecureRandom;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A checksum of the rows of one partition, whatever their order and the last digits of their doubles.
@@ -15,7 +16,8 @@ import java.util.List;
  * see whether rows have moved between partitions. Confined to the task's thread.
  *
  * <p>Its {@link RunNote#ROWS note} has the partition in as many low bits as the number of partitions needs, and the checksum in the
- * others. So the notes of a run are distinct, as the ledger's primary key requires.
+ * others. So the notes of a run are distinct, as the ledger's primary key requires. Earlier releases did not round doubles, so the
+ * checksum of the exact rows matches too.
  */
 final class PartitionChecksum {
 
@@ -23,34 +25,51 @@ final class PartitionChecksum {
     private final ByteWriter encoded = new ByteWriter(256);
     private final int partition;
     private final int partitionBits;
+    private final boolean isCompared;
     private long sum;
+    private long exactSum;
     private boolean isKnown = true;
 
-    PartitionChecksum(TaskContext context, int partitions) {
+    /** @param isCompared whether the partition is written already, so that {@link #differsFrom} will be called */
+    PartitionChecksum(TaskContext context, int partitions, boolean isCompared) {
+        this.isCompared = isCompared;
         this.codec = context.codecs().tagged();
         this.partition = context.partition().value();
         this.partitionBits = Integer.SIZE - Integer.numberOfLeadingZeros(partitions - 1);
     }
 
-    @SuppressWarnings("NullAway") // the tagged codec takes null
     void add(Object row) {
         if (!isKnown) {
             return;
         }
         try {
-            encoded.reset();
-            codec.write(RoundedValues.of(DetachedRows.detach(row)), encoded);
-            sum += StructuralHash.hashBytes(encoded.array(), 0, encoded.position());
+            Object exact = DetachedRows.detach(row);
+            sum += hash(RoundedValues.of(exact));
+            if (isCompared) {
+                exactSum += hash(exact);
+            }
         } catch (RuntimeException e) {
             // A row that cannot be serialised can still be written, but the run cannot be resumed.
             isKnown = false;
             sum = new SecureRandom().nextLong();
+            exactSum = sum;
         }
+    }
+
+    @SuppressWarnings("NullAway") // the tagged codec takes null
+    private long hash(@Nullable Object row) {
+        encoded.reset();
+        codec.write(row, encoded);
+        return StructuralHash.hashBytes(encoded.array(), 0, encoded.position());
     }
 
     /** Returns what the ledger stores. */
     int note() {
-        return RunNote.ROWS.with((int) sum << partitionBits | partition);
+        return note(sum);
+    }
+
+    private int note(long checksum) {
+        return RunNote.ROWS.with((int) checksum << partitionBits | partition);
     }
 
     /** Returns whether the ledger has another checksum for this partition. */
@@ -58,6 +77,6 @@ final class PartitionChecksum {
         int mask = (1 << partitionBits) - 1;
         return RunNote.ROWS
                 .findAll(parts)
-                .anyMatch(noted -> (noted & mask) == partition && noted != RunNote.kept(note()));
+                .anyMatch(noted -> (noted & mask) == partition && noted != RunNote.kept(note(sum)) && noted != RunNote.kept(note(exactSum)));
     }
 }

@@ -33,6 +33,9 @@ class RecomputedValuesTest {
     private static final AtomicLong ROUNDING = new AtomicLong();
     private static final AtomicInteger COMPUTED = new AtomicInteger();
 
+    /** What a release that did not round doubles stored for the first partition of {@link #writeRepartitioned}. */
+    private static final int UNROUNDED_CHECKSUM = -64670108;
+
     @TempDir
     private Path directory;
 
@@ -232,6 +235,36 @@ class RecomputedValuesTest {
         ROUNDING.incrementAndGet();
         assertThat(writeTotals(database, -1)).isEqualTo(KEYS / 2 - written);
         assertThat(database.number("SELECT count(DISTINCT n) FROM totals")).isEqualTo(KEYS / 2);
+    }
+
+    @Test
+    void aRunIsResumedFromChecksumsOfUnroundedDoubles() throws SQLException {
+        TestDatabase database = TestDatabase.embedded("SQLite", "jdbc:sqlite:" + directory.resolve("db"));
+        database.execute("CREATE TABLE totals (n BIGINT, total DOUBLE)");
+        COMPUTED.set(0);
+        ROUNDING.set(0);
+        assertThatThrownBy(() -> writeRepartitioned(database, KEYS * 3 / 8)).hasMessageContaining("the test's");
+        long written = database.number("SELECT count(*) FROM totals");
+        String isChecksum = " WHERE part BETWEEN -268435456 AND -1";
+        assertThat(database.number("SELECT count(*) FROM evenkeel_commits" + isChecksum)).isOne();
+
+        database.execute("UPDATE evenkeel_commits SET part = " + (UNROUNDED_CHECKSUM + 4) + isChecksum);
+        assertThatThrownBy(() -> writeRepartitioned(database, -1)).hasMessageContaining("has other rows now");
+
+        database.execute("UPDATE evenkeel_commits SET part = " + UNROUNDED_CHECKSUM + isChecksum);
+        assertThat(writeRepartitioned(database, -1)).isEqualTo(KEYS - written);
+        assertThat(database.number("SELECT count(DISTINCT n) FROM totals")).isEqualTo(KEYS);
+    }
+
+    private static long writeRepartitioned(TestDatabase database, int failingRow) {
+        try (EngineSession session = oneTaskAtATime()) {
+            return sums(session)
+                    .repartition(4)
+                    .map(sum -> new Total(failingAt(failingRow, sum.key()), sum.value()))
+                    .writeJdbc(database.connections())
+                    .runId("totals")
+                    .insert("totals", Total.class);
+        }
     }
 
     record Total(long n, double total) {}
