@@ -77,6 +77,8 @@ final class PartitionChecksum {
         int mask = (1 << partitionBits) - 1;
         return RunNote.ROWS
                 .findAll(parts)
-                .anyMatch(noted -> (noted & mask) == partition && noted != RunNote.kept(note(sum)) && noted != RunNote.kept(note(exactSum)));
+                .anyMatch(noted -> (noted & mask) == partition
+                        && noted != RunNote.kept(note(sum))
+                        && noted != RunNote.kept(note(exactSum)));
     }
 }

@@ -46,6 +46,11 @@ final class RoutingChecksums {
         return ofSum.compareTo(change) > 0 ? ofSum : change;
     }
 
+    /** Returns whether values have decided the reducers of any map. */
+    boolean hasAny() {
+        return !ofWholeMaps.isEmpty() || sumOfSplits != 0;
+    }
+
     private static Change between(long before, long after) {
         return before == after ? Change.NONE : before == 0 ? Change.FIRST : Change.MOVED;
     }

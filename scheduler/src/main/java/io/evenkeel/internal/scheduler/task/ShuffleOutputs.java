@@ -5,6 +5,7 @@ import io.evenkeel.id.MapIndex;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.StageAttempt;
 import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.adapt.ShuffleVolume;
 import io.evenkeel.internal.scheduler.dag.ShuffleMapStage;
 import io.evenkeel.internal.shuffle.MapStatistics;
@@ -118,6 +119,11 @@ final class ShuffleOutputs {
 
     RoutingChecksums routingChecksums() {
         return routingChecksums;
+    }
+
+    /** Returns whether a recomputed map may send its rows to other reducers. */
+    boolean mayMoveRows() {
+        return producer.determinism() == Determinism.INDETERMINATE || routingChecksums.hasAny();
     }
 
     /** Forgets the output of a map if this attempt wrote it; an output of another attempt stays. */

@@ -208,7 +208,8 @@ final class TaskOutcomes {
     /**
      * Takes the output that could not be read for lost, and begins the stage again when it is there anew. When that
      * happens to a stage a second time in a row, all its inputs on that executor are taken for lost: a dead
-     * disk would else cost a stage attempt per file or shuffle. A loss that was known from the loss of the executor is not the
+     * disk would else cost a stage attempt per file or shuffle. Other inputs whose rows may move stay until they fail
+     * themselves, because recomputing them can fail the job. A loss that was known from the loss of the executor is not the
      * stage's fault, and does not count.
      */
     private void fetchFailed(RunningAttempt run, TaskFailure.FetchFailure failure) {
@@ -230,6 +231,7 @@ final class TaskOutcomes {
         if (failures > 1) {
             for (ShuffleId input : stage.spec().inputs()) {
                 tracker.find(input)
+                        .filter(outputs -> input.equals(shuffle) || !outputs.mayMoveRows())
                         .map(outputs -> outputs.unregister(failure.mapExecutor()))
                         .filter(outputs -> !outputs.isEmpty())
                         .ifPresent(outputs -> unreadable(input, outputs));

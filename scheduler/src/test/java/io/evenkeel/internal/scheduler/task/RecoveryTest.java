@@ -177,6 +177,22 @@ final class RecoveryTest {
         assertThat(script.launches()).containsExactlyInAnyOrder("s1.2-p0.0", "s1.2-p1.0", "s2.1-p0.0", "s2.1-p1.0");
     }
 
+    @Test
+    void repeatedFetchFailuresKeepAHealthyIndeterminateInput() {
+        Script script = new Script(Script.PLAIN)
+                .executors(8, "a")
+                .stage(1, 2, DETERMINATE)
+                .stage(2, 2, INDETERMINATE);
+        script.submit(1, 2, 1, 2);
+        script.succeed(script.launches().toArray(String[]::new));
+        script.succeed("s101.0-p1.0");
+        script.cannotRead("s101.0-p0.0", "s1.0-p0.0").succeed("s1.1-p0.0");
+        script.cannotRead("s101.1-p0.0", "s1.0-p1.0");
+        assertThat(script.launches()).containsExactlyInAnyOrder("s1.2-p0.0", "s1.2-p1.0");
+        script.succeed("s1.2-p0.0", "s1.2-p1.0").succeed("s101.2-p0.0");
+        assertThat(script.succeededJobs()).containsExactly(1);
+    }
+
     /** SPARK-24755. */
     @Test
     void aTaskIsDoneAgainWhenItsWinnerIsLostAfterTheOtherCopyWasStopped() {

@@ -246,7 +246,8 @@ class RecomputedValuesTest {
         assertThatThrownBy(() -> writeRepartitioned(database, KEYS * 3 / 8)).hasMessageContaining("the test's");
         long written = database.number("SELECT count(*) FROM totals");
         String isChecksum = " WHERE part BETWEEN -268435456 AND -1";
-        assertThat(database.number("SELECT count(*) FROM evenkeel_commits" + isChecksum)).isOne();
+        assertThat(database.number("SELECT count(*) FROM evenkeel_commits" + isChecksum))
+                .isOne();
 
         database.execute("UPDATE evenkeel_commits SET part = " + (UNROUNDED_CHECKSUM + 4) + isChecksum);
         assertThatThrownBy(() -> writeRepartitioned(database, -1)).hasMessageContaining("has other rows now");

@@ -19,14 +19,20 @@ import java.util.Set;
  * @param cachedVersions what it has read through other cached datasets
  * @param added what it added to accumulators
  */
-record CachedOrigin(TaskAttemptId attempt, long inputVersion, Set<CachedVersion> cachedVersions, HashMap<AccumulatorId, EncodedRows> added)
+record CachedOrigin(
+        TaskAttemptId attempt,
+        long inputVersion,
+        Set<CachedVersion> cachedVersions,
+        HashMap<AccumulatorId, EncodedRows> added)
         implements Serializable {
 
     /** Returns the header of a task's block. It includes the origins of the cached partitions that the task has read. */
     static byte[] header(TaskReport report) {
         ArrayList<CachedOrigin> origins = new ArrayList<>(report.cachedInputs());
         Set<CachedVersion> cachedVersions = CachedVersion.of(origins);
-        if (report.inputVersion() != 0 || !cachedVersions.isEmpty() || !report.added().isEmpty()) {
+        if (report.inputVersion() != 0
+                || !cachedVersions.isEmpty()
+                || !report.added().isEmpty()) {
             origins.add(new CachedOrigin(report.attempt(), report.inputVersion(), cachedVersions, report.added()));
         }
         return origins.isEmpty() ? new byte[0] : JavaBytes.write(origins);

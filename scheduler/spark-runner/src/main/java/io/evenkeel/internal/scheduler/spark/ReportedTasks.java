@@ -264,7 +264,9 @@ final class ReportedTasks implements AutoCloseable {
         return ask(() -> {
             WrittenShuffle shuffle = shuffles.get(id);
             if (shuffle == null
-                    || !(versions.isStale(shuffle.writer().id(), shuffle.writer().inputs()) || shuffle.takeIfMixed(versions))) {
+                    || !(versions.isStale(
+                                    shuffle.writer().id(), shuffle.writer().inputs())
+                            || shuffle.takeIfMixed(versions))) {
                 return false;
             }
             versions.forget(shuffle.writer().id());
@@ -323,7 +325,8 @@ final class ReportedTasks implements AutoCloseable {
                 accumulations.stageEnded(released.writer().id());
                 versions.forget(released.writer().id());
             }
-            if (!shuffle.isOfParts()) { // an unpersisted dataset releases these, but Spark may still recompute it from them
+            if (!shuffle
+                    .isOfParts()) { // an unpersisted dataset releases these, but Spark may still recompute it from them
                 versions.forget(shuffle);
             }
             readings.forget(shuffle);

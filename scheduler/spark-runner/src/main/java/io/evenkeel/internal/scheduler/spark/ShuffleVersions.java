@@ -47,7 +47,9 @@ final class ShuffleVersions {
     /** Records the versions that a successful task has read through cached datasets. */
     void read(TaskAttemptId task, Set<CachedVersion> versions) {
         if (!versions.isEmpty()) {
-            readFromCaches.computeIfAbsent(task.stage(), stage -> new HashMap<>()).put(task.partition(), versions);
+            readFromCaches
+                    .computeIfAbsent(task.stage(), stage -> new HashMap<>())
+                    .put(task.partition(), versions);
         }
     }
 
@@ -64,7 +66,8 @@ final class ShuffleVersions {
 
     /** Returns whether the tasks of a stage have read different versions. */
     boolean isMixed(StageId stage) {
-        return read.getOrDefault(stage, Map.of()).values().stream().distinct().count() > 1 || mixesCachedVersions(stage);
+        return read.getOrDefault(stage, Map.of()).values().stream().distinct().count() > 1
+                || mixesCachedVersions(stage);
     }
 
     /** Returns whether the tasks of a stage have read different versions of one cached dataset. */

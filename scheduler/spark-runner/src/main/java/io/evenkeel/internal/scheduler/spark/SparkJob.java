@@ -45,10 +45,9 @@ final class SparkJob implements Runnable {
                     + " recomputed consistently because its input is indeterminate, as the rows of a query are."
                     + " Run the job again, or call checkpoint() on that input.";
 
-    static final String MIXED_CACHE =
-            "a cached dataset lost partitions, and the recomputed ones do not match the"
-                    + " others because its input is indeterminate, as the rows of a query are. Call unpersist() before"
-                    + " you use it again, and checkpoint() instead of cache().";
+    static final String MIXED_CACHE = "a cached dataset lost partitions, and the recomputed ones do not match the"
+            + " others because its input is indeterminate, as the rows of a query are. Call unpersist() before"
+            + " you use it again, and checkpoint() instead of cache().";
 
     /** Lets Spark fetch adjacent reducers of a map as one block, as it does for Spark SQL. */
     private static final String BATCH_FETCH = "__fetch_continuous_blocks_in_batch_enabled";

@@ -52,7 +52,8 @@ final class WrittenShuffle {
             return true;
         }
         Origin origin = new Origin(inputVersion, cachedVersions, checksum);
-        return (inputVersion != 0 || !cachedVersions.isEmpty() || checksum != 0) && !origin.equals(origins.put(map, origin));
+        return (inputVersion != 0 || !cachedVersions.isEmpty() || checksum != 0)
+                && !origin.equals(origins.put(map, origin));
     }
 
     /**
