@@ -34,6 +34,10 @@ enum ColumnConversion {
     /** The driver's names for integers with a sequence. */
     private static final Set<String> POSTGRES_SERIAL = Set.of("smallserial", "serial", "bigserial");
 
+    /** All types of these have a text. */
+    private static final Set<Database> WITHOUT_STRUCTS =
+            Set.of(Database.POSTGRESQL, Database.MYSQL, Database.MARIADB, Database.SQLITE);
+
     static ColumnConversion of(SqlColumn column, Database database) {
         String title = column.title();
         if (database == Database.POSTGRESQL) {
@@ -61,6 +65,11 @@ enum ColumnConversion {
     static boolean hasInexactElements(SqlColumn array, Database database) {
         return database == Database.POSTGRESQL
                 && POSTGRES_SINGLE.contains(array.elements().title());
+    }
+
+    /** Whether a database may have columns that are {@link #UNSUPPORTED}. */
+    static boolean hasUnsupportedTypes(Database database) {
+        return !WITHOUT_STRUCTS.contains(database);
     }
 
     /** Rejects a column that a property cannot be read from. A declared string gets the text of DuckDB's driver. */

@@ -12,7 +12,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Types;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,24 +45,29 @@ final class QueryColumns {
 
     /** Rejects unsupported types among the columns that a row class reads. Other errors are left to the job. */
     static void requireSupported(ConnectionFactory connections, String query, RowClass rowClass) {
-        record Described(List<SqlColumn> columns, Database database) {}
-        Optional<Described> found;
-        try {
-            found = describe(connections, query, (metadata, database) -> {
-                List<SqlColumn> columns = SqlColumn.of(metadata, database);
-                int[] places = SqlColumn.find(rowClass, columns, "the query returns");
-                return new Described(
-                        Arrays.stream(places).mapToObj(columns::get).toList(), database);
-            });
-        } catch (RuntimeException e) {
+        Database database;
+        List<SqlColumn> columns;
+        int[] places;
+        try (Connection connection = connections.open()) {
+            database = Database.of(connection);
+            if (!ColumnConversion.hasUnsupportedTypes(database)) {
+                return; // MySQL's driver would run the query to describe it.
+            }
+            try (PreparedStatement statement = connection.prepareStatement(query)) {
+                ResultSetMetaData described = statement.getMetaData();
+                if (described == null) {
+                    return;
+                }
+                columns = SqlColumn.of(described, database);
+            }
+            places = SqlColumn.find(rowClass, columns, "the query returns");
+        } catch (SQLException | RuntimeException e) {
             return; // The table may change before the job, or only executors may be able to connect.
         }
-        found.ifPresent(result -> {
-            List<RecordField> fields = RecordField.of(rowClass);
-            for (int i = 0; i < fields.size(); i++) {
-                ColumnConversion.requireSupported(result.columns().get(i), result.database(), fields.get(i));
-            }
-        });
+        List<RecordField> fields = RecordField.of(rowClass);
+        for (int i = 0; i < places.length; i++) {
+            ColumnConversion.requireSupported(columns.get(places[i]), database, fields.get(i));
+        }
     }
 
     /** Returns the type that all values of a decimal column are known to fit. */
