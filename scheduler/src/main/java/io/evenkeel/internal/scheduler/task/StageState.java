@@ -1,11 +1,14 @@
 package io.evenkeel.internal.scheduler.task;
 
+import io.evenkeel.id.ExecutorId;
 import io.evenkeel.id.JobId;
 import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.id.ShuffleId;
 import io.evenkeel.id.StageAttempt;
 import io.evenkeel.internal.scheduler.dag.StageSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,9 @@ abstract sealed class StageState permits MapStageState, ResultStageState {
     private final List<TaskSet> closed = new ArrayList<>();
     private @Nullable TaskSet active;
     private int fetchFailures;
+
+    /** Inputs that were kept on an executor where others could not be read. */
+    private final Set<Map.Entry<ShuffleId, ExecutorId>> suspects = new HashSet<>();
 
     /** Of partitions that are not done. */
     private final Map<PartitionIndex, Failures> failures = new HashMap<>();
@@ -116,7 +122,16 @@ abstract sealed class StageState permits MapStageState, ResultStageState {
         return ++fetchFailures;
     }
 
+    void suspect(ShuffleId input, ExecutorId executor) {
+        suspects.add(Map.entry(input, executor));
+    }
+
+    boolean takeIfSuspect(ShuffleId input, ExecutorId executor) {
+        return suspects.remove(Map.entry(input, executor));
+    }
+
     void resetFetchFailures() {
+        suspects.clear();
         fetchFailures = 0;
     }
 

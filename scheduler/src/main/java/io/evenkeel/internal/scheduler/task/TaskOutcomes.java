@@ -208,9 +208,9 @@ final class TaskOutcomes {
     /**
      * Takes the output that could not be read for lost, and begins the stage again when it is there anew. When that
      * happens to a stage a second time in a row, all its inputs on that executor are taken for lost: a dead
-     * disk would else cost a stage attempt per file or shuffle. Other inputs whose rows may move stay until they fail
-     * themselves, because recomputing them can fail the job. A loss that was known from the loss of the executor is not the
-     * stage's fault, and does not count.
+     * disk would else cost a stage attempt per file or shuffle. Other inputs whose rows may move are
+     * kept, because recomputing them can fail the job. If they are unreadable too, that failure does not count. Nor
+     * does a loss that was known from the loss of the executor.
      */
     private void fetchFailed(RunningAttempt run, TaskFailure.FetchFailure failure) {
         ShuffleId shuffle = failure.shuffle();
@@ -227,14 +227,21 @@ final class TaskOutcomes {
         if (executors.isGone(failure.mapExecutor()) && run.reads(failure)) {
             return;
         }
+        if (stage.takeIfSuspect(shuffle, failure.mapExecutor())) {
+            unreadable(shuffle, failure.mapExecutor());
+            return;
+        }
         int failures = stage.countFetchFailure();
         if (failures > 1) {
             for (ShuffleId input : stage.spec().inputs()) {
-                tracker.find(input)
-                        .filter(outputs -> input.equals(shuffle) || !outputs.mayMoveRows())
-                        .map(outputs -> outputs.unregister(failure.mapExecutor()))
-                        .filter(outputs -> !outputs.isEmpty())
-                        .ifPresent(outputs -> unreadable(input, outputs));
+                if (!input.equals(shuffle)
+                        && tracker.find(input)
+                                .filter(ShuffleOutputs::mayMoveRows)
+                                .isPresent()) {
+                    stage.suspect(input, failure.mapExecutor());
+                } else {
+                    unreadable(input, failure.mapExecutor());
+                }
             }
         }
         if (failures >= settings.maxConsecutiveStageAttempts()) {
@@ -244,6 +251,13 @@ final class TaskOutcomes {
                             + failure.message();
             dag.failJobsThatNeed(stage, ErrorCode.SHUFFLE_OUTPUT_LOST, message, Optional.of(run.id()));
         }
+    }
+
+    private void unreadable(ShuffleId shuffle, ExecutorId executor) {
+        tracker.find(shuffle)
+                .map(outputs -> outputs.unregister(executor))
+                .filter(outputs -> !outputs.isEmpty())
+                .ifPresent(outputs -> unreadable(shuffle, outputs));
     }
 
     private void unreadable(ShuffleId shuffle, List<MapStatus> outputs) {

@@ -193,6 +193,24 @@ final class RecoveryTest {
         assertThat(script.succeededJobs()).containsExactly(1);
     }
 
+    @Test
+    void aDeadDiskCountsNoFurtherFailureForAnIndeterminateInput() {
+        Script script = new Script(Script.PLAIN)
+                .executors(8, "a")
+                .stage(1, 2, DETERMINATE)
+                .stage(2, 2, INDETERMINATE);
+        script.submit(1, 1, 1, 2);
+        script.succeed(script.launches().toArray(String[]::new));
+        script.cannotRead("s101.0-p0.0", "s1.0-p0.0").succeed("s1.1-p0.0");
+        script.cannotRead("s101.1-p0.0", "s1.0-p1.0").succeed("s1.2-p0.0", "s1.2-p1.0");
+        script.cannotRead("s101.2-p0.0", "s2.0-p0.0").succeed("s2.1-p0.0", "s2.1-p1.0");
+        script.cannotRead("s101.3-p0.0", "s2.1-p0.0");
+        assertThat(script.failedJobs()).isEmpty();
+        script.succeed(script.launches().toArray(String[]::new));
+        script.cannotRead("s101.4-p0.0", "s2.2-p0.0");
+        assertThat(script.failedJobs()).hasSize(1);
+    }
+
     /** SPARK-24755. */
     @Test
     void aTaskIsDoneAgainWhenItsWinnerIsLostAfterTheOtherCopyWasStopped() {
