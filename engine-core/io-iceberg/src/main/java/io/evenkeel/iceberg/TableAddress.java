@@ -7,11 +7,12 @@ import io.evenkeel.internal.parquet.TableStorage;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.apache.iceberg.MetadataTableType;
 
 /**
  * Where a table is, or is to be created. Immutable.
  *
- * @param versionOf the table of which Spark would take the name for a branch, tag or snapshot
+ * @param versionOf the table of which Spark would take the name for a branch, tag, snapshot or metadata table
  */
 record TableAddress(String name, Supplier<TableHome> connection, Optional<TableAddress> versionOf) {
 
@@ -28,17 +29,18 @@ record TableAddress(String name, Supplier<TableHome> connection, Optional<TableA
     /** Returns the table in a name of Spark such as {@code sales.orders.branch_audit}. */
     static Optional<String> withoutVersion(String name, char separator) {
         int end = name.lastIndexOf(separator);
-        return end > 0 && name.substring(end + 1).matches(VERSION)
+        String suffix = name.substring(end + 1);
+        return end > 0 && (suffix.matches(VERSION) || MetadataTableType.from(suffix) != null)
                 ? Optional.of(name.substring(0, end))
                 : Optional.empty();
     }
 
-    /** Rejects creating a table in place of the branch that a user of Spark means. */
+    /** Rejects creating a table in place of the branch or metadata table that a user of Spark means. */
     void requireNoVersion() {
         versionOf.filter(TableAddress::exists).ifPresent(table -> {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    name + " names a branch, tag or snapshot of the " + table.title()
+                    name + " names a branch, tag, snapshot or metadata table of the " + table.title()
                             + "; only the main branch can be written");
         });
     }

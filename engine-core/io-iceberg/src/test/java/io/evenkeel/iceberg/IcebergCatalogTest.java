@@ -63,6 +63,12 @@ class IcebergCatalogTest extends TableFixture {
                         .mode(SaveMode.APPEND)
                         .saveRecords(Sale.class))
                 .hasMessageContaining("only the main branch");
+        assertThatThrownBy(() -> IcebergTables.write(more, catalog, "shop.sales.history")
+                        .mode(SaveMode.APPEND)
+                        .saveRecords(Sale.class))
+                .hasMessageContaining("metadata table");
+        assertThat(IcebergTables.write(more, catalog, "shop.history").saveRecords(Sale.class))
+                .isTrue();
         assertThat(IcebergTables.write(more, catalog, "shop.branch_offices").saveRecords(Sale.class))
                 .isTrue();
     }
