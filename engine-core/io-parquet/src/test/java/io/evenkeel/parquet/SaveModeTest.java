@@ -289,6 +289,32 @@ class SaveModeTest {
         assertThat(table.resolve("_exports/today/dt=1")).isDirectory();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"_delta_log/0.json", "metadata/v1.metadata.json", ".hoodie/0.commit", "_spark_metadata/0"})
+    void logOfATableIsRejectedAsAnOutput(String entry) throws IOException {
+        file(entry, "{}");
+        Path log = table.resolve(Path.of(entry).getName(0));
+        Path link = Files.createSymbolicLink(table.resolve("_link"), log);
+        Dataset<Sale> rows = sales(new Sale(1, 1, "a"));
+        List<Path> before = tree();
+        for (SaveMode mode : SaveMode.values()) {
+            for (Path output : List.of(log, log.resolve("_sidecars/new"), link.resolve("new"))) {
+                assertThatThrownBy(() -> write("csv", rows, output, mode, "dt"))
+                        .hasMessageContaining("the log of the table");
+            }
+        }
+        assertThat(tree()).isEqualTo(before);
+    }
+
+    @Test
+    void directoryNamedMetadataOutsideATableIsOverwritten() throws IOException {
+        Dataset<Sale> rows = sales(new Sale(1, 1, "a"));
+        write("csv", rows, table.resolve("metadata"), SaveMode.APPEND, "dt");
+        write("csv", sales(new Sale(2, 1, "b")), table.resolve("metadata"), SaveMode.OVERWRITE, "dt");
+        assertThat(session.csv(table + "/metadata").records(Sale.class).collect())
+                .containsExactly(new Sale(2, 1, "b"));
+    }
+
     private List<Path> tree() throws IOException {
         try (Stream<Path> paths = Files.walk(table)) {
             return paths.sorted().toList();

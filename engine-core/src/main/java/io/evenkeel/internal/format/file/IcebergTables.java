@@ -41,6 +41,11 @@ final class IcebergTables {
         }
     }
 
+    /** Returns whether a path is the {@code metadata} directory of a table. */
+    static boolean isMetadata(FilePath directory) throws IOException {
+        return directory.name().equals(METADATA) && hasTableMetadata(directory);
+    }
+
     private static void rejectIfTable(FilePath root, FilePath input) throws IOException {
         if (hasTableMetadata(root.resolve(METADATA))) {
             throw new EngineException(

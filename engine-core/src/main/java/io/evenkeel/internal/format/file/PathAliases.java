@@ -32,9 +32,11 @@ final class PathAliases {
             return absolute.toRealPath();
         } catch (IOException e) {
             // An unfinished commit may have moved the target away. Other failures are reported when the path is listed.
-            return Files.isSymbolicLink(absolute)
-                    ? absolute.resolveSibling(Files.readSymbolicLink(absolute)).normalize()
-                    : absolute;
+            if (Files.isSymbolicLink(absolute)) {
+                return absolute.resolveSibling(Files.readSymbolicLink(absolute)).normalize();
+            }
+            Path parent = absolute.getParent();
+            return parent == null ? absolute : resolve(parent).resolve(parent.relativize(absolute));
         }
     }
 }

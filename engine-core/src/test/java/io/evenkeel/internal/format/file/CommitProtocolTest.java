@@ -55,11 +55,13 @@ class CommitProtocolTest {
 
     @Test
     void aPartitionOfATableWithALogIsNoOutput() throws Exception {
-        OLD.write(TABLE + "/_delta_log").commit();
+        store.touch(FilePath.of(TABLE + "/_delta_log/0.json"));
         var before = List.copyOf(store.paths());
         for (SaveMode mode : MODES) {
             assertThatThrownBy(() -> new TableJob("new", mode, List.of(1)).write(TABLE + "/dt=1"))
                     .hasMessageContaining("only its own writer");
+            assertThatThrownBy(() -> new TableJob("new", mode, List.of(1)).write(TABLE + "/_delta_log"))
+                    .hasMessageContaining("the log of the table");
         }
         assertThat(store.paths()).containsExactlyInAnyOrderElementsOf(before);
     }
