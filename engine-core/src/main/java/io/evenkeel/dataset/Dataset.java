@@ -221,8 +221,8 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
 
     /**
      * Returns the rows of both datasets, including duplicates. The partitions of {@code other} follow those of this
-     * dataset. {@link Row}s with known schemas and the same column names get the column order of this dataset, and
-     * numeric columns are widened to their common type.
+     * dataset. {@link Row}s are matched by column name if both schemas are known and one has all names of the other.
+     * Missing columns and nested fields are then null, and numbers are widened to their common type.
      */
     public Dataset<T> union(Dataset<? extends T> other) {
         requireSameSession("union", other);

@@ -6,118 +6,78 @@ import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.optimizer.SchemaLineage;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
-import io.evenkeel.internal.record.ColumnTypes;
-import io.evenkeel.internal.record.RowProducer;
-import io.evenkeel.internal.record.ScalarConversions;
-import io.evenkeel.record.ColumnType;
+import io.evenkeel.internal.record.MixedRowProducer;
+import io.evenkeel.internal.record.TableLayout;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Adapts the inputs of a set operation on {@link Row}s to each other, as far as their plans show their columns. Rows
- * are equal only if they have values of the same classes at the same positions. Stateless.
+ * are equal only if they have values of the same classes at the same positions. An input has several schemas after a
+ * union of columns without a common type. Stateless.
  */
 final class SetOperands {
 
     private SetOperands() {}
 
-    /** Returns both inputs of a union. If they have the same column names, numeric columns get their common type. */
+    /** Returns both inputs of a union. If their columns are matched by name, they get {@link UnionSchemas}. */
     static List<PlanNode> ofUnion(Dataset<?> first, Dataset<?> second, CallSite site) {
-        Schema right = SchemaLineage.of(second.node).orElse(null);
-        Schema left = right == null ? null : SchemaLineage.of(first.node).orElse(null);
-        if (left == null || right == null || !Set.copyOf(left.names()).equals(Set.copyOf(right.names()))) {
-            return List.of(first.node, inColumnOrderOf(first, second, site));
+        List<Schema> right = SchemaLineage.possible(second.node);
+        List<Schema> left = right.isEmpty() ? right : SchemaLineage.possible(first.node);
+        if (left.isEmpty() || !matchByName(left, right)) {
+            return List.of(first.node, second.node);
         }
-        Schema ordered = right.select(left.names().toArray(String[]::new));
-        return List.of(
-                converted(first, left, widened(left, right), site),
-                converted(second, right, widened(ordered, left), site));
+        List<Schema> all = Stream.concat(left.stream(), right.stream()).toList();
+        return List.of(widened(first, left, all, site), widened(second, right, all, site));
     }
 
-    private static Schema widened(Schema schema, Schema other) {
-        List<Schema.Column> columns = new ArrayList<>();
-        for (Schema.Column column : schema.columns()) {
-            Optional<ColumnType> common = isNumber(column.type())
-                    ? ColumnTypes.common(column.type(), other.typeOf(column.name()))
-                    : Optional.empty();
-            columns.add(new Schema.Column(column.name(), common.orElse(column.type())));
-        }
-        return Schema.of(columns);
+    private static PlanNode widened(Dataset<?> rows, List<Schema> own, List<Schema> all, CallSite site) {
+        List<Schema> wanted =
+                own.stream().map(schema -> UnionSchemas.widened(schema, all)).toList();
+        return wanted.equals(own)
+                ? rows.node
+                : rows.pipe(site, new MapOperator<Row, Row>(site.operation(), new Widened(own, wanted)));
     }
 
-    private static PlanNode converted(Dataset<?> rows, Schema own, Schema wanted, CallSite site) {
-        return wanted.equals(own) ? rows.node : RowConversions.toRows(rows, wanted, site).node;
-    }
-
-    /** Returns the second input with its columns in the order of the first, if both have the same names. */
-    private static PlanNode inColumnOrderOf(Dataset<?> first, Dataset<?> second, CallSite site) {
-        List<String> own = SchemaLineage.names(second.node).orElse(null);
-        List<String> order =
-                own == null ? null : SchemaLineage.names(first.node).orElse(null);
-        if (own == null
-                || order == null
-                || order.equals(own)
-                || !Set.copyOf(order).equals(Set.copyOf(own))) {
+    /** Returns the second input of an intersection or a subtraction, as {@link ComparedRows} if the schemas are known. */
+    static PlanNode comparedWith(Dataset<?> first, Dataset<?> second, CallSite site) {
+        List<Schema> own = SchemaLineage.possible(second.node);
+        List<Schema> wanted = own.isEmpty() ? own : SchemaLineage.possible(first.node);
+        if (wanted.isEmpty() || (own.size() == 1 && own.equals(wanted))) {
             return second.node;
         }
-        String[] names = order.toArray(String[]::new);
-        return SchemaLineage.of(second.node)
-                .map(schema -> RowConversions.toRows(second, schema.select(names), site).node)
-                .orElseGet(() -> second.pipe(site, new MapOperator<Row, Row>(site.operation(), new Selected(order))));
+        boolean byName = matchByName(wanted, own);
+        boolean isComparable = byName
+                || Stream.concat(own.stream(), wanted.stream())
+                        .allMatch(schema -> schema.size() == own.get(0).size());
+        return isComparable ? second.pipe(site, new FlatMapOperator<>(new ComparedRows(wanted, byName))) : second.node;
     }
 
-    /**
-     * Returns the second input of an intersection or a subtraction, which also gets the column names and the numeric types
-     * of the first. It loses the rows that these types cannot hold, since they match nothing.
-     */
-    static PlanNode comparedWith(Dataset<?> first, Dataset<?> second, CallSite site) {
-        Dataset<Row> ordered = new Dataset<>(second.session, inColumnOrderOf(first, second, site));
-        Schema own = SchemaLineage.of(ordered.node).orElse(null);
-        Schema wanted = own == null ? null : SchemaLineage.of(first.node).orElse(null);
-        if (own == null || wanted == null || own.size() != wanted.size()) {
-            return ordered.node;
+    /** Returns whether, for each left and right schema, one has all column names of the other. */
+    private static boolean matchByName(List<Schema> left, List<Schema> right) {
+        return left.stream()
+                .allMatch(one -> right.stream().allMatch(other -> hasAll(one, other) || hasAll(other, one)));
+    }
+
+    private static boolean hasAll(Schema schema, Schema part) {
+        return part.names().stream().allMatch(schema::has);
+    }
+
+    /** Converts a row with one of the {@code given} schemas to the {@code wanted} one at the same index. */
+    private record Widened(List<Schema> given, List<Schema> wanted)
+            implements SerializableFunction<Row, Row>, MixedRowProducer {
+
+        @Override
+        public List<Schema> schemas() {
+            return wanted.stream().distinct().toList();
         }
-        List<Schema.Column> columns = new ArrayList<>();
-        for (Schema.Column column : wanted.columns()) {
-            ColumnType type = own.column(columns.size()).type();
-            columns.add(isNumber(type) && isNumber(column.type()) ? column : new Schema.Column(column.name(), type));
-        }
-        Schema converted = Schema.of(columns);
-        return converted.equals(own)
-                ? ordered.node
-                : ordered.pipe(site, new FlatMapOperator<>(new Converted(converted)));
-    }
 
-    private static boolean isNumber(ColumnType type) {
-        return Number.class.isAssignableFrom(type.javaClass());
-    }
-
-    private record Selected(List<String> names) implements SerializableFunction<Row, Row> {
         @Override
         public Row apply(Row row) {
-            return row.select(names.toArray(String[]::new));
-        }
-    }
-
-    private record Converted(Schema schema) implements SerializableFunction<Row, List<Row>>, RowProducer {
-        @Override
-        public List<Row> apply(Row row) {
-            Object[] values = row.values().toArray();
-            for (int i = 0; i < Math.min(values.length, schema.size()); i++) {
-                ColumnType type = schema.column(i).type();
-                if (values[i] instanceof Number number && isNumber(type)) {
-                    Optional<Object> converted = ScalarConversions.convert(number, type);
-                    if (converted.isEmpty()) {
-                        return List.of();
-                    }
-                    values[i] = converted.get();
-                }
-            }
-            return List.of(Row.of(schema, values));
+            Schema schema = wanted.get(given.size() == 1 ? 0 : given.indexOf(row.schema()));
+            return Row.of(schema, TableLayout.byName(schema).values(row).toArray());
         }
     }
 }

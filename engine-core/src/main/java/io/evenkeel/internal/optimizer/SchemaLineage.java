@@ -25,8 +25,8 @@ import io.evenkeel.internal.plan.ReduceNode;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.plan.UnionNode;
+import io.evenkeel.internal.record.MixedRowProducer;
 import io.evenkeel.internal.record.RowProducer;
-import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Schema;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,31 +34,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /** Follows schemas from the sources of a plan through the operators that pass rows on unchanged. Stateless. */
 public final class SchemaLineage {
 
-    /** The schema of a value, or those of its sides if it is a pair; null where none is known. */
-    private record Known(
-            @Nullable Schema own,
-            @Nullable Schema key,
-            @Nullable Schema value) {
+    /** The possible schemas of a value, or those of its sides if it is a pair; empty where they are unknown. */
+    private record Known(List<Schema> own, List<Schema> key, List<Schema> value) {
 
-        static final Known NOTHING = of(null);
+        static final Known NOTHING = of(List.of());
 
-        static Known of(@Nullable Schema own) {
-            return new Known(own, null, null);
+        static Known of(List<Schema> own) {
+            return new Known(own, List.of(), List.of());
         }
 
-        Known withoutTypes() {
-            if (own == null) {
-                return this;
-            }
-            return of(Schema.of(own.names().stream()
-                    .map(name -> new Schema.Column(name, ColumnType.ANY))
-                    .toList()));
+        static Known ofPair(List<Schema> key, List<Schema> value) {
+            return new Known(List.of(), key, value);
         }
     }
 
@@ -66,26 +57,23 @@ public final class SchemaLineage {
 
     /** Returns the schema if the rows of a plan are proven to be {@link io.evenkeel.record.Row}s that all have it. */
     public static Optional<Schema> of(PlanNode root) {
-        return follow(root, known -> known);
+        List<Schema> schemas = possible(root);
+        return schemas.size() == 1 ? Optional.of(schemas.get(0)) : Optional.empty();
     }
 
-    /** Returns the column names that all rows of a plan are proven to have, although their types may differ. */
-    public static Optional<List<String>> names(PlanNode root) {
-        return follow(root, Known::withoutTypes).map(Schema::names);
-    }
-
-    private static Optional<Schema> follow(PlanNode root, UnaryOperator<Known> reduction) {
+    /** Returns distinct schemas such that each row of a plan is proven to have one of them, or else an empty list. */
+    public static List<Schema> possible(PlanNode root) {
         if (!hasOrigin(root)) {
-            return Optional.empty();
+            return List.of();
         }
         Map<NodeId, Known> known = new HashMap<>();
         for (PlanNode node : PlanOrder.of(root)) {
             List<Known> inputs = node.inputs().stream()
                     .map(input -> known.getOrDefault(input.id(), Known.NOTHING))
                     .toList();
-            known.put(node.id(), reduction.apply(of(node, inputs)));
+            known.put(node.id(), of(node, inputs));
         }
-        return Optional.ofNullable(known.getOrDefault(root.id(), Known.NOTHING).own());
+        return known.getOrDefault(root.id(), Known.NOTHING).own();
     }
 
     /** A schema must come through the first input, so following those rules out most plans without visiting all nodes. */
@@ -103,7 +91,7 @@ public final class SchemaLineage {
 
     private static Known of(PlanNode node, List<Known> inputs) {
         if (node instanceof SourceNode source) {
-            return Known.of(source.source().schema().orElse(null));
+            return Known.of(source.source().schema().stream().toList());
         } else if (node instanceof PipeNode pipe) {
             return piped(pipe.operator(), inputs.get(0));
         } else if (node instanceof ExchangeNode exchange) {
@@ -125,15 +113,21 @@ public final class SchemaLineage {
     }
 
     private static Known common(List<Known> inputs) {
-        return inputs.stream().distinct().count() == 1 ? inputs.get(0) : Known.NOTHING;
+        return new Known(anyOf(inputs, Known::own), anyOf(inputs, Known::key), anyOf(inputs, Known::value));
+    }
+
+    private static List<Schema> anyOf(List<Known> inputs, Function<Known, List<Schema>> part) {
+        return inputs.stream().map(part).anyMatch(List::isEmpty)
+                ? List.of()
+                : inputs.stream().map(part).flatMap(List::stream).distinct().toList();
     }
 
     private static Known keyed(SerializableFunction<?, ?> key, SerializableFunction<?, ?> value, Known rows) {
-        return new Known(null, applied(key, rows).own(), applied(value, rows).own());
+        return Known.ofPair(applied(key, rows).own(), applied(value, rows).own());
     }
 
     private static Known combined(Combiner<Object, Object> combiner, Known pairs) {
-        return combiner.equals(GroupKeys.FIRST_ROW) ? pairs : new Known(null, pairs.key(), null);
+        return combiner.equals(GroupKeys.FIRST_ROW) ? pairs : Known.ofPair(pairs.key(), List.of());
     }
 
     private static Known reduced(ReduceOperator operator, List<Known> sides) {
@@ -145,7 +139,7 @@ public final class SchemaLineage {
         } else if (operator instanceof ReduceOperator.AnyJoin join) {
             return join.type().givesPairs() ? Known.NOTHING : first;
         } else if (operator instanceof ReduceOperator.Cogroup) {
-            return new Known(null, common(sides).key(), null);
+            return Known.ofPair(common(sides).key(), List.of());
         }
         return operator instanceof ReduceOperator.Pairs ? common(sides) : Known.NOTHING;
     }
@@ -153,9 +147,8 @@ public final class SchemaLineage {
     private static Known piped(Operator<?, ?> operator, Known input) {
         if (operator instanceof MapOperator<?, ?> map) {
             return applied(map.function(), input);
-        } else if (operator instanceof FlatMapOperator<?, ?> flatMap
-                && flatMap.function() instanceof RowProducer rows) {
-            return Known.of(rows.schema());
+        } else if (operator instanceof FlatMapOperator<?, ?> flatMap) {
+            return Known.of(produced(flatMap.function()));
         }
         boolean passesRows = operator instanceof FilterOperator
                 || operator instanceof LimitOperator
@@ -169,16 +162,21 @@ public final class SchemaLineage {
     private static Known applied(SerializableFunction<?, ?> function, Known input) {
         Known result = input;
         for (SerializableFunction<?, ?> step : Projections.steps(function)) {
-            if (step instanceof RowProducer rows) {
-                result = Known.of(rows.schema());
-            } else if (step instanceof Projections.ToPair<?, ?, ?> both) {
+            if (step instanceof Projections.ToPair<?, ?, ?> both) {
                 result = keyed(both.key(), both.value(), result);
             } else if (step instanceof Projections.PairKey<?, ?>) {
                 result = Known.of(result.key());
             } else {
-                result = Known.of(step instanceof Projections.PairValue<?, ?> ? result.value() : null);
+                result = Known.of(step instanceof Projections.PairValue<?, ?> ? result.value() : produced(step));
             }
         }
         return result;
+    }
+
+    private static List<Schema> produced(Object function) {
+        if (function instanceof RowProducer rows) {
+            return List.of(rows.schema());
+        }
+        return function instanceof MixedRowProducer rows ? rows.schemas() : List.of();
     }
 }

@@ -162,6 +162,62 @@ class SchemaRowsTest {
                 .hasMessageContaining("can't hold '9007199254740993'");
     }
 
+    private Dataset<Row> json(String objects) throws IOException {
+        return session.json(file(objects.replace('\'', '"'))).records();
+    }
+
+    /** Asserts the set operations on a single object and on others that are distinct. */
+    private void assertSetOperations(String single, String others, boolean isAmongThem) throws IOException {
+        Dataset<Row> one = json(single);
+        Dataset<Row> many = json(others);
+        long common = isAmongThem ? 1 : 0;
+        long rest = others.lines().count() - common;
+
+        assertThat(List.of(
+                        one.union(many).distinct().count(),
+                        one.intersection(many).count(),
+                        many.subtract(one).count()))
+                .as("%s and %s", single, others)
+                .containsExactly(rest + 1, common, rest);
+    }
+
+    @Test
+    void setOperationsMatchNestedFieldsByNameAndConvertTheirNumbers() throws IOException {
+        assertSetOperations("{'p':{'a':1,'b':2}}", "{'p':{'b':1,'a':2}}", false);
+        assertSetOperations("{'p':{'a':1}}", "{'p':{'b':1}}", false);
+        assertSetOperations("{'p':[{'a':1,'b':2}]}", "{'p':[{'b':2,'a':1}]}\n{'p':[{'b':2,'a':1.5},null]}", true);
+        assertSetOperations("{'p':{'x':1,'y':null}}", "{'p':{'y':2,'x':1}}\n{'p':{'x':1}}", true);
+        assertSetOperations("{'a':1,'b':2}", "{'b':2,'a':1}\n{'b':2,'a':1,'c':3}", true);
+
+        Schema ofInts = Schema.of().with("m", ColumnType.map(ColumnType.STRING, ColumnType.INT));
+        Schema ofDoubles = Schema.of().with("m", ColumnType.map(ColumnType.STRING, ColumnType.DOUBLE));
+        Dataset<Row> ints = session.of(List.of(List.of(Map.of("k", 1)))).toRows(ofInts);
+        Dataset<Row> doubles = session.of(List.of(List.of(Map.of("k", 1.0)), List.of(Map.of("k", 0.5))))
+                .toRows(ofDoubles);
+        assertThat(ints.union(doubles).schema()).isEqualTo(ofDoubles);
+        assertThat(ints.intersection(doubles).map(Row::toString).collect()).containsExactly("{m={k=1}}");
+    }
+
+    @Test
+    void aUnionWidensNumbersNextToAColumnWithoutACommonType() throws IOException {
+        Dataset<Row> cents = json("{'y':3,'x':1}")
+                .toRows(Schema.of().with("y", ColumnType.LONG).with("x", ColumnType.decimal(9, 2)));
+        Dataset<Row> all = json("{'x':1,'y':null}").union(cents).union(json("{'x':1,'y':3}\n{'x':0.5,'y':0.5}"));
+
+        assertThat(all.map(Row::toString).collect())
+                .containsExactly("{x=1.0, y=null}", "{x=1.0, y=3.0}", "{x=1.0, y=3.0}", "{x=0.5, y=0.5}");
+        assertThat(all.distinct()
+                        .subtract(json("{'y':3,'x':1}\n{'x':1}"))
+                        .map(Row::toString)
+                        .collect())
+                .containsExactly("{x=0.5, y=0.5}");
+        assertThat(json("{'x':0.5}")
+                        .union(json("{'x':0.12345678901234567890123}"))
+                        .map(Row::toString)
+                        .collect())
+                .containsExactly("{x=0.5}", "{x=0.12345678901234567890123}");
+    }
+
     @Test
     void intersectionAndSubtractionConvertNumbersToTheTypesOfTheFirstInput() throws IOException {
         Schema narrow = Schema.of().with("x", ColumnType.INT).with("y", ColumnType.decimal(4, 2));
