@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param byName false if the top-level columns are matched by position
  */
-record ComparedRows(List<Schema> schemas, boolean byName) implements SerializableFunction<Row, List<Row>>, MixedRowProducer {
+record ComparedRows(List<Schema> schemas, boolean byName)
+        implements SerializableFunction<Row, List<Row>>, MixedRowProducer {
 
     /** The result of a conversion to a type that cannot hold the value. */
     private static final Object NO_MATCH = new Object();
@@ -61,7 +62,8 @@ record ComparedRows(List<Schema> schemas, boolean byName) implements Serializabl
             return converted(row, type.fields().orElseThrow(), true);
         } else if (type.javaClass() == List.class && value instanceof List<?> elements) {
             List<@Nullable Object> list = new ArrayList<>();
-            elements.forEach(element -> list.add(converted(element, type.arguments().get(0))));
+            elements.forEach(
+                    element -> list.add(converted(element, type.arguments().get(0))));
             return list.contains(NO_MATCH) ? NO_MATCH : list;
         } else if (type.javaClass() == Map.class && value instanceof Map<?, ?> entries) {
             Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();

@@ -103,6 +103,9 @@ final class ShowCommandTest {
             System.out.println(orders.repartition(2).filter(order -> order.orderId() == 1).collect());
             orders.keyBy(order -> order.class2()).mapValues(order -> order.orderId()).reduceByKey(Long::sum).show();
             System.out.println(session.defaultPartitions());
+            JoinCondition<Long, Long> latest = asOf(n -> n, n -> n);
+            LongAccumulator seen = session.longAccumulator("seen");
+            System.out.println(Stream.of(latest, seen).count() + " imported");
             /exit 7
             """.formatted(json);
         Path output = directory.resolve("output");
@@ -123,7 +126,7 @@ final class ShowCommandTest {
         assertThat(Files.readString(output))
                 .contains(
                         "[Input2026Orders[orderId=1, class2=a, class3=b, column1stX=2.5, list=[List2[day=2026-01-31]]]]")
-                .contains("key  value\na    3\n13\n");
+                .contains("key  value\na    3\n13\n2 imported\n");
         assertThat(exitCode).isEqualTo(7);
     }
 }

@@ -32,15 +32,26 @@ public final class ShellCommand implements Command {
     /** Each is imported if the class after the colon is on the class path, so that optional modules may be absent. */
     private static final List<String> IMPORTS = List.of(
             "io.evenkeel.aggregate.*:io.evenkeel.aggregate.Aggregators",
+            "io.evenkeel.broadcast.*:io.evenkeel.broadcast.Broadcast",
+            "io.evenkeel.config.*:io.evenkeel.config.ByteSize",
             "io.evenkeel.dataset.*:io.evenkeel.dataset.Dataset",
+            "io.evenkeel.error.*:io.evenkeel.error.EngineException",
             "io.evenkeel.file.*:io.evenkeel.file.SaveMode",
             "io.evenkeel.function.*:io.evenkeel.function.Partitioner",
+            "io.evenkeel.jdbc.*:io.evenkeel.jdbc.ConnectionFactory",
+            "io.evenkeel.operator.*:io.evenkeel.operator.AsyncCalls",
             "io.evenkeel.record.*:io.evenkeel.record.Row",
             "io.evenkeel.sort.*:io.evenkeel.sort.Ordering",
+            "io.evenkeel.stats.*:io.evenkeel.stats.LongAccumulator",
             "io.evenkeel.storage.*:io.evenkeel.storage.StorageLevel",
+            "io.evenkeel.avro.*:io.evenkeel.avro.AvroFiles",
+            "io.evenkeel.delta.*:io.evenkeel.delta.DeltaTables",
+            "io.evenkeel.iceberg.*:io.evenkeel.iceberg.IcebergTables",
+            "io.evenkeel.kafka.*:io.evenkeel.kafka.KafkaOffsets",
             "io.evenkeel.parquet.*:io.evenkeel.parquet.ParquetFiles",
             "static io.evenkeel.aggregate.FieldAggregators.*:io.evenkeel.aggregate.FieldAggregators",
             "static io.evenkeel.dataset.Frame.*:io.evenkeel.dataset.Frame",
+            "static io.evenkeel.dataset.JoinCondition.*:io.evenkeel.dataset.JoinCondition",
             "static io.evenkeel.dataset.WindowFunctions.*:io.evenkeel.dataset.WindowFunctions",
             "static io.evenkeel.file.Condition.column:io.evenkeel.file.Condition",
             "static io.evenkeel.sort.Ordering.*:io.evenkeel.sort.Ordering");
@@ -51,6 +62,7 @@ public final class ShellCommand implements Command {
         import java.nio.file.*;
         import java.time.*;
         import java.util.*;
+        import java.util.stream.*;
         EngineSession session = new Object() {
             EngineSession open() {
                 Thread.currentThread().setContextClassLoader(getClass().getClassLoader());
