@@ -4,6 +4,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.exec.operator.PartitionAction;
+import io.evenkeel.internal.format.jdbc.JdbcSource;
 import io.evenkeel.internal.format.jdbc.JdbcWrite;
 import io.evenkeel.internal.format.jdbc.RowStatement;
 import io.evenkeel.internal.format.jdbc.Zones;
@@ -12,12 +13,14 @@ import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
+import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.plan.ValueRouting;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.jdbc.ConnectionFactory;
 import io.evenkeel.jdbc.SqlBinder;
 import io.evenkeel.record.Row;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -142,7 +145,17 @@ public final class JdbcWriter<T> {
     public long execute(String sql, SqlBinder<? super T> binder) {
         CallSite site = CallSites.of("execute");
         ClosureCheck.check(binder, site);
-        return run("", sql, site, () -> new RowStatement<>(sql, binder::bind));
+        return run("", sql, site, () -> RowStatement.of(sql, binder, queries(), choices.zones()));
+    }
+
+    private List<JdbcSource<?>> queries() {
+        List<JdbcSource<?>> queries = new ArrayList<>();
+        for (PlanNode node : PlanOrder.of(rows.node)) {
+            if (node instanceof SourceNode input && input.source() instanceof JdbcSource<?> query) {
+                queries.add(query);
+            }
+        }
+        return queries;
     }
 
     private long run(String target, String sql, CallSite site, Supplier<RowStatement<T>> statement) {

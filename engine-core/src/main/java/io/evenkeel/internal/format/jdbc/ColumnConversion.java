@@ -7,8 +7,8 @@ import java.util.Set;
 
 /**
  * How the values of a column type become properties of rows. Only listed types are converted, so a type that nobody has thought
- * of is read as text or rejected. The string form of a driver's object is used only if a program asks for DuckDB's
- * nested types as strings.
+ * of is read as text or rejected. The string form of a driver's object is used only where a program declares a string: for
+ * DuckDB's nested types, and in {@link ColumnReader#stringReaderFor}.
  */
 enum ColumnConversion {
     /** By the typed getter of its {@link ColumnKind}, or by a {@link VendorColumn}. */
@@ -64,7 +64,7 @@ enum ColumnConversion {
     /** Whether maps, which have the driver's objects for unlisted types, must have an array's elements read one at a time. */
     static boolean hasInexactElements(SqlColumn array, Database database) {
         return database == Database.POSTGRESQL
-                && POSTGRES_SINGLE.contains(array.elements().title());
+                && (POSTGRES_SINGLE.contains(array.elements().title()) || PostgresValues.isInterval(array.elements()));
     }
 
     /** Whether a database may have columns that are {@link #UNSUPPORTED}. */

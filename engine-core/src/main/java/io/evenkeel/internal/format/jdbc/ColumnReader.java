@@ -7,6 +7,7 @@ import io.evenkeel.internal.format.text.FieldType;
 import io.evenkeel.internal.record.TypeMapping;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.sql.Array;
 import java.sql.Date;
 import java.sql.ResultSet;
@@ -127,6 +128,26 @@ record ColumnReader(
         Object get(ResultSet result) throws SQLException;
     }
 
+    /** How a string property of a row class is read. Programs rely on Java's notation for these types instead of the server's. */
+    Getter stringReaderFor(RecordField field) {
+        if (is(VendorColumn.Type.INTERVAL)) {
+            return result -> Objects.toString(read(result), null);
+        }
+        if (times.database() == Database.POSTGRESQL && PostgresValues.isGeometry(column)) {
+            return result -> Objects.toString(result.getObject(place), null);
+        }
+        if (is(VendorColumn.Type.MONEY)) { // Like a double, but with all digits.
+            return result -> read(result) instanceof BigDecimal amount
+                    ? amount.setScale(Math.max(1, amount.stripTrailingZeros().scale()), RoundingMode.UNNECESSARY)
+                    : null;
+        }
+        Getter getter = readerFor(field);
+        return result -> {
+            Object value = getter.get(result);
+            return value instanceof BigDecimal ? value.toString() : value;
+        };
+    }
+
     /** How the value is read for a property. */
     Getter readerFor(RecordField field) {
         ColumnConversion.requireSupported(column, times.database(), field);
@@ -157,8 +178,8 @@ record ColumnReader(
         if (conversion == ColumnConversion.UNSUPPORTED) {
             return result -> Objects.toString(result.getObject(place), null);
         }
-        if (times.database() == Database.POSTGRESQL && PostgresValues.isInterval(column) && type == Duration.class) {
-            return result -> PostgresValues.duration(result.getString(place));
+        if (is(VendorColumn.Type.INTERVAL) && type == Duration.class) {
+            return result -> PostgresInterval.duration(result.getString(place));
         }
         if (times.database() == Database.H2 && column.title().startsWith("INTERVAL") && type == Duration.class) {
             return result -> result.getObject(place, Duration.class);
@@ -209,6 +230,17 @@ record ColumnReader(
                 return local instanceof LocalDateTime time ? timestampOf(time).toInstant() : local;
             }
         }
+        if (type == Date.class && column.kind() == ColumnKind.TIMESTAMP) {
+            LocalDateTime exact = timestamp(result);
+            return exact == null ? null : exact.toLocalDate();
+        }
+        if (type == Date.class
+                && times.database() == Database.POSTGRESQL
+                && column.kind() == ColumnKind.MOMENT
+                && read(result) instanceof OffsetDateTime exact
+                && !LegacyTimes.isRepresentable(exact.toLocalDate())) {
+            return exact.toLocalDate(); // The property rejects it.
+        }
         if (type == Date.class) {
             return column.kind() == ColumnKind.DATE ? read(result) : TypeMapping.storedForm(result.getDate(place));
         }
@@ -221,6 +253,11 @@ record ColumnReader(
         if (given != null && column.kind() == ColumnKind.TIMESTAMP) {
             LocalDateTime exact = timestamp(result);
             if (exact != null && LegacyTimes.isMoved(given, exact)) {
+                throw notRepresentable(exact);
+            }
+        } else if (given != null && column.kind() == ColumnKind.DATE && LegacyTimes.isBefore1583(given)) {
+            LocalDate exact = times.date(result, place);
+            if (exact != null && LegacyTimes.isMoved(given, exact.atStartOfDay())) {
                 throw notRepresentable(exact);
             }
         } else if (given != null
@@ -385,7 +422,11 @@ record ColumnReader(
                     : listOf(array);
         }
         if (given instanceof Timestamp && column.kind() == ColumnKind.TIMESTAMP) {
-            return timestampOf(Objects.requireNonNull(timestamp(result)));
+            LocalDateTime exact = Objects.requireNonNull(timestamp(result));
+            // Jobs that do not use the value have never failed with this driver. MySQL's returns the same class.
+            boolean staysLocal =
+                    times.database().has(Trait.SHIFTS_SKIPPED_TIMES) && !LegacyTimes.isRepresentable(exact);
+            return staysLocal ? exact : timestampOf(exact);
         }
         if (given instanceof Date && column.kind() == ColumnKind.DATE) {
             LocalDate exact = Objects.requireNonNull(times.date(result, place));
@@ -397,20 +438,30 @@ record ColumnReader(
         return given instanceof Timestamp timestamp ? requireExact(timestamp, result) : given;
     }
 
-    /** Infinities in PostgreSQL's arrays are the driver's extreme dates. */
+    /** Reads an element of PostgreSQL, as {@code java.time} if {@code java.sql} cannot represent it. The driver keeps infinities and eras. */
     private @Nullable Object readElementAsGiven(ResultSet result) throws SQLException {
-        boolean hasDate = column.kind() == ColumnKind.DATE || column.kind() == ColumnKind.TIMESTAMP;
-        return hasDate && result.getObject(place) instanceof java.util.Date time && LegacyTimes.isInfinite(time)
-                ? time
-                : readAsGiven(result);
+        boolean hasDate = column.kind() == ColumnKind.DATE
+                || column.kind() == ColumnKind.TIMESTAMP
+                || column.kind() == ColumnKind.MOMENT;
+        if (!hasDate || !(result.getObject(place) instanceof java.util.Date given)) {
+            return readAsGiven(result);
+        }
+        Object exact = Objects.requireNonNull(read(result));
+        if (exact instanceof OffsetDateTime moment) {
+            return moment.isEqual(LegacyTimes.inPostgres((Timestamp) given)) ? given : exact;
+        }
+        LocalDateTime local = exact instanceof LocalDate day ? day.atTime(LocalTime.NOON) : (LocalDateTime) exact;
+        if (LegacyTimes.isInfinite(given) || local.getYear() < 1) {
+            return given;
+        }
+        return LegacyTimes.isRepresentable(local) ? readAsGiven(result) : exact;
     }
 
     private Timestamp timestampOf(LocalDateTime exact) {
-        Timestamp timestamp = Timestamp.valueOf(exact);
-        if (!timestamp.toLocalDateTime().equals(exact)) {
+        if (!LegacyTimes.isRepresentable(exact)) {
             throw notRepresentable(exact);
         }
-        return timestamp;
+        return Timestamp.valueOf(exact);
     }
 
     private EngineException notRepresentable(Object exact) {

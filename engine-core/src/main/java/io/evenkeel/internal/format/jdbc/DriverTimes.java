@@ -54,7 +54,7 @@ final class DriverTimes {
         }
     }
 
-    private SessionZone sessionZone(Statement statement) throws SQLException {
+    SessionZone sessionZone(Statement statement) throws SQLException {
         if (sessionZone == null) {
             sessionZone = SessionZone.of(statement.getConnection());
         }

@@ -136,10 +136,13 @@ record JdbcOutput<T>(
         boolean isBatched = batchRows > 1 && !database.has(Trait.BATCHES_CHANGE_TIMES);
         try (PreparedStatement statement = connection.prepareStatement(sql);
                 StatementCanceller canceller = StatementCanceller.of(statement, database, context)) {
+            PreparedStatement parameters = binder instanceof ProgramBinder<?> own
+                    ? SessionZoneParameters.wrap(statement, sql, database, own.localZone())
+                    : statement;
             long[] written = {0};
             int[] pending = {0};
             rows.forEachRemaining(row -> {
-                binder.bind(row, statement);
+                binder.bind(row, parameters);
                 written[0]++;
                 if (checksum != null) {
                     checksum.add(row);

@@ -31,6 +31,11 @@ final class LegacyTimes {
         return Date.valueOf(day).toLocalDate().equals(day);
     }
 
+    /** Whether a {@link Timestamp} can represent a time. It also lacks those that the JVM's time zone skips. */
+    static boolean isRepresentable(LocalDateTime time) {
+        return Timestamp.valueOf(time).toLocalDateTime().equals(time);
+    }
+
     /** Whether {@link Date#toLocalDate()}, which ignores the era, returns the day of a date. */
     static boolean isInCommonEra(Date date) {
         return Math.abs((double) Date.valueOf(date.toLocalDate()).getTime() - date.getTime()) < 2 * 86_400_000.0;

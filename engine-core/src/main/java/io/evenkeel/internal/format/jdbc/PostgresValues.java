@@ -1,13 +1,11 @@
 package io.evenkeel.internal.format.jdbc;
 
-import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
@@ -18,21 +16,15 @@ import java.time.temporal.Temporal;
 import java.time.temporal.TemporalAmount;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the arrays and intervals that PostgreSQL's driver does not map to Java's classes. Stateless. */
+/** Converts the arrays and times that PostgreSQL's driver does not map to Java's classes. Stateless. */
 final class PostgresValues {
 
-    /** Intervals without months, in the styles {@code postgres} and {@code postgres_verbose}. */
-    private static final Pattern INTERVAL =
-            Pattern.compile("(?:([+-]?\\d+) days? ?)?(?:([+-]?)(\\d+):(\\d\\d):(\\d\\d(?:\\.\\d+)?))?|0");
-
-    private static final Pattern VERBOSE_INTERVAL = Pattern.compile(
-            "@(?: (-?\\d+) days?)?(?: (-?\\d+) hours?)?(?: (-?\\d+) mins?)?(?: (-?[\\d.]+) secs?)?( ago)?|@ 0");
+    private static final Set<String> GEOMETRY = Set.of("point", "line", "lseg", "box", "path", "polygon", "circle");
 
     private PostgresValues() {}
 
@@ -42,6 +34,10 @@ final class PostgresValues {
             return OffsetDateTime.MAX;
         }
         return instant.isAfter(OffsetDateTime.MIN.toInstant()) ? instant.atOffset(ZoneOffset.UTC) : OffsetDateTime.MIN;
+    }
+
+    static boolean isGeometry(SqlColumn column) {
+        return GEOMETRY.contains(column.title());
     }
 
     static boolean isInterval(SqlColumn column) {
@@ -109,38 +105,5 @@ final class PostgresValues {
             throw new SQLDataException("the driver cannot read the timetz 24:00 in binary; cast the column to text", e);
         }
         return OffsetTime.MAX.equals(time) ? result.getString(place) : time;
-    }
-
-    /**
-     * Parses an interval, with days of 24 hours. Returns the text if it has months or another style. The driver's parser is
-     * not used, because it ignores what it does not understand.
-     */
-    static @Nullable Object duration(@Nullable String text) {
-        if (text == null) {
-            return null;
-        }
-        Matcher plain = INTERVAL.matcher(text);
-        if (plain.matches()) {
-            Duration clock = duration(null, plain.group(3), plain.group(4), plain.group(5));
-            return duration(plain.group(1), null, null, null)
-                    .plus("-".equals(plain.group(2)) ? clock.negated() : clock);
-        }
-        Matcher verbose = VERBOSE_INTERVAL.matcher(text);
-        if (verbose.matches()) {
-            Duration length = duration(verbose.group(1), verbose.group(2), verbose.group(3), verbose.group(4));
-            return verbose.group(5) == null ? length : length.negated();
-        }
-        return text;
-    }
-
-    private static Duration duration(
-            @Nullable String days, @Nullable String hours, @Nullable String minutes, @Nullable String seconds) {
-        return Duration.ofDays(days == null ? 0 : Long.parseLong(days))
-                .plusHours(hours == null ? 0 : Long.parseLong(hours))
-                .plusMinutes(minutes == null ? 0 : Long.parseLong(minutes))
-                .plusNanos(
-                        seconds == null
-                                ? 0
-                                : new BigDecimal(seconds).movePointRight(9).longValueExact());
     }
 }

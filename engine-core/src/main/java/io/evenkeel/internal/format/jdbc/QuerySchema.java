@@ -65,6 +65,7 @@ public final class QuerySchema {
     private static ColumnType typeOf(VendorColumn column) {
         return switch (column.type()) {
             case MONEY -> ColumnType.DECIMAL;
+            case INTERVAL -> ColumnType.STRING;
             case TIME_WITH_OFFSET -> ColumnType.of(OffsetTime.class);
             case TIME_OR_DURATION -> ColumnType.of(LocalTime.class);
             case BOOLEAN_OR_INTEGER -> ColumnType.INT;

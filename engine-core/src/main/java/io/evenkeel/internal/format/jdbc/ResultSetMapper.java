@@ -102,7 +102,10 @@ sealed interface ResultSetMapper<R> extends Serializable {
                             fields.get(i).property() + " has the type "
                                     + fields.get(i).title() + ", but " + column.describe() + " is not an array");
                 }
-                readers.add(new ColumnReader(column, places[i] + 1, times).readerFor(fields.get(i)));
+                ColumnReader reader = new ColumnReader(column, places[i] + 1, times);
+                RecordField field = fields.get(i);
+                boolean isStringProperty = type.schema().isEmpty() && field.type() == String.class;
+                readers.add(isStringProperty ? reader.stringReaderFor(field) : reader.readerFor(field));
                 values[i] = new ColumnValue(fields.get(i), column, zones);
             }
             return new BoundRecords<>(type, result -> {

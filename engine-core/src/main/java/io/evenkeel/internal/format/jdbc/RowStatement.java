@@ -21,6 +21,19 @@ import java.util.stream.Collectors;
 public record RowStatement<T>(String sql, SqlBinder<T> binder) {
 
     /**
+     * A program's own statement.
+     *
+     * @param inputs the queries that the job reads
+     */
+    public static <T> RowStatement<T> of(
+            String sql, SqlBinder<? super T> binder, List<JdbcSource<?>> inputs, Zones zones) {
+        boolean readsInSessionZone = ParameterColumns.of(sql).isPresent()
+                && inputs.stream()
+                        .anyMatch(input -> QueryColumns.hasInstantsInSessionZone(input.connections(), input.query()));
+        return new RowStatement<>(sql, new ProgramBinder<>(binder, readsInSessionZone ? zones.components() : null));
+    }
+
+    /**
      * The statement that inserts records into a table: each component into its column, as {@link
      * io.evenkeel.internal.record.RecordColumns} finds it.
      *

@@ -39,6 +39,8 @@ final class VendorColumn {
     enum Type {
         /** {@link BigDecimal}. The driver cannot parse the locale's grouping separators. */
         MONEY,
+        /** The driver's object, or the server's text if that object has another value. */
+        INTERVAL,
         /** {@link OffsetTime}, or the server's text for 24:00. */
         TIME_WITH_OFFSET,
         /** {@link LocalTime}, or {@link Duration} if it is negative or 24 hours or more. */
@@ -64,6 +66,7 @@ final class VendorColumn {
         if (database == Database.POSTGRESQL) {
             return switch (column.title()) {
                 case "money" -> Optional.of(Type.MONEY);
+                case "interval" -> Optional.of(Type.INTERVAL);
                 case "time" -> Optional.of(Type.TIME_OR_DURATION);
                 case "timetz" -> Optional.of(Type.TIME_WITH_OFFSET);
                 default -> Optional.empty();
@@ -87,6 +90,7 @@ final class VendorColumn {
     Object read(ResultSet result) throws SQLException {
         return switch (type) {
             case MONEY -> money(result);
+            case INTERVAL -> PostgresInterval.read(result, place);
             case TIME_WITH_OFFSET -> PostgresValues.timeWithOffset(result, place);
             case TIME_OR_DURATION -> timeOrDuration(result);
             case BOOLEAN_OR_INTEGER -> booleanOrInteger(result);

@@ -68,7 +68,7 @@ class JdbcConversionsTest {
 
     @Test
     void jsonIntervalsYearsAndSmallDecimalsComeBackEqual() throws Exception {
-        Vendor row = new Vendor("{\"a\":1}", Duration.ofMinutes(90), Year.of(2026), "0.00000012");
+        Vendor row = new Vendor("{\"a\":1}", Duration.ofMinutes(90), Year.of(2026), "1.2E-7");
         String columns = "doc JSON, took INTERVAL DAY TO SECOND, built INT, rate DECIMAL(20, 8)";
         assertThat(roundTrip(Vendor.class, row, columns, "doc")).isEqualTo(row.doc());
     }

@@ -163,6 +163,47 @@ class MariaDbTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"mariadb", "mysql"})
+    void aBinderCopiesTimestampsWhateverTheZones(String driver) throws SQLException {
+        record Local(LocalDateTime v, LocalDateTime d) {}
+        TestDatabase database = database(driver, "");
+        database.execute(
+                "create table a (v timestamp(6) null, d datetime)",
+                "create table b like a",
+                "insert into a values ('2026-01-05 10:00:00.123456', '2026-03-29 02:30'),"
+                        + " ('2026-03-20 23:30', '2026-07-05 23:30')");
+        JdbcReader all = query(database, "select * from a");
+        for (Dataset<List<Object>> rows : List.of(
+                all.maps().map(row -> List.copyOf(row.values())),
+                all.javaTime().maps().map(row -> List.copyOf(row.values())),
+                all.records(Local.class).map(row -> List.<Object>of(row.v(), row.d())))) {
+            rows.repartition(2).writeJdbc(database.connections()).execute("replace b values (?, ?)", (row, insert) -> {
+                insert.setObject(1, row.get(0));
+                insert.setObject(2, row.get(1));
+            });
+            assertThat(database.number("select count(*) from a natural join b")).isEqualTo(2);
+            database.execute("delete from b");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mariadb", "mysql"})
+    void aBinderKeepsLocalTimesThatAreNotFromTimestamps(String driver) throws SQLException {
+        TestDatabase database = database(driver, "");
+        database.execute("create table t (a timestamp null, b timestamp null, c timestamp null)");
+        query(database, "select cast('2026-01-05 10:00' as datetime) v")
+                .records(Legacy.class)
+                .writeJdbc(database.connections())
+                .execute("insert into t set a = ?, b = ?, c = ?", (row, insert) -> {
+                    insert.setTimestamp(1, row.v());
+                    insert.setObject(2, row.v().toLocalDateTime());
+                    insert.setObject(3, row.v().toInstant());
+                });
+        assertThat(database.query("select concat_ws(' ', hour(a), hour(b), hour(c)) from t"))
+                .containsExactly(List.of("10 10 4"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mariadb", "mysql"})
     void theRepeatedHourNeedsAUtcSession(String driver) throws SQLException {
         TestDatabase local = database(driver, "");
         TestDatabase utc = TestDatabase.embedded(driver, local.url() + "&sessionVariables=time_zone='-00:00'");

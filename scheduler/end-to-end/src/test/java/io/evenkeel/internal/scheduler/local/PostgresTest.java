@@ -123,8 +123,20 @@ class PostgresTest {
         JdbcReader skipped = query("select '1582-10-10Z'::timestamptz v, null::timestamptz[] list");
         assertThatThrownBy(() -> skipped.records(Stamps.class).collect()).hasMessageContaining("cannot represent");
         assertThatThrownBy(() -> skipped.maps().collect()).hasMessageContaining("cannot represent");
+        assertThatThrownBy(() -> query("select '1582-10-10'::date v")
+                        .records(Legacy.class)
+                        .collect())
+                .hasMessageContaining("cannot represent");
         for (String day : List.of("1582-10-10", "0044-03-15 BC", "-infinity")) {
             assertThatThrownBy(() -> query("select '" + day + "'::date v")
+                            .records(SqlDay.class)
+                            .collect())
+                    .hasMessageContaining("read it as a LocalDate");
+            assertThatThrownBy(() -> query("select '" + day + "'::timestamp v")
+                            .records(SqlDay.class)
+                            .collect())
+                    .hasMessageContaining("read it as a LocalDate");
+            assertThatThrownBy(() -> query("select '" + day + "'::timestamptz v")
                             .records(SqlDay.class)
                             .collect())
                     .hasMessageContaining("read it as a LocalDate");
@@ -410,6 +422,39 @@ class PostgresTest {
                 .hasMessageContaining("'24:00:00+02', which is not a valid");
         assertThat(value(query("select '{{24:00,12:00:00.000001}}'::time[] v")))
                 .isEqualTo(List.of(List.of(Duration.ofHours(24), LocalTime.parse("12:00:00.000001"))));
+    }
+
+    @Test
+    void stringPropertiesHaveJavasNotation() {
+        Map.of(
+                        "interval '1 year 1 day -3 hours'", "1 years 1 days -3 hours",
+                        "interval '2562047788 hours'", "2562047788:00:00",
+                        "box '(1,2),(3,4)'", "(3.0,4.0),(1.0,2.0)",
+                        "0::numeric(38, 10)", "0E-10",
+                        "12.5::money", "12.5",
+                        "100::money", "100.0")
+                .forEach((sql, text) -> assertThat(query("select " + sql + " v")
+                                .records(Text.class)
+                                .collect())
+                        .containsExactly(new Text(text)));
+    }
+
+    @Test
+    void intervalsThatTheDriverMisreadsAreText() {
+        String url = server.url("postgresql", "postgres?user=test&options=-c%20IntervalStyle=sql_standard");
+        JdbcReader reader = session.jdbc(
+                () -> DriverManager.getConnection(url), "select v, array[v] list from (select interval '3 days' v) t");
+        Map<String, Object> expected = Map.of("v", "3 0:00:00", "list", List.of("3 0:00:00"));
+        assertThat(reader.maps().first()).isEqualTo(expected);
+        assertThat(reader.javaTime().maps().first()).isEqualTo(expected);
+        assertThat(reader.records(Text.class).first().v()).isEqualTo("3 0:00:00");
+    }
+
+    @Test
+    void elementsThatJavaSqlCannotRepresentAreExact() {
+        assertThat(value(query("select '{1582-10-10, 2026-01-01}'::timestamp[] v")))
+                .isEqualTo(List.of(LocalDateTime.parse("1582-10-10T00:00"), Timestamp.valueOf("2026-01-01 00:00:00")));
+        assertThat(value(query("select '{1582-10-10}'::date[] v"))).isEqualTo(List.of(LocalDate.of(1582, 10, 10)));
     }
 
     @Test

@@ -1,0 +1,149 @@
+package io.evenkeel.internal.format.jdbc;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * The columns that the parameters of a MySQL statement are assigned to or compared with, which its server does not report.
+ * Only a parameter that is a whole value or operand counts, in a statement that names one table. Immutable.
+ *
+ * @param byName the column of each parameter, which are numbered from 1
+ * @param byPosition the same for an insert without a column list, as an index from 0
+ */
+record ParameterColumns(String table, Map<Integer, String> byName, Map<Integer, Integer> byPosition) {
+
+    private static final String NAME = "(?:`(?:[^`]++|``)*+`|[\\w$\\P{ASCII}]++)";
+    private static final String COMMENT = "/\\*.*?\\*/|(?:--\\s|#)[^\\n]*+";
+    private static final Pattern TOKEN = Pattern.compile("(?s)(" + COMMENT
+            + ")|'(?:[^'\\\\]++|\\\\.)*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|" + NAME + "(?:\\." + NAME + ")*+|[<>=!]++|\\S");
+
+    private static final Set<String> VERBS = Set.of("INSERT", "REPLACE", "UPDATE", "DELETE");
+    private static final Set<String> MODIFIERS =
+            Set.of("LOW_PRIORITY", "HIGH_PRIORITY", "DELAYED", "QUICK", "IGNORE", "INTO", "FROM");
+    private static final Set<String> COMPARISONS = Set.of("=", "<=>", "<>", "!=", "<", "<=", ">", ">=", "BETWEEN");
+    private static final Set<String> BEFORE_COLUMN = Set.of("SET", "UPDATE", "WHERE", "AND", "OR", "NOT", ",", "(");
+    private static final Set<String> AFTER_OPERAND =
+            Set.of("", ";", ",", ")", "AND", "OR", "WHERE", "ON", "ORDER", "LIMIT", "FROM");
+
+    /** Empty for a statement of another form. */
+    static Optional<ParameterColumns> of(String sql) {
+        List<String> tokens = TOKEN.matcher(sql)
+                .results()
+                .filter(token -> token.group(1) == null)
+                .map(MatchResult::group)
+                .toList();
+        int table = 1;
+        while (MODIFIERS.contains(word(tokens, table))) {
+            table++;
+        }
+        if (!VERBS.contains(word(tokens, 0)) || table >= tokens.size() || hasOtherTables(tokens, table)) {
+            return Optional.empty();
+        }
+        int at = table + 1;
+        List<String> listed = new ArrayList<>();
+        if (word(tokens, at).equals("(")) {
+            do {
+                listed.add(columnName(word(tokens, at + 1)));
+                at += 2;
+            } while (word(tokens, at).equals(","));
+            at++;
+        }
+        Map<Integer, Integer> values = valuePositions(tokens, at);
+        Map<Integer, String> byName = new HashMap<>();
+        Map<Integer, Integer> byPosition = new HashMap<>();
+        for (int i = 0, parameter = 0; i < tokens.size(); i++) {
+            if (!tokens.get(i).equals("?")) {
+                continue;
+            }
+            parameter++;
+            if (!AFTER_OPERAND.contains(word(tokens, i + 1))) {
+                continue;
+            }
+            Integer position = values.get(i);
+            int operator =
+                    word(tokens, i - 1).equals("AND") && word(tokens, i - 3).equals("BETWEEN") ? i - 3 : i - 1;
+            if (position != null && listed.isEmpty()) {
+                byPosition.put(parameter, position);
+            } else if (position != null && position < listed.size()) {
+                byName.put(parameter, listed.get(position));
+            } else if (COMPARISONS.contains(word(tokens, operator))
+                    && BEFORE_COLUMN.contains(word(tokens, operator - 2))) {
+                byName.put(parameter, columnName(word(tokens, operator - 1)));
+            }
+        }
+        return Optional.of(new ParameterColumns(tokens.get(table), byName, byPosition));
+    }
+
+    /** Returns the parameters whose columns are of a kind. */
+    List<Integer> parametersOf(ColumnKind kind, List<SqlColumn> columns) {
+        List<Integer> parameters = new ArrayList<>();
+        for (int i = 0; i < columns.size(); i++) {
+            if (columns.get(i).kind() == kind) {
+                addKeys(byName, columns.get(i).name().toUpperCase(Locale.ROOT), parameters);
+                addKeys(byPosition, i, parameters);
+            }
+        }
+        return parameters;
+    }
+
+    private static <V> void addKeys(Map<Integer, V> map, V value, List<Integer> keys) {
+        map.forEach((key, each) -> {
+            if (each.equals(value)) {
+                keys.add(key);
+            }
+        });
+    }
+
+    /** A column of another table may have the same name and another type. */
+    private static boolean hasOtherTables(List<String> tokens, int table) {
+        boolean isInTableList =
+                word(tokens, 0).equals("UPDATE") || word(tokens, 0).equals("DELETE");
+        for (int i = table + 1; i < tokens.size(); i++) {
+            String word = word(tokens, i);
+            isInTableList &= !word.equals("SET") && !word.equals("WHERE");
+            boolean readsTable = word.equals("FROM") && !word(tokens, i + 1).equals("DUAL");
+            if (readsTable || word.endsWith("JOIN") || (isInTableList && word.equals(","))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Maps the first token of each value in a {@code VALUES} or {@code SELECT} list to its position in the row. */
+    private static Map<Integer, Integer> valuePositions(List<String> tokens, int keyword) {
+        Map<Integer, Integer> positions = new HashMap<>();
+        boolean isSelect = word(tokens, keyword).equals("SELECT");
+        if (!isSelect && !word(tokens, keyword).startsWith("VALUE")) {
+            return positions;
+        }
+        int depth = isSelect ? 1 : 0;
+        int position = 0;
+        for (int i = keyword; i < tokens.size() && !word(tokens, i).equals("ON"); i++) {
+            String word = word(tokens, i);
+            depth += word.equals("(") ? 1 : word.equals(")") ? -1 : 0;
+            if (depth == 1 && (word.equals(",") || word.equals(isSelect ? "SELECT" : "("))) {
+                position = word.equals(",") ? position + 1 : 0;
+                positions.put(i + 1, position);
+            }
+        }
+        return positions;
+    }
+
+    /** Returns a token in upper case, or an empty string outside the statement. */
+    private static String word(List<String> tokens, int index) {
+        return index < 0 || index >= tokens.size() ? "" : tokens.get(index).toUpperCase(Locale.ROOT);
+    }
+
+    private static String columnName(String token) {
+        String last = token.replaceFirst("^(?:" + NAME + "\\.)++", "");
+        boolean isQuoted = last.length() > 1 && (last.startsWith("`") || last.startsWith("\""));
+        return isQuoted ? last.substring(1, last.length() - 1).replace("``", "`") : last;
+    }
+}

@@ -1,0 +1,22 @@
+package io.evenkeel.internal.format.jdbc;
+
+import io.evenkeel.jdbc.SqlBinder;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A binder that a program has supplied. Immutable.
+ *
+ * @param localZone the zone of local times if the job reads MySQL's {@code TIMESTAMP} values, which it has then converted from the
+ *     session's zone; otherwise null
+ */
+record ProgramBinder<T>(
+        SqlBinder<? super T> binder, @Nullable ZoneId localZone) implements SqlBinder<T> {
+
+    @Override
+    public void bind(T row, PreparedStatement statement) throws SQLException {
+        binder.bind(row, statement);
+    }
+}
