@@ -4,7 +4,6 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.exec.operator.PartitionAction;
-import io.evenkeel.internal.format.jdbc.JdbcSource;
 import io.evenkeel.internal.format.jdbc.JdbcWrite;
 import io.evenkeel.internal.format.jdbc.RowStatement;
 import io.evenkeel.internal.format.jdbc.Zones;
@@ -13,14 +12,12 @@ import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
-import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.plan.ValueRouting;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.jdbc.ConnectionFactory;
 import io.evenkeel.jdbc.SqlBinder;
 import io.evenkeel.record.Row;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -145,17 +142,7 @@ public final class JdbcWriter<T> {
     public long execute(String sql, SqlBinder<? super T> binder) {
         CallSite site = CallSites.of("execute");
         ClosureCheck.check(binder, site);
-        return run("", sql, site, () -> RowStatement.of(sql, binder, queries(), choices.zones()));
-    }
-
-    private List<JdbcSource<?>> queries() {
-        List<JdbcSource<?>> queries = new ArrayList<>();
-        for (PlanNode node : PlanOrder.of(rows.node)) {
-            if (node instanceof SourceNode input && input.source() instanceof JdbcSource<?> query) {
-                queries.add(query);
-            }
-        }
-        return queries;
+        return run("", sql, site, () -> RowStatement.of(sql, binder, choices.zones()));
     }
 
     private long run(String target, String sql, CallSite site, Supplier<RowStatement<T>> statement) {

@@ -12,17 +12,23 @@ import java.util.regex.Pattern;
 
 /**
  * The columns that the parameters of a MySQL statement are assigned to or compared with, which its server does not report.
- * Only a parameter that is a whole value or operand counts, in a statement that names one table. Immutable.
+ * Only a parameter that is a whole value or operand has a column; that of any other is unknown. Immutable.
  *
+ * @param isOnlyTable whether the statement names no other table
  * @param byName the column of each parameter, which are numbered from 1
  * @param byPosition the same for an insert without a column list, as an index from 0
+ * @param width the number of values in a row of an insert
  */
-record ParameterColumns(String table, Map<Integer, String> byName, Map<Integer, Integer> byPosition) {
+record ParameterColumns(
+        String table, boolean isOnlyTable, Map<Integer, String> byName, Map<Integer, Integer> byPosition, int width) {
 
     private static final String NAME = "(?:`(?:[^`]++|``)*+`|[\\w$\\P{ASCII}]++)";
     private static final String COMMENT = "/\\*.*?\\*/|(?:--\\s|#)[^\\n]*+";
     private static final Pattern TOKEN = Pattern.compile("(?s)(" + COMMENT
             + ")|'(?:[^'\\\\]++|\\\\.)*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|" + NAME + "(?:\\." + NAME + ")*+|[<>=!]++|\\S");
+
+    /** A comment that the server executes, or a quote whose meaning depends on {@code sql_mode}. */
+    private static final Pattern DOUBTFUL = Pattern.compile("/\\*M?!|\\\\['\"]");
 
     private static final Set<String> VERBS = Set.of("INSERT", "REPLACE", "UPDATE", "DELETE");
     private static final Set<String> MODIFIERS =
@@ -30,7 +36,12 @@ record ParameterColumns(String table, Map<Integer, String> byName, Map<Integer, 
     private static final Set<String> COMPARISONS = Set.of("=", "<=>", "<>", "!=", "<", "<=", ">", ">=", "BETWEEN");
     private static final Set<String> BEFORE_COLUMN = Set.of("SET", "UPDATE", "WHERE", "AND", "OR", "NOT", ",", "(");
     private static final Set<String> AFTER_OPERAND =
-            Set.of("", ";", ",", ")", "AND", "OR", "WHERE", "ON", "ORDER", "LIMIT", "FROM");
+            Set.of("", ";", ",", ")", "AND", "OR", "WHERE", "ON", "ORDER", "LIMIT", "FROM", "AS", "UNION", "RETURNING");
+    private static final Set<String> AFTER_ROWS =
+            Set.of("ON", "FROM", "WHERE", "GROUP", "HAVING", "ORDER", "LIMIT", "RETURNING");
+
+    /** The position in its row of each value, by the index of its first token, and the number of values in the last row. */
+    private record Values(Map<Integer, Integer> positions, int width) {}
 
     /** Empty for a statement of another form. */
     static Optional<ParameterColumns> of(String sql) {
@@ -43,9 +54,14 @@ record ParameterColumns(String table, Map<Integer, String> byName, Map<Integer, 
         while (MODIFIERS.contains(word(tokens, table))) {
             table++;
         }
-        if (!VERBS.contains(word(tokens, 0)) || table >= tokens.size() || hasOtherTables(tokens, table)) {
+        int end = tokens.indexOf(";");
+        if (!VERBS.contains(word(tokens, 0))
+                || table >= tokens.size()
+                || (end >= 0 && end < tokens.size() - 1)
+                || DOUBTFUL.matcher(sql).find()) {
             return Optional.empty();
         }
+        boolean isOnlyTable = !hasOtherTables(tokens, table);
         int at = table + 1;
         List<String> listed = new ArrayList<>();
         if (word(tokens, at).equals("(")) {
@@ -55,7 +71,7 @@ record ParameterColumns(String table, Map<Integer, String> byName, Map<Integer, 
             } while (word(tokens, at).equals(","));
             at++;
         }
-        Map<Integer, Integer> values = valuePositions(tokens, at);
+        Values values = values(tokens, at);
         Map<Integer, String> byName = new HashMap<>();
         Map<Integer, Integer> byPosition = new HashMap<>();
         for (int i = 0, parameter = 0; i < tokens.size(); i++) {
@@ -66,39 +82,33 @@ record ParameterColumns(String table, Map<Integer, String> byName, Map<Integer, 
             if (!AFTER_OPERAND.contains(word(tokens, i + 1))) {
                 continue;
             }
-            Integer position = values.get(i);
+            Integer position = values.positions().get(i);
             int operator =
                     word(tokens, i - 1).equals("AND") && word(tokens, i - 3).equals("BETWEEN") ? i - 3 : i - 1;
-            if (position != null && listed.isEmpty()) {
+            if (position != null && listed.isEmpty() && position < values.width()) {
                 byPosition.put(parameter, position);
-            } else if (position != null && position < listed.size()) {
+            } else if (position != null && values.width() == listed.size() && position < listed.size()) {
                 byName.put(parameter, listed.get(position));
-            } else if (COMPARISONS.contains(word(tokens, operator))
+            } else if (isOnlyTable
+                    && COMPARISONS.contains(word(tokens, operator))
                     && BEFORE_COLUMN.contains(word(tokens, operator - 2))) {
                 byName.put(parameter, columnName(word(tokens, operator - 1)));
             }
         }
-        return Optional.of(new ParameterColumns(tokens.get(table), byName, byPosition));
+        return Optional.of(new ParameterColumns(tokens.get(table), isOnlyTable, byName, byPosition, values.width()));
     }
 
-    /** Returns the parameters whose columns are of a kind. */
-    List<Integer> parametersOf(ColumnKind kind, List<SqlColumn> columns) {
-        List<Integer> parameters = new ArrayList<>();
-        for (int i = 0; i < columns.size(); i++) {
-            if (columns.get(i).kind() == kind) {
-                addKeys(byName, columns.get(i).name().toUpperCase(Locale.ROOT), parameters);
-                addKeys(byPosition, i, parameters);
-            }
+    /** Returns the kinds of the parameters whose columns are known, given the columns of the table. */
+    Map<Integer, ColumnKind> kinds(List<SqlColumn> columns) {
+        Map<Integer, ColumnKind> kinds = new HashMap<>();
+        byName.forEach((parameter, name) -> columns.stream()
+                .filter(column -> column.name().toUpperCase(Locale.ROOT).equals(name))
+                .forEach(column -> kinds.put(parameter, column.kind())));
+        if (width == columns.size()) { // The catalog also lists invisible columns, and * is several values.
+            byPosition.forEach((parameter, position) ->
+                    kinds.put(parameter, columns.get(position).kind()));
         }
-        return parameters;
-    }
-
-    private static <V> void addKeys(Map<Integer, V> map, V value, List<Integer> keys) {
-        map.forEach((key, each) -> {
-            if (each.equals(value)) {
-                keys.add(key);
-            }
-        });
+        return kinds;
     }
 
     /** A column of another table may have the same name and another type. */
@@ -116,24 +126,28 @@ record ParameterColumns(String table, Map<Integer, String> byName, Map<Integer, 
         return false;
     }
 
-    /** Maps the first token of each value in a {@code VALUES} or {@code SELECT} list to its position in the row. */
-    private static Map<Integer, Integer> valuePositions(List<String> tokens, int keyword) {
+    /** Finds the values of a {@code VALUES} or {@code SELECT} list. */
+    private static Values values(List<String> tokens, int keyword) {
         Map<Integer, Integer> positions = new HashMap<>();
         boolean isSelect = word(tokens, keyword).equals("SELECT");
         if (!isSelect && !word(tokens, keyword).startsWith("VALUE")) {
-            return positions;
+            return new Values(positions, 0);
         }
-        int depth = isSelect ? 1 : 0;
+        int outermost = isSelect ? 1 : 0;
+        int depth = outermost;
         int position = 0;
-        for (int i = keyword; i < tokens.size() && !word(tokens, i).equals("ON"); i++) {
+        for (int i = keyword; i < tokens.size(); i++) {
             String word = word(tokens, i);
+            if (depth == outermost && AFTER_ROWS.contains(word)) {
+                break;
+            }
             depth += word.equals("(") ? 1 : word.equals(")") ? -1 : 0;
             if (depth == 1 && (word.equals(",") || word.equals(isSelect ? "SELECT" : "("))) {
                 position = word.equals(",") ? position + 1 : 0;
                 positions.put(i + 1, position);
             }
         }
-        return positions;
+        return new Values(positions, position + 1);
     }
 
     /** Returns a token in upper case, or an empty string outside the statement. */

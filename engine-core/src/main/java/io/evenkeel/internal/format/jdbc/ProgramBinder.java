@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A binder that a program has supplied. Immutable.
  *
- * @param localZone the zone of local times if the job reads MySQL's {@code TIMESTAMP} values, which it has then converted from the
- *     session's zone; otherwise null
+ * @param localZone the zone of local times that the program has set, or null
  */
 record ProgramBinder<T>(
         SqlBinder<? super T> binder, @Nullable ZoneId localZone) implements SqlBinder<T> {

@@ -9,10 +9,8 @@ import io.evenkeel.jdbc.ConnectionFactory;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.sql.Types;
 import java.util.HashMap;
 import java.util.List;
@@ -69,25 +67,6 @@ final class QueryColumns {
         List<RecordField> fields = RecordField.of(rowClass);
         for (int i = 0; i < places.length; i++) {
             ColumnConversion.requireSupported(columns.get(places[i]), database, fields.get(i));
-        }
-    }
-
-    /** Whether a query returns MySQL's {@code TIMESTAMP} values. One that cannot be described there is assumed to. */
-    static boolean hasInstantsInSessionZone(ConnectionFactory connections, String query) {
-        boolean hasSessionZone = false;
-        try (Connection connection = connections.open()) {
-            Database database = Database.of(connection);
-            hasSessionZone = database.has(Database.Trait.TIMESTAMP_IS_MOMENT);
-            if (!hasSessionZone) {
-                return false;
-            }
-            try (Statement statement = connection.createStatement();
-                    ResultSet empty = statement.executeQuery(KeyRange.where(query, "1 = 0"))) {
-                return SqlColumn.of(empty.getMetaData(), database).stream()
-                        .anyMatch(column -> column.kind() == ColumnKind.MOMENT);
-            }
-        } catch (SQLException | RuntimeException e) {
-            return hasSessionZone; // The job reports what is wrong with the query.
         }
     }
 

@@ -20,17 +20,10 @@ import java.util.stream.Collectors;
  */
 public record RowStatement<T>(String sql, SqlBinder<T> binder) {
 
-    /**
-     * A program's own statement.
-     *
-     * @param inputs the queries that the job reads
-     */
-    public static <T> RowStatement<T> of(
-            String sql, SqlBinder<? super T> binder, List<JdbcSource<?>> inputs, Zones zones) {
-        boolean readsInSessionZone = ParameterColumns.of(sql).isPresent()
-                && inputs.stream()
-                        .anyMatch(input -> QueryColumns.hasInstantsInSessionZone(input.connections(), input.query()));
-        return new RowStatement<>(sql, new ProgramBinder<>(binder, readsInSessionZone ? zones.components() : null));
+    /** A program's own statement. */
+    public static <T> RowStatement<T> of(String sql, SqlBinder<? super T> binder, Zones zones) {
+        boolean isDefault = zones.equals(Zones.unlessSaid());
+        return new RowStatement<>(sql, new ProgramBinder<>(binder, isDefault ? null : zones.components()));
     }
 
     /**

@@ -2,7 +2,11 @@ package io.evenkeel.internal.format.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.Types;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,11 +23,25 @@ class ParameterColumnsTest {
             replace t set a = ?, b = ? + interval 1 day                           | t {1=A} {}
             update t x set x.a=? where b between ? and ? and 1 + c = ? or d >= ?  | t {1=A, 2=B, 3=B, 5=D} {}
             delete from t where date(a) = ? and (b < ?)                           | t {2=B} {}
+            insert into t (a, b) select x, ? as y from u where a = ? order by a, ? | t {1=B} {}
+            insert into t (a, b, c) select *, ? from u                            | t {} {}
+            insert into t (a, b) values (?, coalesce(?, now()))                   | t {1=A} {}
+            insert into t select * from u where a = ?                             | t {} {}
+            update t, u set u.a = ?                                               | t {} {}
+            update t join u using (id) set u.a = ?                                | t {} {}
             """)
     void wholeValuesAndOperandsHaveColumns(String sql, String expected) {
         ParameterColumns found = ParameterColumns.of(sql).orElseThrow();
         assertThat(found.table() + " " + new TreeMap<>(found.byName()) + " " + new TreeMap<>(found.byPosition()))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void positionsCountOnlyIfTheRowHasAllColumns() {
+        SqlColumn time = new SqlColumn("a", Types.TIMESTAMP, "TIMESTAMP", ColumnKind.MOMENT, 0, true);
+        ParameterColumns found = ParameterColumns.of("insert into t values (?)").orElseThrow();
+        assertThat(found.kinds(List.of(time))).isEqualTo(Map.of(1, ColumnKind.MOMENT));
+        assertThat(found.kinds(List.of(time, time.withName("b")))).isEmpty();
     }
 
     @ParameterizedTest
@@ -32,9 +50,9 @@ class ParameterColumnsTest {
                 "",
                 "insert into",
                 "call store(?)",
-                "update t, u set u.a = ?",
-                "update t join u using (id) set u.a = ?",
-                "insert into t select * from u where a = ?"
+                "update t set a = ?; update u set a = ?",
+                "insert into t values (/*!80000 1, */ ?)",
+                "insert into t values ('\\', ?, '', ?)"
             })
     void otherStatementsHaveNone(String sql) {
         assertThat(ParameterColumns.of(sql)).isEmpty();

@@ -7,9 +7,13 @@ import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.JdbcReader;
 import io.evenkeel.dataset.JdbcWriter;
+import io.evenkeel.jdbc.ConnectionFactory;
+import io.evenkeel.jdbc.SqlBinder;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.Duration;
@@ -176,10 +180,14 @@ class MariaDbTest {
                 all.maps().map(row -> List.copyOf(row.values())),
                 all.javaTime().maps().map(row -> List.copyOf(row.values())),
                 all.records(Local.class).map(row -> List.<Object>of(row.v(), row.d())))) {
-            rows.repartition(2).writeJdbc(database.connections()).execute("replace b values (?, ?)", (row, insert) -> {
-                insert.setObject(1, row.get(0));
-                insert.setObject(2, row.get(1));
-            });
+            rows.repartition(2)
+                    .localCheckpoint()
+                    .writeJdbc(database.connections())
+                    .zone(ZoneId.systemDefault())
+                    .execute("replace b values (?, ?)", (row, insert) -> {
+                        insert.setObject(1, row.get(0));
+                        insert.setObject(2, row.get(1));
+                    });
             assertThat(database.number("select count(*) from a natural join b")).isEqualTo(2);
             database.execute("delete from b");
         }
@@ -187,19 +195,45 @@ class MariaDbTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"mariadb", "mysql"})
-    void aBinderKeepsLocalTimesThatAreNotFromTimestamps(String driver) throws SQLException {
+    void aBinderStoresInstantsAndNeedsTheZoneOfLocalTimes(String driver) throws SQLException {
         TestDatabase database = database(driver, "");
-        database.execute("create table t (a timestamp null, b timestamp null, c timestamp null)");
-        query(database, "select cast('2026-01-05 10:00' as datetime) v")
+        database.execute("create table t (a timestamp null, b timestamp null, c timestamp null, d datetime)");
+        JdbcWriter<Legacy> writer = query(database, "select cast('2026-01-05 10:00' as datetime) v")
                 .records(Legacy.class)
-                .writeJdbc(database.connections())
-                .execute("insert into t set a = ?, b = ?, c = ?", (row, insert) -> {
-                    insert.setTimestamp(1, row.v());
-                    insert.setObject(2, row.v().toLocalDateTime());
-                    insert.setObject(3, row.v().toInstant());
-                });
-        assertThat(database.query("select concat_ws(' ', hour(a), hour(b), hour(c)) from t"))
-                .containsExactly(List.of("10 10 4"));
+                .writeJdbc(database.connections());
+        String sql = "insert into t set a = ?, b = ?, c = ?, d = ?";
+        SqlBinder<Legacy> binder = (row, insert) -> {
+            insert.setTimestamp(1, row.v());
+            insert.setObject(2, row.v().toLocalDateTime());
+            insert.setObject(3, row.v().toInstant());
+            insert.setTimestamp(4, row.v());
+        };
+        assertThatThrownBy(() -> writer.execute(sql, binder)).hasMessageContaining("LocalDateTime in parameter 2");
+        writer.zone(SERVER_ZONE).execute(sql, binder);
+        assertThat(database.query("select concat_ws(' ', hour(a), hour(b), hour(c), hour(d)) from t"))
+                .containsExactly(List.of("4 10 4 10"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mariadb", "mysql"})
+    void aTimeForAnUnknownColumnIsRejectedIfTheDriverWouldShiftIt(String driver) throws SQLException {
+        TestDatabase database = database(driver, "");
+        database.execute("create table t (v timestamp null)");
+        String sql = "insert into t values (coalesce(?, now()))";
+        SqlBinder<Long> binder = (row, insert) -> insert.setTimestamp(1, new Timestamp(1_767_600_000_000L));
+        JdbcWriter<Long> writer = session.range(0, 1).writeJdbc(database.connections());
+        assertThatThrownBy(() -> writer.execute(sql, binder)).hasMessageContaining("whether parameter 1");
+        ConnectionFactory connections = database.connections();
+        session.range(0, 1)
+                .writeJdbc(() -> {
+                    Connection connection = connections.open();
+                    try (Statement statement = connection.createStatement()) {
+                        statement.execute("set time_zone = '+01:00'");
+                    }
+                    return connection;
+                })
+                .execute(sql, binder);
+        assertThat(database.number("select sum(unix_timestamp(v)) from t")).isEqualTo(1_767_600_000L);
     }
 
     @ParameterizedTest
