@@ -155,6 +155,34 @@ class IndeterminateRowsTest {
     }
 
     @Test
+    void aLocalCheckpointOfIndeterminateRowsIsNotRecomputed() {
+        int before = context.sc().newShuffleId();
+        Dataset<Pair<Long, Long>> checkpoint = session.range(0, ROWS.size())
+                .map(row -> new Pair<>(row + SHIFT.get(), row))
+                .indeterminate()
+                .localCheckpoint();
+        Dataset<Long> rows =
+                checkpoint.keyBy(Pair::key).partitionByHash().values().map(Pair::value);
+        assertThat(rows.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
+        loseMapsAfter(before);
+        assertThat(rows.collect()).as("from the stored rows").containsExactlyInAnyOrderElementsOf(ROWS);
+        evict(0);
+        loseMapsAfter(before);
+        assertThatThrownBy(rows::collect).hasMessageContaining("a local checkpoint was lost");
+        checkpoint.unpersist();
+    }
+
+    @Test
+    void aLocalCheckpointOfDeterminateRowsIsRecomputed() {
+        int before = context.sc().newShuffleId();
+        Dataset<Long> rows = reshuffled(session.range(0, ROWS.size())).localCheckpoint();
+        evict(0);
+        loseMapsAfter(before);
+        assertThat(rows.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
+        rows.unpersist();
+    }
+
+    @Test
     void partitionsThatAreFirstComputedAfterUnpersistAddToAccumulators() {
         LongAccumulator counted = session.longAccumulator("rows");
         Dataset<Long> inner = session.range(0, ROWS.size())

@@ -13,6 +13,7 @@ import io.evenkeel.internal.error.Thrown;
 import io.evenkeel.internal.event.EventBus;
 import io.evenkeel.internal.event.EventDetail;
 import io.evenkeel.internal.plan.CacheNode;
+import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.scheduler.dag.PlannedJob;
 import io.evenkeel.internal.scheduler.dag.PlannedStage;
 import io.evenkeel.internal.scheduler.dag.ShuffleMapStage;
@@ -48,6 +49,10 @@ final class SparkJob implements Runnable {
     static final String MIXED_CACHE = "a cached dataset lost partitions, and the recomputed ones do not match the"
             + " others because its input is indeterminate, as the rows of a query are. Call unpersist() before"
             + " you use it again, and checkpoint() instead of cache().";
+
+    private static final String LOST_CHECKPOINT = "a partition of a local checkpoint was lost with its executor or"
+            + " removed by unpersist(), and its rows may differ if they are recomputed. checkpoint(directory)"
+            + " survives executor loss.";
 
     /** Lets Spark fetch adjacent reducers of a map as one block, as it does for Spark SQL. */
     private static final String BATCH_FETCH = "__fetch_continuous_blocks_in_batch_enabled";
@@ -174,9 +179,14 @@ final class SparkJob implements Runnable {
         write(dataset.rows());
         spark.kept().computeIfAbsent(dataset.node().id(), id -> {
             PlannedStage stage = result(dataset.rows());
-            return spark.rdds()
+            CacheNode node = dataset.node();
+            RDD<byte[]> rows = spark.rdds()
                     .rowsToCache(job.id(), stage, spark.reported().decide(id, stage.spec()))
-                    .persist(StorageLevels.of(dataset.node().level()));
+                    .persist(StorageLevels.of(node.level()));
+            // Plans take the rows of a checkpoint for determinate, and the versions of its input are forgotten.
+            boolean isUnrepeatable =
+                    node.kind() == CacheNode.Kind.CHECKPOINT && node.determinism() != Determinism.DETERMINATE;
+            return isUnrepeatable ? rows.localCheckpoint() : rows;
         });
     }
 
@@ -309,6 +319,9 @@ final class SparkJob implements Runnable {
             }
         }
         String message = String.valueOf(thrown.getMessage()); // Spark has no error class for this
+        if (message.contains("Checkpoint block")) {
+            return new EngineException(ErrorCode.INPUT_UNREADABLE, name + " failed: " + LOST_CHECKPOINT, thrown);
+        }
         if (message.contains("indeterminate") || message.contains("cannot rollback a running result stage")) {
             return lostIndeterminateRows(thrown);
         }

@@ -426,7 +426,7 @@ public final class SparkRunner implements PlanRunner {
                         .findFirst());
     }
 
-    /** Spark remembers how the rows were made. */
+    /** Does nothing: {@link SparkJob} has Spark truncate the lineage of a checkpoint whose rows may differ. */
     @Override
     public void setUnrepeatable(NodeId cached) {}
 

@@ -200,7 +200,8 @@ record StageRdds(
         private StagePartition.Cached cachedPartition(BlockId.DatasetBlock block) {
             if (cachedDatasets.add(block.dataset())) {
                 RDD<byte[]> rows = cached.apply(block.dataset());
-                for (Partition partition : rows.partitions()) {
+                // partitions() returns Spark's own after a local checkpoint
+                for (Partition partition : rows.getPartitions()) {
                     cachedBlocks.put(
                             ((StagePartition) partition).block(block.dataset()),
                             new StagePartition.Cached(block.dataset(), cachedInputs.size(), partition));
