@@ -350,7 +350,7 @@ class ShuffledRecordsTest {
     private void compare(String test, int seeds, String... settings) {
         Seeds.each("ShuffledRecordsTest#" + test, seeds, seed -> {
             Random random = new Random(seed);
-            ExecutorSize size = new ExecutorSize(1, 2, ByteSize.ofMib(64));
+            ExecutorSize size = new ExecutorSize(1, 2, ByteSize.ofMib(settings.length == 0 ? 512 : 64));
             List<String> all = new ArrayList<>(List.of("evenkeel.default.parallelism", "2")); // rows enough for columns
             all.addAll(List.of("evenkeel.join.keyFilter.minOtherFiles", "0b"));
             all.addAll(List.of(settings));
