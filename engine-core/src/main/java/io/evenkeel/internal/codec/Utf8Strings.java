@@ -23,6 +23,12 @@ public final class Utf8Strings {
 
     /** Returns whether all bytes of a range are ASCII. */
     public static boolean isAscii(byte[] bytes, int start, int end) {
+        if (end - start < 2 * Long.BYTES && start <= bytes.length - 2 * Long.BYTES) {
+            // The length of short strings is unpredictable, so nothing branches on it.
+            int first = Long.numberOfTrailingZeros((long) WORD.get(bytes, start) & HIGH_BITS);
+            int second = Long.numberOfTrailingZeros((long) WORD.get(bytes, start + Long.BYTES) & HIGH_BITS);
+            return first + (second & -(first >>> 6)) >= Byte.SIZE * (end - start);
+        }
         long all = 0;
         int at = start;
         for (; at <= end - Long.BYTES; at += Long.BYTES) {

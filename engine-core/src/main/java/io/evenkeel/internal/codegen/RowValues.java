@@ -6,7 +6,6 @@ import io.evenkeel.internal.lambda.Primitives;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +38,7 @@ public final class RowValues {
     /** The input values that are not a {@code Long}, by input and row; null for an input that has none. */
     final @Nullable Object[] @Nullable [] others;
 
+    private final RowWork.Input[] inputs;
     private final int mostRows;
     private int combined;
     private long[] scratch = {};
@@ -56,16 +56,17 @@ public final class RowValues {
     private static final Object NOTHING = new Object();
 
     public RowValues(RowWork work, int mostRows) {
+        this.inputs = work.inputs().toArray(RowWork.Input[]::new);
         this.mostRows = mostRows;
         this.positions = new int[mostRows];
         this.keyKinds = new byte[mostRows];
         this.keyNumbers = new long[mostRows];
         this.keyObjects = new Object[mostRows];
-        this.others = new Object[work.inputs().size()][];
+        this.others = new Object[inputs.length][];
         this.longs = new long[others.length][];
         this.doubles = new double[others.length][];
         for (int input = 0; input < others.length; input++) {
-            RowWork.Kind kind = work.inputs().get(input).kind();
+            RowWork.Kind kind = inputs[input].kind();
             longs[input] = new long[kind == RowWork.Kind.LONG ? mostRows : 0];
             doubles[input] = new double[kind == RowWork.Kind.DOUBLE || kind == RowWork.Kind.SUMMAND ? mostRows : 0];
         }
@@ -97,10 +98,10 @@ public final class RowValues {
     }
 
     /** Leaves some inputs to the accumulators, which evaluate them on these vectors. */
-    public void leave(Map<Integer, LateValues> inputs, Vector[] ofRows) {
-        late = inputs;
+    public void leave(Map<Integer, LateValues> left, Vector[] ofRows) {
+        late = left;
         columns = ofRows;
-        inputs.values().forEach(input -> input.maker().preload(ofRows));
+        left.values().forEach(input -> input.maker().preload(ofRows));
     }
 
     /** Returns how to evaluate an input that was left to its accumulator, or null if it was evaluated. */
@@ -123,9 +124,9 @@ public final class RowValues {
     }
 
     /** Adds a row that is not in vectors, evaluating the inputs on its value. */
-    public void add(List<RowWork.Input> inputs, Object value) throws Exception {
-        for (int i = 0; i < inputs.size(); i++) {
-            RowWork.Input input = inputs.get(i);
+    public void add(Object value) throws Exception {
+        for (int i = 0; i < inputs.length; i++) {
+            RowWork.Input input = inputs[i];
             Object taken = input.function() == null ? value : input.function().apply(value);
             if (input.kind() == RowWork.Kind.DOUBLE) {
                 doubles(i)[size] = (double) taken;

@@ -75,7 +75,8 @@ final class DictionaryIndex {
             int size = Math.min(CHUNK, count - first);
             reserve(adds ? size : 0);
             boolean hasLongEntries = loadKeys(from, ids, first, size);
-            touched = findHomes(size);
+            findHomes(size);
+            touched = slots.length >= MIN_PREFETCHED_WORDS ? prefetchSlots(size) : 0;
             if (hasLongEntries && slots.length >= MIN_PREFETCHED_WORDS) {
                 touched = prefetchEntries(size);
             }
@@ -154,14 +155,18 @@ final class DictionaryIndex {
         return (int) (mixed >>> (Integer.SIZE + 1 + Integer.numberOfLeadingZeros(table.length))) & ~1;
     }
 
-    /** Computes the first slot of each entry, and prefetches it. The result is meaningless. */
-    private long findHomes(int size) {
+    private void findHomes(int size) {
+        for (int i = 0; i < size; i++) {
+            homes[i] = home(slots, keys[2 * i], keys[2 * i + 1]);
+        }
+    }
+
+    /** The result is meaningless. The loop does nothing else, because the shorter it is, the more misses overlap. */
+    private long prefetchSlots(int size) {
         long[] table = slots;
         long all = 0;
         for (int i = 0; i < size; i++) {
-            int home = home(table, keys[2 * i], keys[2 * i + 1]);
-            homes[i] = home;
-            all += table[home] + table[home + 1]; // a slot can span two cache lines
+            all += table[homes[i]] + table[homes[i] + 1]; // a slot can span two cache lines
         }
         return all;
     }
@@ -242,14 +247,23 @@ final class DictionaryIndex {
         long[] larger = new long[length];
         for (int old = 0; old < slots.length; old += 2) {
             if (slots[old + 1] != 0) {
-                int at = home(larger, slots[old], slots[old + 1] & ~ID_MASK);
-                while (larger[at + 1] != 0) {
-                    at = (at + 2) & (length - 1);
-                }
-                larger[at] = slots[old];
-                larger[at + 1] = slots[old + 1];
+                insert(larger, slots[old], slots[old + 1]);
             }
         }
         slots = larger;
+    }
+
+    /** An older entry takes the slot of a newer one, because frequent values tend to come early. */
+    private static void insert(long[] table, long first, long second) {
+        for (int at = home(table, first, second & ~ID_MASK); second != 0; at = (at + 2) & (table.length - 1)) {
+            long otherFirst = table[at];
+            long other = table[at + 1];
+            if (other == 0 || (other & ID_MASK) > (second & ID_MASK)) {
+                table[at] = first;
+                table[at + 1] = second;
+                first = otherFirst;
+                second = other;
+            }
+        }
     }
 }

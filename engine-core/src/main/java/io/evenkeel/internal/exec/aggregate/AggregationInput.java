@@ -93,7 +93,7 @@ class AggregationInput implements ColumnSink {
     }
 
     private void buffer(Object value) throws Exception {
-        values.add(inputs, value);
+        values.add(value);
         if (values.size() == BATCH_ROWS || keys.isFull() || values.hasOthers(0)) {
             flush();
         }
