@@ -1,6 +1,7 @@
 package io.evenkeel.internal.sort;
 
 import io.evenkeel.internal.codec.KeyOrder;
+import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.record.Pair;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -75,8 +76,7 @@ public final class ObjectSort {
         } else if (value instanceof Integer number) {
             return number;
         } else if (value instanceof Double number) {
-            long bits = Double.doubleToLongBits(number);
-            return bits < 0 ? bits ^ Long.MAX_VALUE : bits;
+            return PrimitiveKind.DOUBLE.ordered(Double.doubleToLongBits(number)) ^ Long.MIN_VALUE;
         } else if (value instanceof LocalDate date) {
             return 512L * date.getYear() + 32L * date.getMonthValue() + date.getDayOfMonth();
         } else if (value instanceof Instant time) {

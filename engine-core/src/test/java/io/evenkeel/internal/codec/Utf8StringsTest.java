@@ -25,6 +25,19 @@ class Utf8StringsTest {
         });
     }
 
+    @Test
+    void onlyTheBytesOfARangeDecideWhetherItIsAscii() {
+        for (int high = 0; high < 40; high++) {
+            byte[] bytes = new byte[40];
+            bytes[high] = (byte) 0x80;
+            for (int start = 0; start <= bytes.length; start++) {
+                for (int end = start; end <= bytes.length; end++) {
+                    assertThat(Utf8Strings.isAscii(bytes, start, end)).isEqualTo(high < start || high >= end);
+                }
+            }
+        }
+    }
+
     private static void check(String text) {
         ByteWriter out = new ByteWriter(0);
         Utf8Strings.encode(text, out);
