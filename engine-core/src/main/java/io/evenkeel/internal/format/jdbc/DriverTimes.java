@@ -143,8 +143,8 @@ final class DriverTimes {
 
     /** Sets a parameter to the bound of a range. */
     void setBound(PreparedStatement statement, int place, Temporal bound) throws SQLException {
-        boolean isInSession = bound instanceof OffsetDateTime && database.has(Trait.TIMESTAMP_IS_MOMENT);
-        send(statement, place, isInSession ? sessionZone(statement).boundOf(Instant.from(bound)) : bound);
+        boolean isInSession = database.has(Trait.TIMESTAMP_IS_MOMENT);
+        send(statement, place, isInSession ? sessionZone(statement).boundOf(bound) : bound);
     }
 
     /** Sets a parameter to a {@code java.time} value. */

@@ -7,10 +7,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.Temporal;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.ArrayList;
@@ -143,9 +145,20 @@ record SessionZone(ZoneRules rules) {
         return local;
     }
 
-    /** A local time near an instant, for the bound of a range. It preserves the order of instants, so that ranges never overlap. */
-    LocalDateTime boundOf(Instant instant) {
-        return LocalDateTime.ofInstant(instant, rules.getOffset(Instant.EPOCH));
+    /**
+     * Returns a local date or time near the bound of a range. It preserves the order of bounds, so that ranges never overlap. It is
+     * not one that the zone repeats or skips: the server compares a {@code TIMESTAMP} with such a time by instants in an index and by
+     * local times in a row, so that some rows would be in no range.
+     */
+    Temporal boundOf(Temporal bound) {
+        LocalDateTime local = bound instanceof OffsetDateTime moment
+                ? LocalDateTime.ofInstant(moment.toInstant(), rules.getOffset(Instant.EPOCH))
+                : bound instanceof LocalDate date ? date.atStartOfDay() : LocalDateTime.from(bound);
+        ZoneOffsetTransition change = rules.getTransition(local);
+        if (change != null) {
+            return change.isGap() ? change.getDateTimeAfter() : change.getDateTimeBefore();
+        }
+        return bound instanceof LocalDate ? bound : local;
     }
 
     private static EngineException ambiguous(ErrorCode code, LocalDateTime local) {

@@ -22,6 +22,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.Year;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -388,6 +389,31 @@ class MariaDbTest {
                             .collect())
                     .as(column)
                     .containsExactlyInAnyOrder(1, 2, 3, 4);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mariadb", "mysql"})
+    void boundsInARepeatedOrSkippedHourLoseNoRowsOfAnIndex(String driver) throws SQLException {
+        TestDatabase database = database(driver, "");
+        for (String day : List.of("2026-11-01", "2026-03-08")) {
+            TestDatabase.embedded(driver, database.url() + "&sessionVariables=time_zone='-00:00'")
+                    .execute(
+                            "create or replace table t (v int, ts timestamp null, other int, key (ts))",
+                            "insert into t select seq, '" + day + " 04:00' + interval seq minute, 0 from seq_0_to_299");
+            JdbcReader all = query(database, "select * from t force index (ts)");
+            for (int minutes = 60; minutes <= 180; minutes += 30) {
+                LocalDateTime bound = LocalDateTime.parse(day + "T00:00").plusMinutes(minutes);
+                Instant instant = bound.toInstant(ZoneOffset.ofHours(-5));
+                for (JdbcReader halves : List.of(
+                        all.cut("ts", bound.minusSeconds(1), bound, 2),
+                        all.cut("ts", instant.minusSeconds(1), instant, 2))) {
+                    assertThat(halves.records(Int.class).collect())
+                            .as("%s", bound)
+                            .hasSize(300)
+                            .doesNotHaveDuplicates();
+                }
+            }
         }
     }
 
