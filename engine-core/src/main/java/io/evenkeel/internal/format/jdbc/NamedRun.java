@@ -8,6 +8,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -30,14 +31,16 @@ final class NamedRun {
     private final CommitLedger ledger;
     private final int statement;
     private final int table;
+    private final int schema;
     private boolean isOurs;
 
-    private NamedRun(String id, ConnectionFactory connections, CommitLedger ledger, int statement, int table) {
+    private NamedRun(String id, ConnectionFactory connections, CommitLedger ledger, int statement, int table, int schema) {
         this.id = id;
         this.connections = connections;
         this.ledger = ledger;
         this.statement = statement;
         this.table = table;
+        this.schema = schema;
     }
 
     /**
@@ -52,12 +55,22 @@ final class NamedRun {
             throws SQLException {
         try (Connection connection = connections.open()) {
             connection.setAutoCommit(true);
-            String identity = Identifiers.of(connection).identity(target);
+            Identifiers names = Identifiers.of(connection);
+            String identity = names.identity(target);
             CommitLedger usual = new CommitLedger(ledgerTable, key(id, target.toLowerCase(Locale.ROOT)));
             CommitLedger exact = new CommitLedger(ledgerTable, key(id, "\n" + identity));
             boolean needsExact =
                     !exact.parts(connection).isEmpty() || isOfOtherTable(usual.parts(connection), identity.hashCode());
-            return new NamedRun(id, connections, needsExact ? exact : usual, sql.hashCode(), identity.hashCode());
+            return new NamedRun(id, connections, needsExact ? exact : usual, sql.hashCode(), identity.hashCode(), schemaOf(target, names).hashCode());
+        }
+    }
+
+    /** The schema that qualifies the table, or else the connection's. Empty if the driver cannot tell. */
+    private static String schemaOf(String target, Identifiers names) throws SQLException {
+        try {
+            return names.table(target).owner().toLowerCase(Locale.ROOT);
+        } catch (SQLFeatureNotSupportedException | AbstractMethodError e) {
+            return "";
         }
     }
 
@@ -164,6 +177,13 @@ final class NamedRun {
                         "the run '" + id + "' has just been started for a table whose name differs only in case;"
                                 + " start this program again");
             }
+            // A search path may lead from either schema to the same table, so the run can be neither skipped nor repeated.
+            if (RunNote.SCHEMA.findAll(parts).anyMatch(noted -> noted != RunNote.kept(schema))) {
+                throw new EngineException(
+                        ErrorCode.INVALID_ARGUMENT,
+                        "the run '" + id + "' was started in another schema or database that shares the ledger "
+                                + ledger.table() + "; give each schema its own run id or ledger");
+            }
             return parts;
         }
     }
@@ -179,6 +199,7 @@ final class NamedRun {
                 ledger.add(connection, RunNote.SPLITS.with(splits));
                 ledger.add(connection, RunNote.STATEMENT.with(statement));
                 ledger.add(connection, RunNote.TABLE.with(table));
+                ledger.add(connection, RunNote.SCHEMA.with(schema));
                 connection.commit();
                 return true;
             } catch (SQLException e) {

@@ -25,6 +25,8 @@ enum RunNote {
     TABLE(4),
     /** A random number for each program that may write the run; see {@link CommitLedger#claim}. */
     CLAIM(5),
+    /** A hash of the schema that a {@link NamedRun} writes to; such a run has no claims. Missing in ledgers of earlier releases. */
+    SCHEMA(5),
     /** A hash of where the partitions of its sources begin and end. Missing in ledgers of earlier releases. */
     SPLITS(6),
     /** For each written partition its {@link PartitionChecksum}, if its rows may move. Missing in ledgers of earlier releases. */

@@ -72,6 +72,20 @@ class JdbcNamesTest {
     }
 
     @Test
+    void aRunOfAnotherSchemaThatSharesTheLedgerIsRejected() throws SQLException {
+        database.execute("CREATE TABLE t (n BIGINT)", "CREATE SCHEMA other", "CREATE TABLE other.t (n BIGINT)");
+        assertThat(insert("t")).isEqualTo(10);
+        var writer = session.range(0, 10)
+                .map(Row::new)
+                .writeJdbc(TestDatabase.embedded("H2", database.url() + ";SCHEMA=other")
+                        .connections())
+                .ledger("public.evenkeel_commits");
+        assertThatThrownBy(() -> writer.runId("r").insert("t", Row.class)).hasMessageContaining("another schema");
+        assertThat(writer.runId("s").insert("t", Row.class)).isEqualTo(10);
+        assertThat(insert("t")).isZero();
+    }
+
+    @Test
     void tablesThatDifferInCaseHaveRunsOfTheirOwn() throws SQLException {
         database.execute(
                 "CREATE TABLE \"Orders\" (n BIGINT)",
