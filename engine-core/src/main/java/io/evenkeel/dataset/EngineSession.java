@@ -29,6 +29,7 @@ import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.exec.operator.RangeSource;
 import io.evenkeel.internal.exec.operator.RowSource;
+import io.evenkeel.internal.format.jdbc.TimestampReads;
 import io.evenkeel.internal.id.AccumulatorId;
 import io.evenkeel.internal.id.BroadcastId;
 import io.evenkeel.internal.memory.MemorySettings;
@@ -101,6 +102,7 @@ public final class EngineSession implements AutoCloseable {
     private final Releases<BroadcastId> broadcasts = new Releases<>();
     private final AtomicInteger nextBroadcast = new AtomicInteger();
     private final AtomicBoolean closed = new AtomicBoolean();
+    final TimestampReads timestampReads = new TimestampReads();
 
     EngineSession(
             Configuration configuration,

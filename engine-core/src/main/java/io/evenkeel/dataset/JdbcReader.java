@@ -134,6 +134,7 @@ public final class JdbcReader {
 
     private <R> Dataset<R> read(JdbcSource<R> source, CallSite site) {
         ClosureCheck.check(connections, site);
+        session.timestampReads.add(source);
         return session.source(source, site).indeterminate();
     }
 }

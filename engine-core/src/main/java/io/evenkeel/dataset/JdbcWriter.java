@@ -44,13 +44,13 @@ public final class JdbcWriter<T> {
     private final ConnectionFactory connections;
     private final Choices choices;
 
-    private record Choices(Optional<String> ledger, Optional<String> run, Zones zones) {}
+    private record Choices(Optional<String> ledger, Optional<String> run, Zones zones, boolean hasOwnZone) {}
 
     JdbcWriter(Dataset<T> rows, ConnectionFactory connections) {
         this(
                 rows,
                 connections,
-                new Choices(Optional.of(LEDGER), Optional.empty(), Zones.from(rows.session.configuration())));
+                new Choices(Optional.of(LEDGER), Optional.empty(), Zones.from(rows.session.configuration()), false));
     }
 
     private JdbcWriter(Dataset<T> rows, ConnectionFactory connections, Choices choices) {
@@ -59,8 +59,8 @@ public final class JdbcWriter<T> {
         this.choices = choices;
     }
 
-    private JdbcWriter<T> with(Optional<String> ledger, Optional<String> run, Zones zones) {
-        return new JdbcWriter<>(rows, connections, new Choices(ledger, run, zones));
+    private JdbcWriter<T> with(Optional<String> ledger, Optional<String> run) {
+        return new JdbcWriter<>(rows, connections, new Choices(ledger, run, choices.zones(), choices.hasOwnZone()));
     }
 
     /**
@@ -68,7 +68,7 @@ public final class JdbcWriter<T> {
      * {@code evenkeel_commits}.
      */
     public JdbcWriter<T> ledger(String table) {
-        return with(Optional.of(table), choices.run(), choices.zones());
+        return with(Optional.of(table), choices.run());
     }
 
     /**
@@ -77,7 +77,7 @@ public final class JdbcWriter<T> {
      * retain the rows of failed attempts.
      */
     public JdbcWriter<T> withoutLedger() {
-        return with(Optional.empty(), choices.run(), choices.zones());
+        return with(Optional.empty(), choices.run());
     }
 
     /**
@@ -94,7 +94,7 @@ public final class JdbcWriter<T> {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT, "a run id must be a string such as report-2026-12-18");
         }
-        return with(choices.ledger(), Optional.of(id), choices.zones());
+        return with(choices.ledger(), Optional.of(id));
     }
 
     /**
@@ -102,9 +102,12 @@ public final class JdbcWriter<T> {
      * {@code evenkeel.session.timeZone}. If neither is set, a value such as an {@link java.time.Instant} is written in
      * UTC to a column without a time zone, and a {@link java.time.LocalDateTime} is interpreted in the JVM's default
      * time zone for a column with one.
+     *
+     * <p>With MySQL and MariaDB, this call also makes the engine convert the times that the binder of {@link #execute}
+     * sets for {@code TIMESTAMP} columns. Without it, they are left to the driver unless the session reads such a column.
      */
     public JdbcWriter<T> zone(ZoneId zone) {
-        return with(choices.ledger(), choices.run(), Zones.of(zone));
+        return new JdbcWriter<>(rows, connections, new Choices(choices.ledger(), choices.run(), Zones.of(zone), true));
     }
 
     /**
@@ -142,7 +145,13 @@ public final class JdbcWriter<T> {
     public long execute(String sql, SqlBinder<? super T> binder) {
         CallSite site = CallSites.of("execute");
         ClosureCheck.check(binder, site);
-        return run("", sql, site, () -> RowStatement.of(sql, binder, choices.zones()));
+        return run(
+                "",
+                sql,
+                site,
+                () -> choices.hasOwnZone()
+                        ? RowStatement.inZone(sql, binder, choices.zones().components())
+                        : RowStatement.of(connections, sql, binder, choices.zones(), rows.session.timestampReads));
     }
 
     private long run(String target, String sql, CallSite site, Supplier<RowStatement<T>> statement) {

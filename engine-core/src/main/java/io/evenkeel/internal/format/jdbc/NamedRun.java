@@ -34,7 +34,8 @@ final class NamedRun {
     private final int schema;
     private boolean isOurs;
 
-    private NamedRun(String id, ConnectionFactory connections, CommitLedger ledger, int statement, int table, int schema) {
+    private NamedRun(
+            String id, ConnectionFactory connections, CommitLedger ledger, int statement, int table, int schema) {
         this.id = id;
         this.connections = connections;
         this.ledger = ledger;
@@ -61,7 +62,13 @@ final class NamedRun {
             CommitLedger exact = new CommitLedger(ledgerTable, key(id, "\n" + identity));
             boolean needsExact =
                     !exact.parts(connection).isEmpty() || isOfOtherTable(usual.parts(connection), identity.hashCode());
-            return new NamedRun(id, connections, needsExact ? exact : usual, sql.hashCode(), identity.hashCode(), schemaOf(target, names).hashCode());
+            return new NamedRun(
+                    id,
+                    connections,
+                    needsExact ? exact : usual,
+                    sql.hashCode(),
+                    identity.hashCode(),
+                    schemaOf(target, names).hashCode());
         }
     }
 
@@ -177,7 +184,8 @@ final class NamedRun {
                         "the run '" + id + "' has just been started for a table whose name differs only in case;"
                                 + " start this program again");
             }
-            // A search path may lead from either schema to the same table, so the run can be neither skipped nor repeated.
+            // A search path may lead from either schema to the same table, so the run can be neither skipped nor
+            // repeated.
             if (RunNote.SCHEMA.findAll(parts).anyMatch(noted -> noted != RunNote.kept(schema))) {
                 throw new EngineException(
                         ErrorCode.INVALID_ARGUMENT,

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The columns that the parameters of a MySQL statement are assigned to or compared with, which its server does not report.
@@ -18,9 +20,15 @@ import java.util.regex.Pattern;
  * @param byName the column of each parameter, which are numbered from 1
  * @param byPosition the same for an insert without a column list, as an index from 0
  * @param width the number of values in a row of an insert
+ * @param words all tokens as column names, or null if the statement may set columns without naming them
  */
 record ParameterColumns(
-        String table, boolean isOnlyTable, Map<Integer, String> byName, Map<Integer, Integer> byPosition, int width) {
+        String table,
+        boolean isOnlyTable,
+        Map<Integer, String> byName,
+        Map<Integer, Integer> byPosition,
+        int width,
+        @Nullable Set<String> words) {
 
     private static final String NAME = "(?:`(?:[^`]++|``)*+`|[\\w$\\P{ASCII}]++)";
     private static final String COMMENT = "/\\*.*?\\*/|(?:--\\s|#)[^\\n]*+";
@@ -95,7 +103,21 @@ record ParameterColumns(
                 byName.put(parameter, columnName(word(tokens, operator - 1)));
             }
         }
-        return Optional.of(new ParameterColumns(tokens.get(table), isOnlyTable, byName, byPosition, values.width()));
+        boolean namesColumns = !Set.of("INSERT", "REPLACE").contains(word(tokens, 0))
+                || word(tokens, at).equals("SET")
+                || (!listed.isEmpty() && listed.size() == values.width());
+        Set<String> words = namesColumns
+                ? tokens.stream()
+                        .map(token -> columnName(token.toUpperCase(Locale.ROOT)))
+                        .collect(Collectors.toSet())
+                : null;
+        return Optional.of(
+                new ParameterColumns(tokens.get(table), isOnlyTable, byName, byPosition, values.width(), words));
+    }
+
+    /** Returns whether the statement may set or compare a column of its table. */
+    boolean mayUse(SqlColumn column) {
+        return words == null || words.contains(column.name().toUpperCase(Locale.ROOT));
     }
 
     /** Returns the kinds of the parameters whose columns are known, given the columns of the table. */

@@ -7,7 +7,7 @@ import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A binder that a program has supplied. Immutable.
+ * A binder that a program has supplied, and whose times {@link SessionZoneParameters} converts. Immutable.
  *
  * @param localZone the zone of local times that the program has set, or null
  */

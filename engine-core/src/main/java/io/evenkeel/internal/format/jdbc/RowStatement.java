@@ -8,6 +8,7 @@ import io.evenkeel.jdbc.ConnectionFactory;
 import io.evenkeel.jdbc.SqlBinder;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -20,10 +21,27 @@ import java.util.stream.Collectors;
  */
 public record RowStatement<T>(String sql, SqlBinder<T> binder) {
 
-    /** A program's own statement. */
-    public static <T> RowStatement<T> of(String sql, SqlBinder<? super T> binder, Zones zones) {
+    /** A program's own statement, for which it has set the zone of local times. */
+    public static <T> RowStatement<T> inZone(String sql, SqlBinder<? super T> binder, ZoneId zone) {
+        return new RowStatement<>(sql, new ProgramBinder<>(binder, zone));
+    }
+
+    /** A program's own statement. Its parameters are left to the driver, unless the engine may have converted them when reading. */
+    public static <T> RowStatement<T> of(
+            ConnectionFactory connections, String sql, SqlBinder<? super T> binder, Zones zones, TimestampReads reads) {
+        if (reads.isEmpty() || !mayHaveSessionZone(connections) || !reads.exist()) {
+            return new RowStatement<>(sql, binder::bind);
+        }
         boolean isDefault = zones.equals(Zones.unlessSaid());
         return new RowStatement<>(sql, new ProgramBinder<>(binder, isDefault ? null : zones.components()));
+    }
+
+    private static boolean mayHaveSessionZone(ConnectionFactory connections) {
+        try (Connection connection = connections.open()) {
+            return Database.of(connection).has(Database.Trait.TIMESTAMP_IS_MOMENT);
+        } catch (SQLException | RuntimeException e) {
+            return true; // Without a ledger, only executors have to be able to connect.
+        }
     }
 
     /**

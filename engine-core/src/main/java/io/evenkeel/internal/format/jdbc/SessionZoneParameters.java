@@ -78,7 +78,8 @@ final class SessionZoneParameters implements InvocationHandler {
             List<SqlColumn> columns = TableColumns.of(statement.getConnection(), parameters.table(), database);
             if (parameters.isOnlyTable()
                     && !columns.isEmpty()
-                    && columns.stream().noneMatch(column -> column.kind() == ColumnKind.MOMENT)) {
+                    && columns.stream()
+                            .noneMatch(column -> column.kind() == ColumnKind.MOMENT && parameters.mayUse(column))) {
                 return statement;
             }
             kinds = parameters.kinds(columns);

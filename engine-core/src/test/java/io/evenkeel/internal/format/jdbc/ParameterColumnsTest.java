@@ -36,6 +36,21 @@ class ParameterColumnsTest {
                 .isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            insert into t (b) values (date(?))                                  | false
+            insert into t set b = date(?)                                       | false
+            delete from t where b < date(?)                                     | false
+            insert into t (b) values (?) on duplicate key update t.`A` = date(?) | true
+            insert into t values (date(?))                                      | true
+            replace t partition (p) values (date(?))                            | true
+            insert into t (select date(?))                                      | true
+            """)
+    void aColumnIsUnusedIfTheStatementNamesOnlyOthers(String sql, boolean mayUse) {
+        SqlColumn time = new SqlColumn("a", Types.TIMESTAMP, "TIMESTAMP", ColumnKind.MOMENT, 0, true);
+        assertThat(ParameterColumns.of(sql).orElseThrow().mayUse(time)).isEqualTo(mayUse);
+    }
+
     @Test
     void positionsCountOnlyIfTheRowHasAllColumns() {
         SqlColumn time = new SqlColumn("a", Types.TIMESTAMP, "TIMESTAMP", ColumnKind.MOMENT, 0, true);

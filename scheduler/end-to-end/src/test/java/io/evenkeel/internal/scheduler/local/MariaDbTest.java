@@ -202,6 +202,7 @@ class MariaDbTest {
         JdbcWriter<Legacy> writer = query(database, "select cast('2026-01-05 10:00' as datetime) v")
                 .records(Legacy.class)
                 .writeJdbc(database.connections());
+        assertThat(query(database, "select a from t").maps().collect()).isEmpty();
         String sql = "insert into t set a = ?, b = ?, c = ?, d = ?";
         SqlBinder<Legacy> binder = (row, insert) -> {
             insert.setTimestamp(1, row.v());
@@ -222,6 +223,7 @@ class MariaDbTest {
         database.execute("create table t (v timestamp null)");
         String sql = "insert into t values (coalesce(?, now()))";
         SqlBinder<Long> binder = (row, insert) -> insert.setTimestamp(1, new Timestamp(1_767_600_000_000L));
+        assertThat(query(database, "select v from t").maps().collect()).isEmpty();
         JdbcWriter<Long> writer = session.range(0, 1).writeJdbc(database.connections());
         assertThatThrownBy(() -> writer.execute(sql, binder)).hasMessageContaining("whether parameter 1");
         ConnectionFactory connections = database.connections();
@@ -235,6 +237,32 @@ class MariaDbTest {
                 })
                 .execute(sql, binder);
         assertThat(database.number("select sum(unix_timestamp(v)) from t")).isEqualTo(1_767_600_000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mariadb", "mysql"})
+    void aBinderIsLeftToTheDriverUntilTheSessionReadsATimestamp(String driver) throws SQLException {
+        TestDatabase database = database(driver, "");
+        database.execute("create table t (v int, a timestamp null, b timestamp null, c timestamp null, d datetime)");
+        SqlBinder<Long> binder = (row, insert) -> {
+            insert.setTimestamp(1, Timestamp.valueOf("2026-01-05 10:00:00"));
+            insert.setObject(2, LocalDateTime.parse("2026-01-05T10:00"));
+            insert.setTimestamp(3, Timestamp.valueOf("2026-01-05 10:00:00"));
+        };
+        try (EngineSession fresh = EngineSession.builder().master("local[1]").build()) {
+            JdbcWriter<Long> writer = fresh.range(0, 1).writeJdbc(database.connections());
+            JdbcReader all = fresh.jdbc(database.connections(), "select * from t");
+            String sql = "insert into t (v, a, b, c) values (1, ?, ?, coalesce(?, now()))";
+            assertThat(all.records(Int.class).collect()).isEmpty();
+            writer.execute(sql, binder);
+            assertThat(database.query("select concat_ws(' ', hour(a), hour(b), hour(c)) from t"))
+                    .containsExactly(List.of("10 10 10"));
+
+            assertThat(all.maps().collect()).hasSize(1);
+            assertThatThrownBy(() -> writer.execute(sql, binder)).hasMessageContaining("parameter 2");
+            writer.execute("update t set d = greatest(?, ?, ?)", binder);
+            assertThat(database.number("select hour(d) from t")).isEqualTo(10);
+        }
     }
 
     @ParameterizedTest
