@@ -18,7 +18,10 @@ import io.evenkeel.internal.plan.ReduceOperator;
 import java.util.List;
 import java.util.Optional;
 
-/** Plans set operations. Each row becomes a key, with a primitive placeholder as its value. Stateless. */
+/**
+ * Plans set operations. Each row becomes a key, with a primitive placeholder as its value, unless it
+ * {@link SetOperands#needsSqlKeys needs a SQL key}. Stateless.
+ */
 final class Distinct {
 
     /** Removes duplicates on the map side. */
@@ -29,6 +32,9 @@ final class Distinct {
 
     /** Returns the distinct rows. */
     static PlanNode of(EngineSession session, PlanNode node, CallSite site) {
+        if (SetOperands.needsSqlKeys(node)) {
+            return byKey(session, node, SameValue.function(), site);
+        }
         return rows(
                 session,
                 site,
@@ -49,6 +55,9 @@ final class Distinct {
 
     /** Returns the rows of {@code node} that do not occur in {@code other}. */
     static PlanNode subtract(EngineSession session, PlanNode node, PlanNode other, CallSite site) {
+        if (SetOperands.needsSqlKeys(node)) {
+            return joinedBySqlKeys(session, node, other, JoinType.SUBTRACT, site);
+        }
         return rows(
                 session,
                 site,
@@ -61,6 +70,9 @@ final class Distinct {
 
     /** Returns the distinct rows that occur in both inputs. */
     static PlanNode intersection(EngineSession session, PlanNode node, PlanNode other, CallSite site) {
+        if (SetOperands.needsSqlKeys(node)) {
+            return joinedBySqlKeys(session, of(session, node, site), other, JoinType.SEMI, site);
+        }
         PlanNode groups = Reductions.plan(
                 session, site, new ReduceOperator.Cogroup(2), List.of(side(node, true), side(other, true)));
         PlanNode both = new PipeNode(
@@ -72,10 +84,27 @@ final class Distinct {
         return rows(session, site, both);
     }
 
+    /** Returns the rows of {@code node}, unchanged, that a join by their SQL keys selects. */
+    private static PlanNode joinedBySqlKeys(
+            EngineSession session, PlanNode node, PlanNode other, JoinType type, CallSite site) {
+        SerializableFunction<Object, Object> key = ComparedValues.keys(SameValue.function());
+        List<Side> sides = List.of(new Side(node, key, SameValue.function(), Optional.empty()), side(other, key, true));
+        return new PipeNode(
+                session.newNode(),
+                site,
+                Reductions.plan(session, site, new ReduceOperator.Join(type), sides),
+                new MapOperator<>(site.operation(), new Projections.PairValue<>()),
+                Determinism.DETERMINATE);
+    }
+
     private static Side side(PlanNode node, boolean combined) {
+        return side(node, SameValue.function(), combined);
+    }
+
+    private static Side side(PlanNode node, SerializableFunction<Object, Object> key, boolean combined) {
         return new Side(
                 node,
-                SameValue.function(),
+                key,
                 Projections.untyped(new Projections.Constant<>(1L)),
                 combined ? Optional.of(ONE_PER_KEY) : Optional.empty());
     }

@@ -8,6 +8,7 @@ import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.record.MixedRowProducer;
 import io.evenkeel.internal.record.TableLayout;
+import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.util.List;
@@ -53,6 +54,26 @@ final class SetOperands {
                 || Stream.concat(own.stream(), wanted.stream())
                         .allMatch(schema -> schema.size() == own.get(0).size());
         return isComparable ? second.pipe(site, new FlatMapOperator<>(new ComparedRows(wanted, byName))) : second.node;
+    }
+
+    /**
+     * Returns whether a plan has rows whose equal numbers may differ in class or scale, because they have several schemas
+     * or a column that leaves these open.
+     */
+    static boolean needsSqlKeys(PlanNode rows) {
+        List<Schema> schemas = SchemaLineage.possible(rows);
+        return schemas.size() > 1 || schemas.stream().anyMatch(SetOperands::hasOpenNumbers);
+    }
+
+    private static boolean hasOpenNumbers(Schema schema) {
+        return schema.columns().stream().map(Schema.Column::type).anyMatch(SetOperands::hasOpenNumbers);
+    }
+
+    private static boolean hasOpenNumbers(ColumnType type) {
+        return type.equals(ColumnType.DECIMAL)
+                || type.equals(ColumnType.ANY)
+                || type.arguments().stream().anyMatch(SetOperands::hasOpenNumbers)
+                || type.fields().filter(SetOperands::hasOpenNumbers).isPresent();
     }
 
     /** Returns whether, for each left and right schema, one has all column names of the other. */

@@ -199,6 +199,25 @@ class SchemaRowsTest {
     }
 
     @Test
+    void setOperationsCompareNumbersByValueWhereTheirClassesOrScalesDiffer() throws IOException {
+        String digits = "0.12345678901234567890123";
+        assertSetOperations("{'x':0.5}", "{'x':0.5}\n{'x':" + digits + "}", true);
+        assertSetOperations("{'p':[{'x':1}]}", "{'p':[{'x':1.0}]}\n{'p':[{'x':" + digits + "}]}", true);
+        assertSetOperations("{'x':1.5}", "{'x':1.50}\n{'x':'text'}", true);
+        assertSetOperations("{'x':1}", "{'y':1}\n{'y':0.5}", true);
+
+        Dataset<Row> anyScale = session.csv(file("x,y\n1.50,\n1.5,\n2.0,b\n2.0,b\n"))
+                .records(Schema.of().with("x", ColumnType.DECIMAL).with("y", ColumnType.STRING));
+        Dataset<Row> wide = session.csv(file("x,y\n1.5,\n"))
+                .records(Schema.of().with("x", ColumnType.decimal(38, 18)).with("y", ColumnType.STRING));
+        assertThat(anyScale.subtract(wide).map(Row::toString).collect())
+                .containsExactly("{x=2.0, y=b}", "{x=2.0, y=b}");
+        assertThat(anyScale.intersection(wide).count()).isEqualTo(1);
+        assertThat(anyScale.intersection(wide).schema()).isEqualTo(anyScale.schema());
+        assertThat(wide.union(anyScale).distinct().count()).isEqualTo(2);
+    }
+
+    @Test
     void aUnionWidensNumbersNextToAColumnWithoutACommonType() throws IOException {
         Dataset<Row> cents = json("{'y':3,'x':1}")
                 .toRows(Schema.of().with("y", ColumnType.LONG).with("x", ColumnType.decimal(9, 2)));
