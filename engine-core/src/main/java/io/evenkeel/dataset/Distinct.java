@@ -1,6 +1,7 @@
 package io.evenkeel.dataset;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.SqlKeys;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.Combiners;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
@@ -8,6 +9,7 @@ import io.evenkeel.internal.exec.aggregate.LongCombiner;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.JoinType;
@@ -55,7 +57,7 @@ final class Distinct {
 
     /** Returns the rows of {@code node} that do not occur in {@code other}. */
     static PlanNode subtract(EngineSession session, PlanNode node, PlanNode other, CallSite site) {
-        if (SetOperands.needsSqlKeys(node)) {
+        if (SetOperands.needsSqlKeys(node, other)) {
             return joinedBySqlKeys(session, node, other, JoinType.SUBTRACT, site);
         }
         return rows(
@@ -70,8 +72,9 @@ final class Distinct {
 
     /** Returns the distinct rows that occur in both inputs. */
     static PlanNode intersection(EngineSession session, PlanNode node, PlanNode other, CallSite site) {
-        if (SetOperands.needsSqlKeys(node)) {
-            return joinedBySqlKeys(session, of(session, node, site), other, JoinType.SEMI, site);
+        if (SetOperands.needsSqlKeys(node, other)) {
+            return joinedBySqlKeys(
+                    session, byKey(session, node, SameValue.function(), site), other, JoinType.SEMI, site);
         }
         PlanNode groups = Reductions.plan(
                 session, site, new ReduceOperator.Cogroup(2), List.of(side(node, true), side(other, true)));
@@ -87,7 +90,8 @@ final class Distinct {
     /** Returns the rows of {@code node}, unchanged, that a join by their SQL keys selects. */
     private static PlanNode joinedBySqlKeys(
             EngineSession session, PlanNode node, PlanNode other, JoinType type, CallSite site) {
-        SerializableFunction<Object, Object> key = ComparedValues.keys(SameValue.function());
+        // A semi join would not match a null key.
+        SerializableFunction<Object, Object> key = new StateFunction(row -> row == null ? "" : SqlKeys.of(row));
         List<Side> sides = List.of(new Side(node, key, SameValue.function(), Optional.empty()), side(other, key, true));
         return new PipeNode(
                 session.newNode(),

@@ -1,6 +1,9 @@
 package io.evenkeel.dataset;
 
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.optimizer.SchemaLineage;
@@ -42,18 +45,45 @@ final class SetOperands {
                 : rows.pipe(site, new MapOperator<Row, Row>(site.operation(), new Widened(own, wanted)));
     }
 
-    /** Returns the second input of an intersection or a subtraction, as {@link ComparedRows} if the schemas are known. */
-    static PlanNode comparedWith(Dataset<?> first, Dataset<?> second, CallSite site) {
-        List<Schema> own = SchemaLineage.possible(second.node);
-        List<Schema> wanted = own.isEmpty() ? own : SchemaLineage.possible(first.node);
-        if (wanted.isEmpty() || (own.size() == 1 && own.equals(wanted))) {
-            return second.node;
+    /**
+     * Returns both inputs of an intersection or a subtraction. If the schemas are known, the second has {@link ComparedRows}.
+     *
+     * @throws EngineException if the columns match neither by name nor by position
+     */
+    static List<PlanNode> ofComparison(Dataset<?> first, Dataset<?> second, CallSite site) {
+        List<Schema> right = SchemaLineage.possible(second.node);
+        List<Schema> left = right.isEmpty() ? right : SchemaLineage.possible(first.node);
+        if (left.isEmpty() || (right.size() == 1 && right.equals(left))) {
+            return List.of(first.node, second.node);
         }
-        boolean byName = matchByName(wanted, own);
-        boolean isComparable = byName
-                || Stream.concat(own.stream(), wanted.stream())
-                        .allMatch(schema -> schema.size() == own.get(0).size());
-        return isComparable ? second.pipe(site, new FlatMapOperator<>(new ComparedRows(wanted, byName))) : second.node;
+        boolean byName = matchByName(left, right);
+        if (!byName
+                && !Stream.concat(left.stream(), right.stream())
+                        .allMatch(schema -> schema.size() == left.get(0).size())) {
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    site + ": the columns " + left + " and " + right
+                            + " match neither by name nor by position; select the columns to compare");
+        }
+        Dataset<?> lefts = first;
+        Dataset<?> rights = second;
+        if (left.size() == 1 && right.size() == 1) {
+            lefts = checked(first, right.get(0), byName, site);
+            rights = checked(second, left.get(0), byName, site);
+        }
+        return List.of(lefts.node, rights.pipe(site, new FlatMapOperator<>(new ComparedRows(left, byName))));
+    }
+
+    private static Dataset<?> checked(Dataset<?> rows, Schema other, boolean byName, CallSite site) {
+        ComparableTypes check = new ComparableTypes(site.toString(), other, byName);
+        return new Dataset<>(rows.session, rows.pipe(site, new FilterOperator<Row>(check)));
+    }
+
+    /** Returns whether the inputs of a comparison have rows whose equal numbers may differ in class or scale. */
+    static boolean needsSqlKeys(PlanNode first, PlanNode second) {
+        boolean areConverted = !SchemaLineage.possible(first).isEmpty()
+                && !SchemaLineage.possible(second).isEmpty();
+        return areConverted ? needsSqlKeys(first) : SchemaLineage.count(first) > 0 || SchemaLineage.count(second) > 0;
     }
 
     /**
@@ -61,8 +91,8 @@ final class SetOperands {
      * or a column that leaves these open.
      */
     static boolean needsSqlKeys(PlanNode rows) {
-        List<Schema> schemas = SchemaLineage.possible(rows);
-        return schemas.size() > 1 || schemas.stream().anyMatch(SetOperands::hasOpenNumbers);
+        return SchemaLineage.count(rows) > 1
+                || SchemaLineage.possible(rows).stream().anyMatch(SetOperands::hasOpenNumbers);
     }
 
     private static boolean hasOpenNumbers(Schema schema) {

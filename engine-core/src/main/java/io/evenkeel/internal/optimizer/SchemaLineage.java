@@ -13,6 +13,7 @@ import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.ResampleOperator;
 import io.evenkeel.internal.exec.operator.SampleOperator;
 import io.evenkeel.internal.exec.operator.TopOperator;
+import io.evenkeel.internal.lambda.FieldType;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.MergeNode;
@@ -27,6 +28,8 @@ import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.plan.UnionNode;
 import io.evenkeel.internal.record.MixedRowProducer;
 import io.evenkeel.internal.record.RowProducer;
+import io.evenkeel.record.ColumnType;
+import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,7 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Follows schemas from the sources of a plan through the operators that pass rows on unchanged. Stateless. */
+/** Follows schemas from the sources of a plan through the operators that pass rows on unchanged. An instance serves one call. */
 public final class SchemaLineage {
 
     /** The possible schemas of a value, or those of its sides if it is a pair; empty where they are unknown. */
@@ -53,9 +56,16 @@ public final class SchemaLineage {
         }
     }
 
-    private SchemaLineage() {}
+    /** Whether a function that returns rows of an unknown schema gets a placeholder schema of its own. */
+    private final boolean usesPlaceholders;
 
-    /** Returns the schema if the rows of a plan are proven to be {@link io.evenkeel.record.Row}s that all have it. */
+    private int placeholders;
+
+    private SchemaLineage(boolean usesPlaceholders) {
+        this.usesPlaceholders = usesPlaceholders;
+    }
+
+    /** Returns the schema if the rows of a plan are proven to be {@link Row}s that all have it. */
     public static Optional<Schema> of(PlanNode root) {
         List<Schema> schemas = possible(root);
         return schemas.size() == 1 ? Optional.of(schemas.get(0)) : Optional.empty();
@@ -63,6 +73,20 @@ public final class SchemaLineage {
 
     /** Returns distinct schemas such that each row of a plan is proven to have one of them, or else an empty list. */
     public static List<Schema> possible(PlanNode root) {
+        return new SchemaLineage(false).follow(root);
+    }
+
+    /**
+     * Returns the number of {@link #possible} schemas, where each map to rows of an unknown schema counts as one. Returns 0
+     * if the plan is not proven to have {@link Row}s.
+     */
+    public static int count(PlanNode root) {
+        return new SchemaLineage(false).hasOrigin(root)
+                ? new SchemaLineage(true).follow(root).size()
+                : 0;
+    }
+
+    private List<Schema> follow(PlanNode root) {
         if (!hasOrigin(root)) {
             return List.of();
         }
@@ -77,7 +101,7 @@ public final class SchemaLineage {
     }
 
     /** A schema must come through the first input, so following those rules out most plans without visiting all nodes. */
-    private static boolean hasOrigin(PlanNode root) {
+    private boolean hasOrigin(PlanNode root) {
         for (PlanNode node = root;
                 of(node, Collections.nCopies(node.inputs().size(), Known.NOTHING))
                         .equals(Known.NOTHING);
@@ -89,7 +113,7 @@ public final class SchemaLineage {
         return true;
     }
 
-    private static Known of(PlanNode node, List<Known> inputs) {
+    private Known of(PlanNode node, List<Known> inputs) {
         if (node instanceof SourceNode source) {
             return Known.of(source.source().schema().stream().toList());
         } else if (node instanceof PipeNode pipe) {
@@ -122,7 +146,7 @@ public final class SchemaLineage {
                 : inputs.stream().map(part).flatMap(List::stream).distinct().toList();
     }
 
-    private static Known keyed(SerializableFunction<?, ?> key, SerializableFunction<?, ?> value, Known rows) {
+    private Known keyed(SerializableFunction<?, ?> key, SerializableFunction<?, ?> value, Known rows) {
         return Known.ofPair(applied(key, rows).own(), applied(value, rows).own());
     }
 
@@ -144,7 +168,7 @@ public final class SchemaLineage {
         return operator instanceof ReduceOperator.Pairs ? common(sides) : Known.NOTHING;
     }
 
-    private static Known piped(Operator<?, ?> operator, Known input) {
+    private Known piped(Operator<?, ?> operator, Known input) {
         if (operator instanceof MapOperator<?, ?> map) {
             return applied(map.function(), input);
         } else if (operator instanceof FlatMapOperator<?, ?> flatMap) {
@@ -159,7 +183,7 @@ public final class SchemaLineage {
         return passesRows ? input : Known.NOTHING;
     }
 
-    private static Known applied(SerializableFunction<?, ?> function, Known input) {
+    private Known applied(SerializableFunction<?, ?> function, Known input) {
         Known result = input;
         for (SerializableFunction<?, ?> step : Projections.steps(function)) {
             if (step instanceof Projections.ToPair<?, ?, ?> both) {
@@ -173,10 +197,14 @@ public final class SchemaLineage {
         return result;
     }
 
-    private static List<Schema> produced(Object function) {
+    private List<Schema> produced(SerializableFunction<?, ?> function) {
         if (function instanceof RowProducer rows) {
             return List.of(rows.schema());
+        } else if (function instanceof MixedRowProducer rows) {
+            return rows.schemas();
         }
-        return function instanceof MixedRowProducer rows ? rows.schemas() : List.of();
+        return usesPlaceholders && FieldType.of(function).type() == Row.class
+                ? List.of(Schema.of().with("placeholder " + placeholders++, ColumnType.ANY))
+                : List.of();
     }
 }

@@ -218,6 +218,36 @@ class SchemaRowsTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway") // a row may be null
+    void setOperationsCompareNumbersByValueAfterAMapToRows() throws IOException {
+        SerializableFunction<Row, Row> id = row -> row.isNull("id") ? null : row.select("id");
+        Dataset<Row> ints = session.csv(file("id,s\n1,a\n2,b\n2,c\n,d\n"))
+                .records(Schema.of().with("id", ColumnType.INT))
+                .map(id);
+        Dataset<Row> longs = json("{'id':1}\n{'id':3}\n{'id':null}").map(id);
+
+        assertThat(ints.subtract(longs).map(Row::toString).collect()).containsExactly("{id=2}", "{id=2}");
+        assertThat(ints.intersection(longs).map(row -> "" + row).collect()).containsExactlyInAnyOrder("{id=1}", "null");
+        assertThat(ints.union(longs).distinct().count()).isEqualTo(4);
+        assertThat(json("{'id':2}").subtract(ints).count()).isZero();
+    }
+
+    @Test
+    void intersectionAndSubtractionRejectColumnsThatAreNeverEqual() throws IOException {
+        Dataset<Row> numbers = json("{'p':[{'zip':8000}]}");
+        Dataset<Row> strings = json("{'p':[{'zip':'8000'}]}");
+        Dataset<Row> dates = json("{'t':'2026-01-05'}");
+        Dataset<Row> timestamps = json("{'t':'2026-01-05T00:00:00'}");
+        Dataset<Row> wider = json("{'a':1,'b':2}");
+
+        assertThatThrownBy(() -> numbers.subtract(strings).count()).hasMessageContaining("column 'zip' has the value");
+        assertThatThrownBy(() -> strings.intersection(numbers).count()).hasMessageContaining("but the type Long");
+        assertThatThrownBy(() -> dates.subtract(timestamps).count()).hasMessageContaining("column 't' has the value");
+        assertThatThrownBy(() -> dates.subtract(wider)).hasMessageContaining("neither by name nor by position");
+        assertThat(json("{'t':null}").subtract(dates).count()).isEqualTo(1);
+    }
+
+    @Test
     void aUnionWidensNumbersNextToAColumnWithoutACommonType() throws IOException {
         Dataset<Row> cents = json("{'y':3,'x':1}")
                 .toRows(Schema.of().with("y", ColumnType.LONG).with("x", ColumnType.decimal(9, 2)));

@@ -1,0 +1,68 @@
+package io.evenkeel.dataset;
+
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
+import io.evenkeel.function.SerializablePredicate;
+import io.evenkeel.internal.record.RowText;
+import io.evenkeel.record.ColumnType;
+import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the rows of one input of an intersection or a subtraction, and fails on a value that no value of the other input's
+ * column can equal. It checks values and not schemas, because inference makes a column of nulls a string column: such a
+ * column is rejected only for its own strings, by the check of its own input. Immutable.
+ *
+ * @param other the schema of the other input
+ * @param byName false if the top-level columns are matched by position
+ */
+record ComparableTypes(String site, Schema other, boolean byName) implements SerializablePredicate<Row> {
+
+    @Override
+    public boolean test(Row row) {
+        checkColumns(row, other, byName);
+        return true;
+    }
+
+    private void checkColumns(Row row, Schema schema, boolean byName) {
+        for (int i = 0; i < row.schema().size(); i++) {
+            String name = row.schema().column(i).name();
+            if ((!byName || schema.has(name)) && !row.schema().column(i).type().equals(ColumnType.ANY)) {
+                check(
+                        name,
+                        row.get(i),
+                        byName ? schema.typeOf(name) : schema.column(i).type());
+            }
+        }
+    }
+
+    private void check(String column, @Nullable Object value, ColumnType type) {
+        Class<?> wanted = type.javaClass();
+        if (value == null || wanted == String.class) {
+            return;
+        } else if (wanted == Row.class && value instanceof Row row) {
+            checkColumns(row, type.fields().orElseThrow(), true);
+        } else if (wanted == List.class && value instanceof List<?> list) {
+            list.forEach(element -> check(column, element, type.arguments().get(0)));
+        } else if (wanted == Map.class && value instanceof Map<?, ?> map) {
+            map.keySet().forEach(key -> check(column, key, type.arguments().get(0)));
+            map.values()
+                    .forEach(mapped -> check(column, mapped, type.arguments().get(1)));
+        } else if (!isComparable(value, wanted)) {
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    site + ": column '" + column + "' has the value " + RowText.of(value) + " ("
+                            + value.getClass().getSimpleName() + "), but the type " + type
+                            + " in the other dataset; read or convert both as the same type");
+        }
+    }
+
+    private static boolean isComparable(Object value, Class<?> wanted) {
+        return wanted.isInstance(value)
+                || (value instanceof Number && Number.class.isAssignableFrom(wanted))
+                || (value instanceof String && wanted == Character.class);
+    }
+}
