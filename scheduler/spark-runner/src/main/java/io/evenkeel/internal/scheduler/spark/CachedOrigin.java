@@ -26,6 +26,10 @@ record CachedOrigin(
         HashMap<AccumulatorId, EncodedRows> added)
         implements Serializable {
 
+    CachedOrigin withInputVersion(long version) {
+        return new CachedOrigin(attempt, version, cachedVersions, added);
+    }
+
     /** Returns the header of a task's block. It includes the origins of the cached partitions that the task has read. */
     static byte[] header(TaskReport report) {
         ArrayList<CachedOrigin> origins = new ArrayList<>(report.cachedInputs());

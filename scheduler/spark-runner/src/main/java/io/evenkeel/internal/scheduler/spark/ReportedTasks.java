@@ -31,7 +31,6 @@ import io.evenkeel.internal.shuffle.sketch.SketchSettings;
 import io.evenkeel.internal.task.AddedAmounts;
 import io.evenkeel.stats.Accumulator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -74,7 +73,9 @@ final class ReportedTasks implements AutoCloseable {
     private final ReadPlanner planner;
     private final Map<JobId, RunningJob> jobs = new HashMap<>();
     private final Map<ShuffleId, WrittenShuffle> shuffles = new HashMap<>();
-    private final Set<StageId> cachedStages = new HashSet<>();
+
+    /** The input shuffles of each stage that Spark may still run. */
+    private final Map<StageId, List<ShuffleId>> stageInputs = new HashMap<>();
 
     private final ShuffleVersions versions = new ShuffleVersions();
 
@@ -121,8 +122,7 @@ final class ReportedTasks implements AutoCloseable {
 
     void end(RunningJob job) {
         ask(() -> {
-            versions.forget(job.resultStage());
-            accumulations.stageEnded(job.resultStage());
+            forgetStage(job.resultStage());
             return jobs.remove(job.id());
         });
     }
@@ -165,9 +165,18 @@ final class ReportedTasks implements AutoCloseable {
         accumulations.forget(attempt);
     }
 
+    private long resolve(TaskAttemptId task, long version) {
+        List<ShuffleId> inputs = stageInputs.get(task.stage());
+        return inputs == null ? version : versions.resolve(task, version, inputs);
+    }
+
     private void count(TaskReport report) {
-        for (CachedOrigin origin : report.cachedInputs()) {
-            if (cachedStages.contains(origin.attempt().stage())) {
+        long inputVersion = resolve(report.attempt(), report.inputVersion());
+        List<CachedOrigin> origins = report.cachedInputs().stream()
+                .map(origin -> origin.withInputVersion(resolve(origin.attempt(), origin.inputVersion())))
+                .toList();
+        for (CachedOrigin origin : origins) {
+            if (stageInputs.containsKey(origin.attempt().stage())) {
                 accumulate(report.job(), origin.attempt(), AddedAmounts.decode(origin.added(), codecs));
                 versions.read(origin.attempt(), origin.inputVersion());
                 versions.read(origin.attempt(), origin.cachedVersions());
@@ -175,14 +184,14 @@ final class ReportedTasks implements AutoCloseable {
         }
         Map<AccumulatorId, Object> added = AddedAmounts.decode(report.added(), codecs);
         accumulate(report.job(), report.attempt(), added);
-        Set<CachedVersion> cachedVersions = CachedVersion.of(report.cachedInputs());
-        versions.read(report.attempt(), report.inputVersion());
+        Set<CachedVersion> cachedVersions = CachedVersion.of(origins);
+        versions.read(report.attempt(), inputVersion);
         versions.read(report.attempt(), cachedVersions);
         MapStatus status = report.status();
         MapStatistics statistics = report.statistics();
         WrittenShuffle shuffle = status == null ? null : shuffles.get(status.shuffle());
         if (status != null && statistics != null && shuffle != null) {
-            if (shuffle.replace(status.map(), report.inputVersion(), cachedVersions, statistics.routingChecksum())) {
+            if (shuffle.replace(status.map(), inputVersion, cachedVersions, statistics.routingChecksum())) {
                 versions.changed(status.shuffle());
             }
             shuffle.layouts().addAll(status.layouts());
@@ -198,6 +207,7 @@ final class ReportedTasks implements AutoCloseable {
     StageReads decide(StageSpec spec) {
         return ask(() -> {
             StageReads reads = planner.decide(spec);
+            stageInputs.put(spec.id(), spec.inputs());
             if (spec instanceof ShuffleMapStage map) {
                 shuffles.computeIfAbsent(
                         map.output(), id -> new WrittenShuffle(map, reads.tasks(), new KnownLayouts(this::await)));
@@ -209,7 +219,7 @@ final class ReportedTasks implements AutoCloseable {
     /** Decides on the stage that computes a cached dataset. */
     StageReads decide(NodeId dataset, StageSpec spec) {
         return ask(() -> {
-            cachedStages.add(spec.id());
+            stageInputs.put(spec.id(), spec.inputs());
             return planner.decideStored(dataset, spec);
         });
     }
@@ -303,11 +313,13 @@ final class ReportedTasks implements AutoCloseable {
 
     /** Forgets the stage of an unpersisted dataset that Spark cannot run any more. */
     void forget(StageId stage) {
-        post(() -> {
-            cachedStages.remove(stage);
-            accumulations.stageEnded(stage);
-            versions.forget(stage);
-        });
+        post(() -> forgetStage(stage));
+    }
+
+    private void forgetStage(StageId stage) {
+        stageInputs.remove(stage);
+        accumulations.stageEnded(stage);
+        versions.forget(stage);
     }
 
     /** Returns when everything that has come is counted. */
@@ -322,8 +334,7 @@ final class ReportedTasks implements AutoCloseable {
             planner.forget(shuffle);
             WrittenShuffle released = shuffles.remove(shuffle);
             if (released != null) {
-                accumulations.stageEnded(released.writer().id());
-                versions.forget(released.writer().id());
+                forgetStage(released.writer().id());
             }
             if (!shuffle
                     .isOfParts()) { // an unpersisted dataset releases these, but Spark may still recompute it from them

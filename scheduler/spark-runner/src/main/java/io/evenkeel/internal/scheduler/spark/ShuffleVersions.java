@@ -21,11 +21,17 @@ import java.util.Set;
  */
 final class ShuffleVersions {
 
+    /** The version of a task whose input may have changed while it ran. */
+    private static final long UNKNOWN = -1;
+
     /** The number of map outputs that each shuffle has received, including replaced ones; absent if it cannot change. */
     private final Map<ShuffleId, Long> outputs = new HashMap<>();
 
     private final Map<StageId, Map<PartitionIndex, Long>> read = new HashMap<>();
     private final Map<StageId, Map<PartitionIndex, Set<CachedVersion>>> readFromCaches = new HashMap<>();
+
+    /** The results of {@link #resolve}. The origin of a cached partition is reported again with every read. */
+    private final Map<StageId, Map<TaskAttemptId, Long>> resolved = new HashMap<>();
 
     /** Returns a number that grows whenever one of the shuffles changes; 0 if all are determinate. */
     long current(List<ShuffleId> shuffles) {
@@ -37,9 +43,23 @@ final class ShuffleVersions {
         outputs.merge(shuffle, 1L, Long::sum);
     }
 
+    /**
+     * Returns the version that a task has read. It is unknown if the inputs have changed before the task's first report:
+     * when another job or stage recomputes them, the task can read the new output without any fetch failure.
+     *
+     * @param version that of the inputs when the stage attempt began
+     */
+    long resolve(TaskAttemptId task, long version, List<ShuffleId> inputs) {
+        if (version == 0) {
+            return 0;
+        }
+        return resolved.computeIfAbsent(task.stage(), stage -> new HashMap<>())
+                .computeIfAbsent(task, first -> version < current(inputs) ? UNKNOWN : version);
+    }
+
     /** Records the version that a successful task has read. */
     void read(TaskAttemptId task, long version) {
-        if (version > 0) {
+        if (version != 0) {
             read.computeIfAbsent(task.stage(), stage -> new HashMap<>()).put(task.partition(), version);
         }
     }
@@ -55,7 +75,7 @@ final class ShuffleVersions {
 
     /** Makes a map stage stale whatever it has read. */
     void invalidate(StageId stage) {
-        read.put(stage, new HashMap<>(Map.of(new PartitionIndex(0), -1L)));
+        read.put(stage, new HashMap<>(Map.of(new PartitionIndex(0), UNKNOWN)));
     }
 
     /** Returns whether a task of a stage has read another version of its inputs than the current one. */
@@ -66,8 +86,8 @@ final class ShuffleVersions {
 
     /** Returns whether the tasks of a stage have read different versions. */
     boolean isMixed(StageId stage) {
-        return read.getOrDefault(stage, Map.of()).values().stream().distinct().count() > 1
-                || mixesCachedVersions(stage);
+        Set<Long> versions = Set.copyOf(read.getOrDefault(stage, Map.of()).values());
+        return versions.size() > 1 || versions.contains(UNKNOWN) || mixesCachedVersions(stage);
     }
 
     /** Returns whether the tasks of a stage have read different versions of one cached dataset. */
@@ -76,7 +96,8 @@ final class ShuffleVersions {
                 .flatMap(Set::stream)
                 .distinct()
                 .toList();
-        return versions.stream().map(CachedVersion::stage).distinct().count() < versions.size();
+        return versions.stream().map(CachedVersion::stage).distinct().count() < versions.size()
+                || versions.stream().anyMatch(version -> version.inputVersion() == UNKNOWN);
     }
 
     boolean hasReadCachedVersions(StageId stage) {
@@ -86,6 +107,7 @@ final class ShuffleVersions {
     void forget(StageId stage) {
         read.remove(stage);
         readFromCaches.remove(stage);
+        resolved.remove(stage);
     }
 
     void forget(ShuffleId shuffle) {

@@ -48,7 +48,6 @@ import io.evenkeel.storage.StorageLevel;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -73,7 +72,8 @@ import org.apache.spark.TaskContext;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.rdd.RDD;
-import org.apache.spark.storage.RDDInfo;
+import org.apache.spark.scheduler.SparkListener;
+import org.apache.spark.scheduler.SparkListenerApplicationEnd;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,6 +119,15 @@ public final class SparkRunner implements PlanRunner {
     private final Map<NodeId, SparkJob.Kept> plannedCaches = new ConcurrentHashMap<>();
 
     private final Map<JobId, SparkJob> running = new ConcurrentHashMap<>();
+
+    /** If Spark's scheduler crashes, it stops the context but never ends the jobs that have no running stage. */
+    private final SparkListener onContextStop = new SparkListener() {
+        @Override
+        public void onApplicationEnd(SparkListenerApplicationEnd end) {
+            cancelJobs("the SparkContext was stopped; see the driver's log for the reason");
+        }
+    };
+
     private final AtomicInteger nextJob = new AtomicInteger();
     private final AtomicLong nextVersion = new AtomicLong();
 
@@ -160,6 +169,7 @@ public final class SparkRunner implements PlanRunner {
                 id -> Objects.requireNonNull(shuffles.get(id), id::toString),
                 id -> Objects.requireNonNull(kept.get(id), id::toString));
         this.spark = new SparkSide(session, context, reported, rdds, new LocalPathCheck(context), shuffles, kept);
+        context.sc().addSparkListener(onContextStop);
         events.publish(new EngineEvent.ExecutorAdded(new ExecutorId("spark"), slots(), 0));
     }
 
@@ -407,26 +417,17 @@ public final class SparkRunner implements PlanRunner {
     @Override
     public int kept(NodeId cached, int partitions) {
         // Spark stores each piece of a split partition as a partition of its own.
-        return storage(cached)
-                .map(info -> Math.max(0, partitions - (info.numPartitions() - info.numCachedPartitions())))
-                .orElse(0);
+        RDD<byte[]> rows = spark.kept().get(cached);
+        return rows == null || !isKept(cached) ? 0 : Math.max(0, partitions - StoredBlocks.missing(rows));
     }
 
     @Override
     public long[] keptBytes(NodeId cached) {
-        return storage(cached)
-                .map(info -> new long[] {info.memSize(), info.diskSize()})
-                .orElse(new long[2]);
+        RDD<byte[]> rows = spark.kept().get(cached);
+        return rows == null ? new long[2] : StoredBlocks.bytes(rows);
     }
 
-    private Optional<RDDInfo> storage(NodeId cached) {
-        return Optional.ofNullable(spark.kept().get(cached))
-                .flatMap(rows -> Arrays.stream(context.sc().getRDDStorageInfo())
-                        .filter(info -> info.id() == rows.id())
-                        .findFirst());
-    }
-
-    /** Does nothing: {@link SparkJob} has Spark truncate the lineage of a checkpoint whose rows may differ. */
+    /** Does nothing: {@link SparkJob} has Spark truncate the lineage of every local checkpoint. */
     @Override
     public void setUnrepeatable(NodeId cached) {}
 
@@ -472,6 +473,7 @@ public final class SparkRunner implements PlanRunner {
     @Override
     public void close() {
         cancelJobs("the session was closed");
+        context.sc().removeSparkListener(onContextStop);
         spark.reported().close();
         ExecutorSide.close(session);
         hadoop.close();
