@@ -2,6 +2,7 @@ package io.evenkeel.internal.scheduler.spark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
@@ -12,16 +13,24 @@ import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.id.StageAttempt;
 import io.evenkeel.id.StageId;
 import io.evenkeel.id.TaskAttemptId;
+import io.evenkeel.internal.task.JavaBytes;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.testing.Seeds;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkEnv;
 import org.apache.spark.api.java.JavaSparkContext;
+import org.apache.spark.rdd.RDD;
+import org.apache.spark.scheduler.SparkListener;
+import org.apache.spark.scheduler.SparkListenerJobStart;
 import org.apache.spark.storage.RDDBlockId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -173,13 +182,52 @@ class IndeterminateRowsTest {
     }
 
     @Test
-    void aLocalCheckpointOfDeterminateRowsIsRecomputed() {
-        int before = context.sc().newShuffleId();
-        Dataset<Long> rows = reshuffled(session.range(0, ROWS.size())).localCheckpoint();
+    void aLocalCheckpointOfRandomIdsIsNotRecomputed() {
+        Dataset<String> ids = session.range(0, ROWS.size())
+                .map(row -> UUID.randomUUID().toString())
+                .localCheckpoint();
+        assertThat(ids.collect()).isEqualTo(ids.collect());
         evict(0);
-        loseMapsAfter(before);
-        assertThat(rows.collect()).containsExactlyInAnyOrderElementsOf(ROWS);
+        assertThatThrownBy(ids::collect).hasMessageContaining("a local checkpoint was lost");
+        ids.unpersist();
+    }
+
+    @Test
+    void theTasksOfALoopWithLocalCheckpointsDoNotGrow() {
+        Dataset<Long> rows = session.range(0, ROWS.size()).localCheckpoint();
+        List<Integer> sizes = new ArrayList<>();
+        for (int round = 0; round < 3; round++) {
+            Dataset<Long> next = rows.map(row -> row).localCheckpoint();
+            rows.unpersist();
+            rows = next;
+            RDD<?> stored = context.getPersistentRDDs()
+                    .get(Collections.max(context.getPersistentRDDs().keySet()))
+                    .rdd();
+            sizes.add(JavaBytes.write(stored).length + JavaBytes.write(stored.getPartitions()).length);
+        }
+        assertThat(sizes.get(2)).isCloseTo(sizes.get(1), within(20));
+        assertThat(rows.collect()).isEqualTo(ROWS);
         rows.unpersist();
+    }
+
+    @Test
+    void aLocalCheckpointDoesNotDependOnSparksStatusListener() {
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        SparkListener blocking = new SparkListener() {
+            @Override
+            public void onJobStart(SparkListenerJobStart job) {
+                released.join();
+            }
+        };
+        context.sc().listenerBus().addToStatusQueue(blocking);
+        try {
+            Dataset<Long> rows = session.range(0, ROWS.size()).localCheckpoint();
+            assertThat(rows.collect()).isEqualTo(ROWS);
+            rows.unpersist();
+        } finally {
+            released.complete(true);
+            context.sc().removeSparkListener(blocking);
+        }
     }
 
     @Test

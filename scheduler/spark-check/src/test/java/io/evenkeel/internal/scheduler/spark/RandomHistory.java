@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A seeded sequence of transformations, actions and {@link Faults}. Each job must return the expected ids, or fail with a
- * documented message if its rows can change. A row is an id and a value; only the value differs when it is recomputed.
- * Confined to the test's thread.
+ * documented message if its rows can change or a local checkpoint was lost. A row is an id and a value; only the value
+ * differs when it is recomputed. Confined to the test's thread.
  */
 final class RandomHistory {
 
@@ -301,7 +301,8 @@ final class RandomHistory {
     private void requireDocumented(Node node, EngineException failure) {
         log.add("  failed: " + failure.getMessage());
         String message = String.valueOf(failure.getMessage());
-        if (node.isExact() || !(message.contains("indeterminate") || message.contains("a local checkpoint was lost"))) {
+        boolean isLostCheckpoint = faults.losses() > 0 && message.contains("a local checkpoint was lost");
+        if (!isLostCheckpoint && (node.isExact() || !message.contains("indeterminate"))) {
             throw failure;
         }
     }

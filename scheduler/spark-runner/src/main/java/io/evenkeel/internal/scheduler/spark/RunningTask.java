@@ -28,11 +28,9 @@ record RunningTask(
     /** The rows of a persisted dataset. */
     Records<Object> kept(BlockId.DatasetBlock block) {
         for (StagePartition.Cached cached : partition.cached()) {
-            StagePartition stored = (StagePartition) cached.partition();
-            if (cached.dataset().equals(block.dataset())
-                    && stored.block(block.dataset()).equals(block)) {
+            if (cached.block().equals(block)) {
                 return DeserializedRows.of(
-                        kept.open(block.dataset(), stored.task().value()), codecs);
+                        kept.open(block.dataset(), cached.writer().value()), codecs);
             }
         }
         throw new IllegalStateException("the task was sent without " + block.name());

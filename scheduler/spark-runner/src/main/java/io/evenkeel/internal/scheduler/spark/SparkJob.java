@@ -13,7 +13,6 @@ import io.evenkeel.internal.error.Thrown;
 import io.evenkeel.internal.event.EventBus;
 import io.evenkeel.internal.event.EventDetail;
 import io.evenkeel.internal.plan.CacheNode;
-import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.scheduler.dag.PlannedJob;
 import io.evenkeel.internal.scheduler.dag.PlannedStage;
 import io.evenkeel.internal.scheduler.dag.ShuffleMapStage;
@@ -183,10 +182,8 @@ final class SparkJob implements Runnable {
             RDD<byte[]> rows = spark.rdds()
                     .rowsToCache(job.id(), stage, spark.reported().decide(id, stage.spec()))
                     .persist(StorageLevels.of(node.level()));
-            // Plans take the rows of a checkpoint for determinate, and the versions of its input are forgotten.
-            boolean isUnrepeatable =
-                    node.kind() == CacheNode.Kind.CHECKPOINT && node.determinism() != Determinism.DETERMINATE;
-            return isUnrepeatable ? rows.localCheckpoint() : rows;
+            // Even if the plan is determinate: programs checkpoint random ids, and files that they then overwrite.
+            return node.kind() == CacheNode.Kind.CHECKPOINT ? rows.localCheckpoint() : rows;
         });
     }
 

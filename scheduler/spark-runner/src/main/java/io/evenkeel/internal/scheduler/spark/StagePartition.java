@@ -31,8 +31,13 @@ record StagePartition(
         List<String> hosts)
         implements Partition {
 
-    /** A partition of the cached RDD with the given number among the stage's cached inputs. */
-    record Cached(NodeId dataset, int input, Partition partition) implements Serializable {}
+    /**
+     * A partition of a cached RDD.
+     *
+     * @param writer the task that computes it
+     * @param input the RDD's number among the stage's cached inputs
+     */
+    record Cached(BlockId.DatasetBlock block, PartitionIndex writer, int input, Partition partition) implements Serializable {}
 
     /** Returns the block that this task computes, if its stage computes a cached dataset. */
     BlockId.DatasetBlock block(NodeId dataset) {

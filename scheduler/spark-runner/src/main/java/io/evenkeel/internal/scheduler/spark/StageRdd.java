@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.apache.spark.Dependency;
 import org.apache.spark.NarrowDependency;
@@ -14,13 +15,14 @@ import org.apache.spark.TaskContext;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.rdd.DeterministicLevel;
 import org.apache.spark.rdd.RDD;
+import org.jspecify.annotations.Nullable;
 import scala.Enumeration;
 import scala.collection.immutable.Seq;
 import scala.reflect.ClassTag$;
 
 /**
  * A stage as an RDD with one partition per task. It depends on the shuffles and cached datasets that the tasks read, so Spark
- * recomputes them when they are lost. Immutable.
+ * recomputes them when they are lost. Immutable, except that a local checkpoint drops its lineage before other jobs can read it.
  *
  * @param <T> the elements that a task produces
  */
@@ -39,9 +41,9 @@ final class StageRdd<T> extends RDD<T> {
     record Inputs(List<? extends Dependency<?>> shuffles, List<RDD<byte[]>> cached) {}
 
     private final transient List<StagePartition> tasks;
-    private final transient List<? extends Dependency<?>> shuffles;
+    private transient List<? extends Dependency<?>> shuffles;
     private final ArrayList<RDD<byte[]>> cached;
-    private final Computation<T> computation;
+    private @Nullable Computation<T> computation;
     private final boolean isIndeterminate;
 
     /**
@@ -79,6 +81,15 @@ final class StageRdd<T> extends RDD<T> {
         return ScalaCollections.seq(all);
     }
 
+    /** Called after a checkpoint. Lets Spark delete the input shuffles, and keeps the tasks of a loop from growing. */
+    @Override
+    public void clearDependencies() {
+        super.clearDependencies();
+        shuffles = List.of();
+        cached.clear();
+        computation = null;
+    }
+
     @Override
     public Seq<String> getPreferredLocations(Partition partition) {
         return ScalaCollections.seq(((StagePartition) partition).hosts());
@@ -98,7 +109,7 @@ final class StageRdd<T> extends RDD<T> {
                     cached.get(read.input()).iterator(read.partition(), context), frame -> frame));
         }
         try {
-            return ScalaCollections.toScala(computation.compute(task, inputs, context));
+            return ScalaCollections.toScala(Objects.requireNonNull(computation).compute(task, inputs, context));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

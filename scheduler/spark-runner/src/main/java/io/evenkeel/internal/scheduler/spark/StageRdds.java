@@ -200,11 +200,13 @@ record StageRdds(
         private StagePartition.Cached cachedPartition(BlockId.DatasetBlock block) {
             if (cachedDatasets.add(block.dataset())) {
                 RDD<byte[]> rows = cached.apply(block.dataset());
-                // partitions() returns Spark's own after a local checkpoint
+                Partition[] current = rows.partitions(); // after a local checkpoint Spark's own, without lineage
                 for (Partition partition : rows.getPartitions()) {
+                    StagePartition writer = (StagePartition) partition;
+                    BlockId.DatasetBlock stored = writer.block(block.dataset());
                     cachedBlocks.put(
-                            ((StagePartition) partition).block(block.dataset()),
-                            new StagePartition.Cached(block.dataset(), cachedInputs.size(), partition));
+                            stored,
+                            new StagePartition.Cached(stored, writer.task(), cachedInputs.size(), current[writer.index()]));
                 }
                 cachedInputs.add(rows);
             }
