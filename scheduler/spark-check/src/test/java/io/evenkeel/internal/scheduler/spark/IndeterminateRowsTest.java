@@ -18,8 +18,8 @@ import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.testing.Seeds;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -200,8 +200,9 @@ class IndeterminateRowsTest {
             Dataset<Long> next = rows.map(row -> row).localCheckpoint();
             rows.unpersist();
             rows = next;
-            RDD<?> stored = context.getPersistentRDDs()
-                    .get(Collections.max(context.getPersistentRDDs().keySet()))
+            RDD<?> stored = new TreeMap<>(context.getPersistentRDDs())
+                    .lastEntry()
+                    .getValue()
                     .rdd();
             sizes.add(JavaBytes.write(stored).length + JavaBytes.write(stored.getPartitions()).length);
         }

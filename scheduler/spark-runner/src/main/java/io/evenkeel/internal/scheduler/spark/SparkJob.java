@@ -94,6 +94,13 @@ final class SparkJob implements Runnable {
         }
     }
 
+    /** If Spark's scheduler crashes, it stops the context but never ends the jobs that have no running stage. */
+    void cancelIfSparkStopped() {
+        if (spark.context().sc().isStopped()) {
+            cancel("the SparkContext was stopped; see the driver's log for the reason");
+        }
+    }
+
     private synchronized void setInterruptible(boolean isInterruptible) {
         interruptible = isInterruptible ? Thread.currentThread() : null;
         boolean unused = Thread.interrupted();

@@ -72,8 +72,6 @@ import org.apache.spark.TaskContext;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.rdd.RDD;
-import org.apache.spark.scheduler.SparkListener;
-import org.apache.spark.scheduler.SparkListenerApplicationEnd;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,15 +117,6 @@ public final class SparkRunner implements PlanRunner {
     private final Map<NodeId, SparkJob.Kept> plannedCaches = new ConcurrentHashMap<>();
 
     private final Map<JobId, SparkJob> running = new ConcurrentHashMap<>();
-
-    /** If Spark's scheduler crashes, it stops the context but never ends the jobs that have no running stage. */
-    private final SparkListener onContextStop = new SparkListener() {
-        @Override
-        public void onApplicationEnd(SparkListenerApplicationEnd end) {
-            cancelJobs("the SparkContext was stopped; see the driver's log for the reason");
-        }
-    };
-
     private final AtomicInteger nextJob = new AtomicInteger();
     private final AtomicLong nextVersion = new AtomicLong();
 
@@ -169,7 +158,6 @@ public final class SparkRunner implements PlanRunner {
                 id -> Objects.requireNonNull(shuffles.get(id), id::toString),
                 id -> Objects.requireNonNull(kept.get(id), id::toString));
         this.spark = new SparkSide(session, context, reported, rdds, new LocalPathCheck(context), shuffles, kept);
-        context.sc().addSparkListener(onContextStop);
         events.publish(new EngineEvent.ExecutorAdded(new ExecutorId("spark"), slots(), 0));
     }
 
@@ -233,7 +221,7 @@ public final class SparkRunner implements PlanRunner {
         thread.setDaemon(true);
         thread.start();
         try {
-            new JobWait<>(job, results, codecs, onSpark::cancel, () -> {}).join();
+            new JobWait<>(job, results, codecs, onSpark::cancel, onSpark::cancelIfSparkStopped).join();
         } finally {
             running.remove(id);
             forgetUnpersisted();
@@ -473,7 +461,6 @@ public final class SparkRunner implements PlanRunner {
     @Override
     public void close() {
         cancelJobs("the session was closed");
-        context.sc().removeSparkListener(onContextStop);
         spark.reported().close();
         ExecutorSide.close(session);
         hadoop.close();

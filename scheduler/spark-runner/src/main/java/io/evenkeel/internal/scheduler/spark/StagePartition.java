@@ -37,7 +37,8 @@ record StagePartition(
      * @param writer the task that computes it
      * @param input the RDD's number among the stage's cached inputs
      */
-    record Cached(BlockId.DatasetBlock block, PartitionIndex writer, int input, Partition partition) implements Serializable {}
+    record Cached(BlockId.DatasetBlock block, PartitionIndex writer, int input, Partition partition)
+            implements Serializable {}
 
     /** Returns the block that this task computes, if its stage computes a cached dataset. */
     BlockId.DatasetBlock block(NodeId dataset) {

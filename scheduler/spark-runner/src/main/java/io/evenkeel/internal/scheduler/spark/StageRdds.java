@@ -206,7 +206,8 @@ record StageRdds(
                     BlockId.DatasetBlock stored = writer.block(block.dataset());
                     cachedBlocks.put(
                             stored,
-                            new StagePartition.Cached(stored, writer.task(), cachedInputs.size(), current[writer.index()]));
+                            new StagePartition.Cached(
+                                    stored, writer.task(), cachedInputs.size(), current[writer.index()]));
                 }
                 cachedInputs.add(rows);
             }
