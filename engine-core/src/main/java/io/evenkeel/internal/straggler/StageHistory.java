@@ -4,7 +4,9 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** What the latest tasks of one stage cost on one executor. Thread-safe: one lock. */
 public final class StageHistory {
@@ -33,6 +35,10 @@ public final class StageHistory {
     @GuardedBy("this")
     private final BitSet withoutWaiting = new BitSet();
 
+    /** The medians by split point, which running tasks ask for far more often than they change. */
+    @GuardedBy("this")
+    private final Map<Integer, Typical> medians = new HashMap<>();
+
     synchronized boolean mayWait(int point) {
         return !withoutWaiting.get(point);
     }
@@ -43,6 +49,7 @@ public final class StageHistory {
 
     synchronized void started() {
         started++;
+        medians.clear();
     }
 
     /** Records a task that has succeeded. */
@@ -53,10 +60,21 @@ public final class StageHistory {
             samples.set(finished % MAX_SAMPLES, sample);
         }
         finished++;
+        medians.clear();
     }
 
     /** Returns the medians, with the rows at one split point. */
     synchronized Typical typical(int point) {
+        Typical typical = medians.get(point);
+        if (typical == null) {
+            typical = computeTypical(point);
+            medians.put(point, typical);
+        }
+        return typical;
+    }
+
+    @GuardedBy("this")
+    private Typical computeTypical(int point) {
         long[][] values = new long[3][samples.size()];
         for (int i = 0; i < samples.size(); i++) {
             Sample sample = samples.get(i);

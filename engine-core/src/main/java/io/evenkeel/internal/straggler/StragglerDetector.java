@@ -18,6 +18,14 @@ public final class StragglerDetector {
     /** Windows grow with the age of the task, because reading the CPU clock is a system call. */
     private static final long MAX_WINDOW_NANOS = 20_000_000;
 
+    /**
+     * While rows cost less than the first duration, windows are merged up to the second. The rules that count rows are
+     * still checked after each one.
+     */
+    private static final long CHEAP_ROW_NANOS = 250;
+
+    private static final long CHEAP_WINDOW_NANOS = 8_000_000;
+
     /** So many remaining rows are worth a split before their cost is known. */
     private static final long MANY_ROWS = 1 << 16;
 
@@ -52,6 +60,7 @@ public final class StragglerDetector {
     private long remaining = -1;
     private long checkedNanos;
     private long checkedRows;
+    private long newsNanos;
     private long windowNanos;
     private long windowCpuNanos;
     private long windowRows;
@@ -94,8 +103,12 @@ public final class StragglerDetector {
         checkedNanos = now;
         checkedRows = rows;
         long window = Math.min(MAX_WINDOW_NANOS, RowRate.MIN_WINDOW_NANOS + cpu.spentNanos() / 16);
-        if (isStarted && now - windowNanos < window) {
+        if (isStarted && now - newsNanos < window) {
             return isNews;
+        }
+        newsNanos = now;
+        if (isStarted && now - windowNanos < Math.min(CHEAP_WINDOW_NANOS, CHEAP_ROW_NANOS * (rows - windowRows))) {
+            return true;
         }
         long cpuNow = cpuClock.getAsLong();
         if (isStarted) {

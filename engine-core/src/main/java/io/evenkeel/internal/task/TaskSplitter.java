@@ -125,16 +125,16 @@ final class TaskSplitter implements SubtaskRun.Parent, AutoCloseable {
 
     private SplitPoint.Input inputOf(Records<Object> rows, double share) {
         if (rows instanceof LastRow.Watched watched) {
-            boolean isOnlySource = opened.program().steps().stream()
-                            .filter(step -> step.inputs().size() != 1)
-                            .count()
-                    == 1;
             Divisible divisible = share >= 0 && watched.origin() instanceof Divisible source ? source : null;
             return new SplitPoint.Input(
-                    rows, watched.pacer(), divisible, share >= 0, isOnlySource ? Math.max(0, share) : 0);
+                    rows, watched.pacer(), divisible, share >= 0, share > 0 && hasOneSource() ? share : 0);
         }
         RowPacer pacer = new RowPacer();
         return new SplitPoint.Input(new PacedRows(rows, pacer), pacer, null, false, 0);
+    }
+
+    private boolean hasOneSource() {
+        return opened.program().steps().stream().filter(step -> step.inputs().size() != 1).count() == 1;
     }
 
     /** Returns the lists of a {@code flatMap} as divisible, unless they may hold groups, which only the task can read. */
@@ -298,7 +298,9 @@ final class TaskSplitter implements SubtaskRun.Parent, AutoCloseable {
             times = times.plus(subtask.metrics().times());
         }
         List<Long> rows = new ArrayList<>(points.size());
-        points.forEach(point -> rows.add(point.rows()));
+        for (SplitPoint point : points) {
+            rows.add(point.rows());
+        }
         history.finished(new StageHistory.Sample(times.runNanos(), times.cpuNanos(), rows));
     }
 

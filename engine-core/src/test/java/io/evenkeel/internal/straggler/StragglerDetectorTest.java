@@ -63,6 +63,29 @@ class StragglerDetectorTest {
     }
 
     @Test
+    void cheapRowsRarelyReadTheCpuClock() {
+        int[] reads = {0};
+        StragglerDetector detector = new StragglerDetector(load, history, 0, 0, () -> wallNanos, () -> {
+            reads[0]++;
+            return wallNanos;
+        });
+        int news = 0;
+        for (long row = 1; row <= 300_000; row += detector.interval()) {
+            wallNanos = 50 * row;
+            news += detector.observe(row, -1) ? 1 : 0;
+        }
+        assertThat(reads[0]).isEqualTo(2);
+        assertThat(news).isGreaterThan(10);
+    }
+
+    @Test
+    void expensiveRowsAfterCheapOnesAreFoundEarly() {
+        finishOthers();
+        assertThat(foundAt(3 * ROWS, 0, false, row -> row < 25_000 ? 50 : 100 * USUAL_NANOS, 0))
+                .isBetween(25_000L, 26_500L);
+    }
+
+    @Test
     void aLargeInputIsFoundAtItsFirstRow() {
         assertThat(foundAt(ROWS, 0.25, false, row -> USUAL_NANOS, 0)).isEqualTo(1);
         assertThat(foundAt(ROWS, 0.125, false, row -> USUAL_NANOS, 0)).isEqualTo(-1);
