@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
 
 /**
@@ -17,12 +18,12 @@ import org.apache.commons.math3.stat.descriptive.rank.Median;
  * straggler detection, and without, from pairs of runs in one JVM. Exits with 1 if a job costs over 2 % more, or starts further jobs or
  * stages.
  *
- * <p>Arguments: how many rows (2,000,000) and how many pairs (41, after five that are not counted).
+ * <p>Arguments: how many rows (2,000,000), how many pairs (101, after 20 that are not counted), and the names of the jobs (all).
  */
 public final class UniformCost {
 
     private static final double MOST = 1.02;
-    private static final int WARM_UP = 5;
+    private static final int WARM_UP = 20;
     private static final Median MEDIAN = new Median();
 
     private UniformCost() {}
@@ -49,18 +50,22 @@ public final class UniformCost {
                     (session, rows) ->
                             rows(session, rows).reduceByKey(Long::sum).count()),
             new Job("group", (session, rows) -> rows(session, rows).groupByKey().count()),
-            new Job("sort", (session, rows) -> rows(session, rows).sortByKey().count()));
+            new Job("sort", (session, rows) -> rows(session, rows).sortByKey().count()),
+            new Job("text", (session, rows) -> rows(session, rows).keyBy(row -> "key " + row.key()).groupByKey().count()));
 
     /** Prints the medians, and the median ratio of a pair with its 95 % confidence interval. */
     public static void main(String[] arguments) {
         long rows = arguments.length > 0 ? Long.parseLong(arguments[0]) : 2_000_000;
-        int pairs = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 41;
+        int pairs = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 101;
+        List<String> names = Stream.of(arguments).skip(2).toList();
         AtomicInteger started = new AtomicInteger();
         boolean holds = true;
         try (EngineSession off = session(false, started);
                 EngineSession on = session(true, started)) {
             for (Job job : JOBS) {
-                holds &= measure(job, rows, pairs, List.of(off, on), started);
+                if (names.isEmpty() || names.contains(job.name())) {
+                    holds &= measure(job, rows, pairs, List.of(off, on), started);
+                }
             }
         }
         if (!holds) {

@@ -41,6 +41,9 @@ final class ShuffleTask {
     /** The number of rows between two checks for cancellation. */
     private static final int CHECK_EVERY = 1 << 12;
 
+    /** With fewer reducers, their sizes bound the rows of a key too loosely for the tracker to skip any. */
+    private static final int MIN_REDUCERS_TO_SKIP = 8;
+
     private ShuffleTask() {}
 
     /** The committed output, and its most frequent keys. */
@@ -110,7 +113,8 @@ final class ShuffleTask {
         ShuffleWriter writer = writer(output.spec(), context, services, spills);
         boolean isKeyless = output.rule() instanceof PartitionRule.ByOrdinal;
         KeyChecksum checksum = checksum(output);
-        KeyTracker keys = isKeyless ? KeyTracker.none() : tracker(output, checksum, services);
+        boolean maySkip = output.spec().reducers() >= MIN_REDUCERS_TO_SKIP && !(output.rule() instanceof PartitionRule.InPlace);
+        KeyTracker keys = isKeyless ? KeyTracker.none() : tracker(output, checksum, maySkip, services);
         int start = output.rule() instanceof PartitionRule.InPlace
                 ? planned
                 : context.partition().value();
@@ -133,7 +137,7 @@ final class ShuffleTask {
             if (checksum != null) {
                 RoutingChecksum.of(context).addToChecksum(checksum.value() + subtasks.checksum());
             }
-            KeySketch sketch = subtasks.sketchWith(keys.sketch());
+            KeySketch sketch = subtasks.sketchWith(keys.sketch(written.reducerRecords()));
             double share = 0.99
                     * services.sketches().leastShare(output.spec().reducers()); // hot overall implies hot in some task
             return new Written(written, sketch, sketch.names(share, services.codecs()));
@@ -149,8 +153,8 @@ final class ShuffleTask {
     }
 
     /** Returns a new tracker. If the output combines, the checksum gets its rows earlier, from the aggregation. */
-    static KeyTracker tracker(StageOutput.ToShuffle output, @Nullable KeyChecksum checksum, ExecutorServices services) {
-        return new KeyTracker(services.sketches().keys(), output.combiner() == null ? checksum : null);
+    static KeyTracker tracker(StageOutput.ToShuffle output, @Nullable KeyChecksum checksum, boolean maySkip, ExecutorServices services) {
+        return new KeyTracker(services.sketches().keys(), output.combiner() == null ? checksum : null, maySkip);
     }
 
     /** Writes rows to an exchange and flushes it. */

@@ -166,7 +166,7 @@ final class SubtaskRun implements SubtaskPool.Worker, TaskContext {
             SpillContext spills = new SpillContext(
                     attempt(), memory, services.directories(), services.files(), counters, services.sortSettings());
             KeyChecksum checksum = ShuffleTask.checksum(shuffle);
-            KeyTracker keys = ShuffleTask.tracker(shuffle, checksum, services);
+            KeyTracker keys = ShuffleTask.tracker(shuffle, checksum, false, services);
             ExchangeWriter exchange = new ExchangeWriter(
                     PartitionFunction.of(shuffle.rule(), 0, codecs()),
                     new Batches(output),

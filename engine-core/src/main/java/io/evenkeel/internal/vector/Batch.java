@@ -263,6 +263,25 @@ public final class Batch {
 
     /** Estimates the length of the encoding of each row. Fixed-width values count also where they are null. */
     public void lengths(int[] into) {
+        Arrays.fill(into, 0, size, fixedLength());
+        for (Leaf leaf : leaves) {
+            if (leaf.column().longestValue() > 0) {
+                addLengths(leaf.column().dictionary(), leaf.column().words(size), into);
+            }
+        }
+    }
+
+    /** Returns the result of {@link #lengths} if it is the same for any row of these columns, and otherwise -1. */
+    public int commonLength() {
+        for (Leaf leaf : leaves) {
+            if (leaf.column().longestValue() > 0) {
+                return -1;
+            }
+        }
+        return fixedLength();
+    }
+
+    private int fixedLength() {
         int fixed = 0;
         for (int column = 0;
                 column < leaves.length;
@@ -274,12 +293,7 @@ public final class Batch {
                     ? leaf.logical().type().encodedLength()
                     : leaf.kind() != null ? leaf.kind().width() : leaf.part().type() == String.class ? 1 : 0;
         }
-        Arrays.fill(into, 0, size, fixed);
-        for (Leaf leaf : leaves) {
-            if (leaf.column().longestValue() > 0) {
-                addLengths(leaf.column().dictionary(), leaf.column().words(size), into);
-            }
-        }
+        return fixed;
     }
 
     private void addLengths(Dictionary dictionary, long[] numbers, int[] into) {

@@ -192,7 +192,7 @@ public final class ExchangeWriter implements Closeable {
     }
 
     private void buffer(Batch pairs, long[] keyHashes) throws IOException {
-        tracker.add(pairs, keyHashes, partitions);
+        tracker.add(pairs, keyHashes, partitions, function.hasKeptKeysTogether());
         PartitionBuffer target = bufferFor(pairs.rowType());
         target.add(pairs, partitions);
         long needed = target.bytes() / RESERVATION_BYTES * RESERVATION_BYTES;

@@ -33,6 +33,7 @@ public final class KeyTracker {
     private @Nullable KeySketcher sketcher;
 
     private final @Nullable KeyChecksum checksum;
+    private final boolean maySkip;
     private final ByteWriter encoded = new ByteWriter(0);
     private final Map<String, Codec<Object>> codecsOfLongKeys = new HashMap<>();
     private int[] rowBytes = {};
@@ -40,11 +41,16 @@ public final class KeyTracker {
 
     /** Creates a tracker whose sketch has a given resolution; 0 tracks nothing. */
     public KeyTracker(int keys) {
-        this(keys, null);
+        this(keys, null, false);
     }
 
-    /** Creates a tracker that also adds the rows to a checksum, unless that is null. */
-    public KeyTracker(int keys, @Nullable KeyChecksum checksum) {
+    /**
+     * Creates a tracker that also adds the rows to a checksum, unless that is null.
+     *
+     * @param maySkip whether batches without a frequent key may stay uncounted, which suits {@link #sketch(long[])}
+     */
+    public KeyTracker(int keys, @Nullable KeyChecksum checksum, boolean maySkip) {
+        this.maySkip = maySkip;
         this.checksum = checksum;
         this.sketcher = keys == 0 ? null : new KeySketcher(keys);
     }
@@ -53,8 +59,12 @@ public final class KeyTracker {
         return new KeyTracker(0);
     }
 
-    /** Counts the pairs that are not dropped. */
-    void add(Batch pairs, long[] hashes, int[] partitions) {
+    /**
+     * Counts the pairs that are not dropped.
+     *
+     * @param areKeysTogether as {@link PartitionFunction#hasKeptKeysTogether} returns it
+     */
+    void add(Batch pairs, long[] hashes, int[] partitions, boolean areKeysTogether) {
         if (checksum != null) {
             checksum.add(pairs, hashes, partitions);
         }
@@ -66,9 +76,11 @@ public final class KeyTracker {
             rowBytes = new int[pairs.size()];
             selected = new int[pairs.size()];
         }
-        pairs.lengths(rowBytes);
+        int count = select(counting, pairs, hashes, partitions, areKeysTogether);
+        if (count == 0) {
+            return;
+        }
         Batch keys = pairs.keys();
-        int count = counting.select(hashes, rowBytes, partitions, pairs.size(), selected);
         for (int next = compete(counting, hashes, 0, count);
                 next < count;
                 next = compete(counting, hashes, next + 1, count)) {
@@ -76,6 +88,23 @@ public final class KeyTracker {
             keys.write(selected[next], encoded);
             counting.sample(sample(keys.codec(), encoded.array(), encoded.position()));
         }
+    }
+
+    /** Returns the number of selected rows. If there are any, {@link #rowBytes} holds the lengths of the batch. */
+    private int select(KeySketcher counting, Batch pairs, long[] hashes, int[] partitions, boolean areKeysTogether) {
+        int length = pairs.commonLength();
+        if (length < 0 || !areKeysTogether) {
+            pairs.lengths(rowBytes);
+            return counting.select(hashes, rowBytes, partitions, pairs.size(), selected);
+        }
+        if (maySkip && counting.skips(hashes, length, pairs.size())) {
+            return 0;
+        }
+        int count = counting.select(hashes, length, pairs.size(), selected);
+        if (count > 0) {
+            pairs.lengths(rowBytes);
+        }
+        return count;
     }
 
     /** Counts selected rows up to and including the first whose key the sketch wants, and returns its index, or {@code to}. */
@@ -126,6 +155,18 @@ public final class KeyTracker {
     /** Returns the sketch, which is empty if keys were not tracked. */
     public KeySketch sketch() {
         return sketcher == null ? KeySketch.none() : withFewLongKeys(sketcher.finish());
+    }
+
+    /**
+     * Returns the sketch, given how many rows each reducer got. Rows are skipped only while equal keys go to one reducer, so no
+     * key has more of them than the largest reducer has rows.
+     */
+    public KeySketch sketch(long[] reducerRecords) {
+        long largest = 0;
+        for (long records : reducerRecords) {
+            largest = Math.max(largest, records);
+        }
+        return sketcher == null ? KeySketch.none() : withFewLongKeys(sketcher.finish(largest));
     }
 
     /** Keeps the most frequent of the long keys whole, and shortens the others. */

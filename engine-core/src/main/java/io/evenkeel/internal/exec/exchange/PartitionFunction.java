@@ -79,12 +79,18 @@ public abstract class PartitionFunction {
         return false;
     }
 
+    /** Returns true only if no row so far was {@link #DROPPED}, and all rows with equal keys got the same partition. */
+    boolean hasKeptKeysTogether() {
+        return false;
+    }
+
     private static class ByHash extends PartitionFunction {
 
         private static final long NULL_HASH = StructuralHash.hash(null);
 
         private final NullKeys nullKeys;
         private final RoundRobin spread;
+        private boolean hasDivertedNull;
 
         ByHash(int partitions, NullKeys nullKeys, int task) {
             super(partitions);
@@ -97,6 +103,7 @@ public abstract class PartitionFunction {
             if (key != null || nullKeys == NullKeys.TOGETHER) {
                 return StructuralHash.reducer(hash, partitions());
             }
+            hasDivertedNull = true;
             return nullKeys == NullKeys.DROPPED ? DROPPED : spread.next();
         }
 
@@ -122,6 +129,11 @@ public abstract class PartitionFunction {
         @Override
         boolean dropsNullKeys() {
             return nullKeys == NullKeys.DROPPED;
+        }
+
+        @Override
+        boolean hasKeptKeysTogether() {
+            return !hasDivertedNull;
         }
     }
 
@@ -216,6 +228,11 @@ public abstract class PartitionFunction {
         @Override
         boolean needsKeyObjects(RowType keys) {
             return !bounds.comparesWords(keys);
+        }
+
+        @Override
+        boolean hasKeptKeysTogether() {
+            return true;
         }
     }
 

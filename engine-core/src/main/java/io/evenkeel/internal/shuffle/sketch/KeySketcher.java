@@ -1,7 +1,7 @@
 package io.evenkeel.internal.shuffle.sketch;
 
-import io.evenkeel.internal.codec.StructuralHash;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,11 +19,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>  counted  ≤  truth  ≤  counted + what the set's counters did not count</pre>
  *
- * <p>These bounds hold for any input. They are as narrow as the hash spreads keys evenly: with k sets, what the counters of a
+ * <p>These bounds hold for any input. They are as narrow as the low bits of the hash spread keys evenly: with k sets, what the counters of a
  * set did not count is about 1/k of the records of all keys that don't stand out.
  *
  * <p>They also hold if a record does not compete at all. A key that stands out makes its set stand out, so {@link #select} lets
  * only the records of such sets compete. On uniform data a record then costs one addition.
+ *
+ * <p>While no set stands out, {@link #skips} spares even that. Any key may have had the skipped records, so they raise every upper
+ * bound, up to a limit that the caller of {@link #finish(long)} knows. Lower bounds come from the counters alone.
  */
 public final class KeySketcher {
 
@@ -64,8 +67,14 @@ public final class KeySketcher {
 
     private static final int MIN_BATCH_PER_SET = 2;
 
-    /** A set stands out if it exceeds the others by so many standard deviations, and by a quarter of 1/k of all. */
+    /**
+     * A set stands out if it exceeds the others by a quarter of 1/k of all, and by so many standard deviations. The batch that
+     * completes the first records needs only the former, since a short task has no later batch in which to catch up.
+     */
     private static final double DEVIATIONS = 3.5;
+
+    /** With so many records for each set, a key that is frequent enough to be reported has usually stood out. */
+    private static final int SKIPS_AFTER_RECORDS_PER_SET = 64;
 
     private final int k;
     private final int sampledFromBytes;
@@ -74,12 +83,22 @@ public final class KeySketcher {
     /** What went through each set, as a counter. */
     private final long[] totals;
 
-    private final boolean[] standsOut;
+    /** 1 for each set whose records compete, otherwise 0. */
+    private final byte[] standsOut;
+
     private final int mask;
     private final @Nullable KeySample[] samples;
+    private final SkippedRecords skipped;
     private int last;
+
+    /** Without the skipped ones, as is {@link #bytes}. */
     private long records;
+
     private long bytes;
+
+    /** Whether no record of the last counted batch had to compete. */
+    private boolean isUniform;
+
     private long competitors;
 
     /** An average record has about {@code 1 << byteShift} bytes. */
@@ -96,9 +115,10 @@ public final class KeySketcher {
         int count = k <= 4 ? 4 : Integer.highestOneBit(k - 1) << 1;
         this.sets = new long[count << SET_BITS];
         this.totals = new long[count];
-        this.standsOut = new boolean[count];
+        this.standsOut = new byte[count];
         this.mask = count - 1;
         this.samples = new KeySample[count * WAYS];
+        this.skipped = new SkippedRecords(k, count);
     }
 
     /** One that asks for every key at once: where records are few and each key is to be named. */
@@ -114,7 +134,7 @@ public final class KeySketcher {
     public boolean add(long hash, int recordBytes) {
         records++;
         bytes += recordBytes;
-        totals[StructuralHash.slot(hash, mask)] += ONE_RECORD + recordBytes;
+        totals[setOf(hash, mask)] += ONE_RECORD + recordBytes;
         return compete(hash, recordBytes);
     }
 
@@ -125,18 +145,43 @@ public final class KeySketcher {
      * @param partitions negative for a record that does not count
      */
     public int select(long[] hashes, int[] recordBytes, int[] partitions, int size, int[] selected) {
-        boolean takesAll =
-                records < (long) FIRST_RECORDS_PER_SET * totals.length || size < MIN_BATCH_PER_SET * totals.length;
+        long earlier = records;
         addToTotals(hashes, recordBytes, partitions, size);
-        if (!takesAll && !markSets()) {
-            return 0;
-        }
+        int candidates = selectCounted(hashes, size, earlier, selected);
         int count = 0;
-        for (int row = 0; row < size; row++) {
-            selected[count] = row;
-            count += partitions[row] >= 0 && (takesAll || standsOut[StructuralHash.slot(hashes[row], mask)]) ? 1 : 0;
+        for (int next = 0; next < candidates; next++) {
+            selected[count] = selected[next];
+            count += partitions[selected[next]] >= 0 ? 1 : 0;
         }
         return count;
+    }
+
+    /** Does the same, faster, for records that all count and all have the same size. */
+    public int select(long[] hashes, int recordBytes, int size, int[] selected) {
+        long earlier = records;
+        addToTotals(hashes, ONE_RECORD + recordBytes, size);
+        records += size;
+        bytes += (long) size * recordBytes;
+        return selectCounted(hashes, size, earlier, selected);
+    }
+
+    /**
+     * Takes a batch of records of one size without counting their keys, if neither the earlier records nor a sample of these
+     * show a frequent key. If it returns false, the caller must {@link #select} from the batch.
+     */
+    public boolean skips(long[] hashes, int recordBytes, int size) {
+        return isUniform
+                && records >= (long) SKIPS_AFTER_RECORDS_PER_SET * totals.length
+                && size >= MIN_BATCH_PER_SET * totals.length
+                && skipped.tryAdd(hashes, recordBytes, size);
+    }
+
+    private void addToTotals(long[] hashes, long one, int size) {
+        long[] ofSets = totals;
+        int lastSet = ofSets.length - 1;
+        for (int row = 0; row < size; row++) {
+            ofSets[setOf(hashes[row], lastSet)] += one;
+        }
     }
 
     private void addToTotals(long[] hashes, int[] recordBytes, int[] partitions, int size) {
@@ -146,7 +191,7 @@ public final class KeySketcher {
         for (int row = 0; row < size; row++) {
             if (partitions[row] >= 0) {
                 long one = ONE_RECORD + recordBytes[row];
-                ofSets[StructuralHash.slot(hashes[row], lastSet)] += one;
+                ofSets[setOf(hashes[row], lastSet)] += one;
                 sum += one;
             }
         }
@@ -154,22 +199,59 @@ public final class KeySketcher {
         bytes += sum & BYTES;
     }
 
-    /** Marks the sets that stand out by records or by bytes, and returns whether there are any. */
-    private boolean markSets() {
-        long maxRecords = usualLimit(records, BYTE_BITS, -1);
-        long maxBytes = usualLimit(bytes, 0, BYTES);
-        boolean any = false;
-        for (int set = 0; set < totals.length; set++) {
-            standsOut[set] = totals[set] >>> BYTE_BITS > maxRecords || (totals[set] & BYTES) > maxBytes;
-            any |= standsOut[set];
+    /** Uses the low bits, which are independent of a key's reducer and of its slot in a hash table. */
+    static int setOf(long hash, int lastSet) {
+        return (int) hash & lastSet;
+    }
+
+    /** Selects from a batch that is in the totals, and that came after {@code earlier} records. */
+    private int selectCounted(long[] hashes, int size, long earlier, int[] selected) {
+        long first = (long) FIRST_RECORDS_PER_SET * totals.length;
+        if (records < first || size < MIN_BATCH_PER_SET * totals.length) {
+            Arrays.fill(standsOut, (byte) 1);
+            isUniform = false;
+        } else {
+            isUniform = !markSets(earlier < first ? 0 : DEVIATIONS);
         }
-        return any;
+        if (isUniform) {
+            return 0;
+        }
+        byte[] marks = standsOut;
+        int lastSet = marks.length - 1;
+        int count = 0;
+        for (int row = 0; row < size; row++) {
+            selected[count] = row;
+            count += marks[setOf(hashes[row], lastSet)];
+        }
+        return count;
+    }
+
+    /** Marks the sets that stand out by records or by bytes, and returns whether there are any. */
+    private boolean markSets(double deviations) {
+        if (!anyExceeds(
+                limit((double) records / totals.length, records, deviations),
+                limit((double) bytes / totals.length, bytes, deviations))) {
+            return false;
+        }
+        long maxRecords = usualLimit(records, BYTE_BITS, -1, deviations);
+        long maxBytes = usualLimit(bytes, 0, BYTES, deviations);
+        for (int set = 0; set < totals.length; set++) {
+            standsOut[set] = (byte) (totals[set] >>> BYTE_BITS > maxRecords || (totals[set] & BYTES) > maxBytes ? 1 : 0);
+        }
+        return true;
+    }
+
+    private boolean anyExceeds(long maxRecords, long maxBytes) {
+        long margins = 0;
+        for (long total : totals) {
+            margins |= (maxRecords - (total >>> BYTE_BITS)) | (maxBytes - (total & BYTES));
+        }
+        return margins < 0;
     }
 
     /** Returns the limit for one half of the totals. The usual set is the mean of those that do not stand out from the mean of all. */
-    private long usualLimit(long all, int shift, long bits) {
-        double perRecord = (double) all / Math.max(1, records);
-        long first = limit((double) all / totals.length, all, perRecord);
+    private long usualLimit(long all, int shift, long bits, double deviations) {
+        long first = limit((double) all / totals.length, all, deviations);
         long sum = 0;
         int usual = 0;
         for (long total : totals) {
@@ -177,11 +259,12 @@ public final class KeySketcher {
             sum += amount <= first ? amount : 0;
             usual += amount <= first ? 1 : 0;
         }
-        return limit((double) sum / Math.max(1, usual), all, perRecord);
+        return limit((double) sum / Math.max(1, usual), all, deviations);
     }
 
-    private long limit(double mean, long all, double perRecord) {
-        return (long) (mean + Math.max(all / 4.0 / k, DEVIATIONS * Math.sqrt(mean * perRecord)));
+    private long limit(double mean, long all, double deviations) {
+        double perRecord = (double) all / Math.max(1, records);
+        return (long) (mean + Math.max(all / 4.0 / k, deviations * Math.sqrt(mean * perRecord)));
     }
 
     /**
@@ -191,7 +274,7 @@ public final class KeySketcher {
      */
     public boolean compete(long hash, int recordBytes) {
         competitors++;
-        int set = StructuralHash.slot(hash, mask);
+        int set = setOf(hash, mask);
         int base = set << SET_BITS;
         long[] counters = sets;
         long one = ONE_RECORD + recordBytes;
@@ -248,11 +331,22 @@ public final class KeySketcher {
      * counter holds nothing is known but how many they are.
      */
     public KeySketch finish() {
+        return finish(Long.MAX_VALUE);
+    }
+
+    /** Does the same with narrower upper bounds, given a proven limit on the skipped records that one key has. */
+    public KeySketch finish(long maxSkippedOfKey) {
+        long allRecords = records + skipped.records();
+        long allBytes = bytes + skipped.bytes();
         if (records >= 1L << RECORD_BITS || bytes > BYTES) {
-            return new KeySketch(records, bytes, records, bytes, List.of());
+            return new KeySketch(allRecords, allBytes, allRecords, allBytes, List.of());
         }
+        long unseenRecords = Math.min(skipped.records(), maxSkippedOfKey);
+        long unseenBytes = skipped.maxBytesOf(unseenRecords);
         long untrackedRecords = 0;
         long untrackedBytes = 0;
+        long fewRecords = allRecords / k / 2;
+        long fewBytes = allBytes / k / 2;
         List<KeyEntry> entries = new ArrayList<>();
         for (int set = 0; set <= mask; set++) {
             int base = set << SET_BITS;
@@ -262,22 +356,18 @@ public final class KeySketcher {
             }
             untrackedRecords = Math.max(untrackedRecords, missed >>> BYTE_BITS);
             untrackedBytes = Math.max(untrackedBytes, missed & BYTES);
-            for (int way = 0; way < WAYS; way++) {
+            for (int way = 0; way < WAYS && missed != totals[set]; way++) {
                 long least = sets[base + COUNTERS + way];
                 long most = least + missed;
-                if (least >>> BYTE_BITS > records / k / 2 || (least & BYTES) > bytes / k / 2) {
+                if (least >>> BYTE_BITS > fewRecords || (least & BYTES) > fewBytes) {
                     KeySample sample = sets[base + LIVES + way] < 0 ? samples[set * WAYS + way] : null;
-                    entries.add(entry(sets[base + way], least, most, sample));
+                    entries.add(new KeyEntry(sets[base + way], least >>> BYTE_BITS, (most >>> BYTE_BITS) + unseenRecords, least & BYTES, (most & BYTES) + unseenBytes, sample));
                 } else {
                     untrackedRecords = Math.max(untrackedRecords, most >>> BYTE_BITS);
                     untrackedBytes = Math.max(untrackedBytes, most & BYTES);
                 }
             }
         }
-        return new KeySketch(records, bytes, untrackedRecords, untrackedBytes, entries);
-    }
-
-    private static KeyEntry entry(long hash, long least, long most, @Nullable KeySample sample) {
-        return new KeyEntry(hash, least >>> BYTE_BITS, most >>> BYTE_BITS, least & BYTES, most & BYTES, sample);
+        return new KeySketch(allRecords, allBytes, untrackedRecords + unseenRecords, untrackedBytes + unseenBytes, entries);
     }
 }

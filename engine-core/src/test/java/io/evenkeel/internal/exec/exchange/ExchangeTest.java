@@ -20,6 +20,7 @@ import io.evenkeel.internal.shuffle.read.Chunk;
 import io.evenkeel.internal.shuffle.read.ChunkReader;
 import io.evenkeel.internal.shuffle.sketch.KeyEntry;
 import io.evenkeel.internal.shuffle.sketch.KeySample;
+import io.evenkeel.internal.shuffle.sketch.KeySketch;
 import io.evenkeel.internal.spill.SpillScene;
 import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.BatchBuilder;
@@ -45,6 +46,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -215,6 +217,69 @@ final class ExchangeTest {
         assertThat(entries).hasSize(10);
         assertThat(entries.subList(0, 4)).allMatch(entry -> entry.sample() instanceof KeySample.Whole);
         assertThat(entries.subList(4, 10)).allMatch(entry -> entry.sample() instanceof KeySample.Shortened);
+    }
+
+    /** The ways in which a frequent key, or null, is placed among 60,000 rows of rare keys. */
+    private enum Placement {
+        NONE(row -> false),
+        SPREAD(row -> row % 200 == 0),
+        EARLY_RUN(row -> row < 1_000),
+        LATE_RUN(row -> row >= 48_500 && row < 50_500),
+        LAST_ROWS(row -> row >= 59_000),
+        LATE_EVERY_EIGHTH(row -> row > 40_000 && row % 8 == 3),
+        LATE_EVERY_64TH(row -> row > 25_000 && row % 64 == 5),
+        TOO_RARE(row -> row > 30_000 && row % 500 == 0);
+
+        @SuppressWarnings("ImmutableEnumChecker") // the predicates have no state
+        private final IntPredicate isHot;
+
+        Placement(IntPredicate isHot) {
+            this.isHot = isHot;
+        }
+    }
+
+    @Test
+    void skippingUniformBatchesKeepsTheBoundsAndFindsLateKeys() throws Exception {
+        for (Placement placement : Placement.values()) {
+            checkSketch(placement, -1L, NullKeys.TOGETHER);
+        }
+        checkSketch(Placement.LATE_RUN, null, NullKeys.SPREAD);
+        checkSketch(Placement.LATE_RUN, null, NullKeys.DROPPED);
+    }
+
+    private void checkSketch(Placement placement, @Nullable Long hot, NullKeys nullKeys) throws Exception {
+        Random random = new Random(placement.ordinal());
+        List<Pair<Object, Object>> pairs = IntStream.range(0, 60_000)
+                .mapToObj(row -> new Pair<Object, Object>(placement.isHot.test(row) ? hot : (Object) random.nextLong(), 0L))
+                .toList();
+        KeyTracker tracker = new KeyTracker(256, null, true);
+        Shuffle shuffle = new Shuffle(random);
+        try (SpillScene scene = new SpillScene(directory, 1 << 26, SpillScene.small(4));
+                ExchangeWriter writer = new ExchangeWriter(
+                        PartitionFunction.of(new PartitionRule.ByHash(16, nullKeys), 0, codecs),
+                        shuffle, tracker, codecs, scene.memory(), 1 << 25)) {
+            write(pairs, false, writer);
+            writer.flush();
+        }
+        long[] reducerRecords = shuffle.chunks.values().stream()
+                .mapToLong(chunks -> chunks.stream().mapToLong(Chunk::records).sum())
+                .toArray();
+        KeySketch sketch = tracker.sketch(reducerRecords);
+        long placed = IntStream.range(0, pairs.size()).filter(placement.isHot).count();
+        long rows = nullKeys == NullKeys.DROPPED ? 0 : placed;
+        assertThat(sketch.records()).isEqualTo(pairs.size() - placed + rows);
+        if (rows < 100) {
+            assertThat(sketch.entries()).as("%s", placement).isEmpty();
+            assertThat(sketch.untrackedRecords()).as("%s was skipped", placement).isBetween(60_000L / 17, 60_000L / 14);
+            assertThat(sketch.untrackedBytes()).isGreaterThanOrEqualTo(16 * (60_000L / 17));
+            return;
+        }
+        assertThat(sketch.entries()).as("%s", placement).singleElement().satisfies(entry -> {
+            assertThat(entry.hash()).isEqualTo(StructuralHash.hash(hot));
+            assertThat(entry.recordsAtLeast()).isBetween(rows / 2, rows);
+            assertThat(entry.recordsAtMost()).isBetween(rows, 2 * rows + 60_000 / 14);
+            assertThat(entry.bytesAtMost()).isGreaterThanOrEqualTo(16 * rows);
+        });
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.evenkeel.internal.skew.adaptive;
 
+import io.evenkeel.id.ShuffleId;
 import io.evenkeel.internal.exec.exchange.Redistribution;
 import io.evenkeel.internal.plan.adapt.AdaptiveRules;
 import io.evenkeel.internal.plan.adapt.ReadGroup;
@@ -44,11 +45,22 @@ final class SkewRules implements AdaptiveRules {
         Optional<Redistribution> redistribution = site.operator().redistribution();
         if (redistribution.isPresent()) {
             return new RedistributionRule(settings, redistribution.get()).round(site, statistics);
+        } else if (!hasFrequentKeys(site, statistics)) { // the rounds of a join work on known keys only
+            return ReadPlan.NO_TASKS;
         }
         Loads loads = new Loads(site, statistics, settings);
         return site.role().index() == 0
                 ? new KeyCountRule(settings).plan(site, loads)
                 : new ByKeyRule(settings).isolate(site, loads, statistics);
+    }
+
+    private static boolean hasFrequentKeys(ReadSite site, RuntimeStatistics statistics) {
+        for (ShuffleId shuffle : site.shuffles()) {
+            if (!statistics.volume(shuffle).keys().entries().isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private ReadPlan reads(ReadSite site, RuntimeStatistics statistics) {
