@@ -51,7 +51,12 @@ public final class UniformCost {
                             rows(session, rows).reduceByKey(Long::sum).count()),
             new Job("group", (session, rows) -> rows(session, rows).groupByKey().count()),
             new Job("sort", (session, rows) -> rows(session, rows).sortByKey().count()),
-            new Job("text", (session, rows) -> rows(session, rows).keyBy(row -> "key " + row.key()).groupByKey().count()));
+            new Job(
+                    "text",
+                    (session, rows) -> rows(session, rows)
+                            .keyBy(row -> "key " + row.key())
+                            .groupByKey()
+                            .count()));
 
     /** Prints the medians, and the median ratio of a pair with its 95 % confidence interval. */
     public static void main(String[] arguments) {

@@ -113,7 +113,8 @@ final class ShuffleTask {
         ShuffleWriter writer = writer(output.spec(), context, services, spills);
         boolean isKeyless = output.rule() instanceof PartitionRule.ByOrdinal;
         KeyChecksum checksum = checksum(output);
-        boolean maySkip = output.spec().reducers() >= MIN_REDUCERS_TO_SKIP && !(output.rule() instanceof PartitionRule.InPlace);
+        boolean maySkip =
+                output.spec().reducers() >= MIN_REDUCERS_TO_SKIP && !(output.rule() instanceof PartitionRule.InPlace);
         KeyTracker keys = isKeyless ? KeyTracker.none() : tracker(output, checksum, maySkip, services);
         int start = output.rule() instanceof PartitionRule.InPlace
                 ? planned
@@ -153,7 +154,8 @@ final class ShuffleTask {
     }
 
     /** Returns a new tracker. If the output combines, the checksum gets its rows earlier, from the aggregation. */
-    static KeyTracker tracker(StageOutput.ToShuffle output, @Nullable KeyChecksum checksum, boolean maySkip, ExecutorServices services) {
+    static KeyTracker tracker(
+            StageOutput.ToShuffle output, @Nullable KeyChecksum checksum, boolean maySkip, ExecutorServices services) {
         return new KeyTracker(services.sketches().keys(), output.combiner() == null ? checksum : null, maySkip);
     }
 

@@ -134,7 +134,10 @@ final class TaskSplitter implements SubtaskRun.Parent, AutoCloseable {
     }
 
     private boolean hasOneSource() {
-        return opened.program().steps().stream().filter(step -> step.inputs().size() != 1).count() == 1;
+        return opened.program().steps().stream()
+                        .filter(step -> step.inputs().size() != 1)
+                        .count()
+                == 1;
     }
 
     /** Returns the lists of a {@code flatMap} as divisible, unless they may hold groups, which only the task can read. */

@@ -31,7 +31,9 @@ public record KeySketch(long records, long bytes, long untrackedRecords, long un
 
     /** Sorts and copies the entries. */
     public KeySketch {
-        entries = entries.isEmpty() ? List.of() : entries.stream().sorted(MOST_FIRST).toList();
+        entries = entries.isEmpty()
+                ? List.of()
+                : entries.stream().sorted(MOST_FIRST).toList();
     }
 
     /** The sketch of no records. */

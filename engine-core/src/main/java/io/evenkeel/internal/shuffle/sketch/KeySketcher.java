@@ -236,7 +236,8 @@ public final class KeySketcher {
         long maxRecords = usualLimit(records, BYTE_BITS, -1, deviations);
         long maxBytes = usualLimit(bytes, 0, BYTES, deviations);
         for (int set = 0; set < totals.length; set++) {
-            standsOut[set] = (byte) (totals[set] >>> BYTE_BITS > maxRecords || (totals[set] & BYTES) > maxBytes ? 1 : 0);
+            standsOut[set] =
+                    (byte) (totals[set] >>> BYTE_BITS > maxRecords || (totals[set] & BYTES) > maxBytes ? 1 : 0);
         }
         return true;
     }
@@ -361,13 +362,20 @@ public final class KeySketcher {
                 long most = least + missed;
                 if (least >>> BYTE_BITS > fewRecords || (least & BYTES) > fewBytes) {
                     KeySample sample = sets[base + LIVES + way] < 0 ? samples[set * WAYS + way] : null;
-                    entries.add(new KeyEntry(sets[base + way], least >>> BYTE_BITS, (most >>> BYTE_BITS) + unseenRecords, least & BYTES, (most & BYTES) + unseenBytes, sample));
+                    entries.add(new KeyEntry(
+                            sets[base + way],
+                            least >>> BYTE_BITS,
+                            (most >>> BYTE_BITS) + unseenRecords,
+                            least & BYTES,
+                            (most & BYTES) + unseenBytes,
+                            sample));
                 } else {
                     untrackedRecords = Math.max(untrackedRecords, most >>> BYTE_BITS);
                     untrackedBytes = Math.max(untrackedBytes, most & BYTES);
                 }
             }
         }
-        return new KeySketch(allRecords, allBytes, untrackedRecords + unseenRecords, untrackedBytes + unseenBytes, entries);
+        return new KeySketch(
+                allRecords, allBytes, untrackedRecords + unseenRecords, untrackedBytes + unseenBytes, entries);
     }
 }

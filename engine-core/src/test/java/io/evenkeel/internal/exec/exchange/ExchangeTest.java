@@ -248,16 +248,21 @@ final class ExchangeTest {
     }
 
     private void checkSketch(Placement placement, @Nullable Long hot, NullKeys nullKeys) throws Exception {
-        Random random = new Random(placement.ordinal());
+        Random random = new Random(placement.name().hashCode());
         List<Pair<Object, Object>> pairs = IntStream.range(0, 60_000)
-                .mapToObj(row -> new Pair<Object, Object>(placement.isHot.test(row) ? hot : (Object) random.nextLong(), 0L))
+                .mapToObj(row ->
+                        new Pair<Object, Object>(placement.isHot.test(row) ? hot : (Object) random.nextLong(), 0L))
                 .toList();
         KeyTracker tracker = new KeyTracker(256, null, true);
         Shuffle shuffle = new Shuffle(random);
         try (SpillScene scene = new SpillScene(directory, 1 << 26, SpillScene.small(4));
                 ExchangeWriter writer = new ExchangeWriter(
                         PartitionFunction.of(new PartitionRule.ByHash(16, nullKeys), 0, codecs),
-                        shuffle, tracker, codecs, scene.memory(), 1 << 25)) {
+                        shuffle,
+                        tracker,
+                        codecs,
+                        scene.memory(),
+                        1 << 25)) {
             write(pairs, false, writer);
             writer.flush();
         }
@@ -270,7 +275,9 @@ final class ExchangeTest {
         assertThat(sketch.records()).isEqualTo(pairs.size() - placed + rows);
         if (rows < 100) {
             assertThat(sketch.entries()).as("%s", placement).isEmpty();
-            assertThat(sketch.untrackedRecords()).as("%s was skipped", placement).isBetween(60_000L / 17, 60_000L / 14);
+            assertThat(sketch.untrackedRecords())
+                    .as("%s was skipped", placement)
+                    .isBetween(60_000L / 17, 60_000L / 14);
             assertThat(sketch.untrackedBytes()).isGreaterThanOrEqualTo(16 * (60_000L / 17));
             return;
         }
