@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Many pairs are radix-sorted by the leading bytes of their prefixes, with one pass for each byte that is not the same everywhere,
  * and only as many bytes as are needed to separate that many pairs. Ranges that still differ in later bytes are sorted again in the same
- * way. Few pairs, and those with equal prefixes, are merge-sorted. So it takes O(n log n) comparisons at most, and O(n) for n equal keys.
+ * way. Few pairs are sorted by insertion, and those with equal prefixes by merging. So it takes O(n log n) comparisons at most, and O(n)
+ * for n equal keys.
  *
  * <p>Confined to one thread.
  */
 public final class PointerSort {
 
-    private static final int FEW = 256;
-    private static final int INSERTION = 8;
+    private static final int FEW = 64;
 
     /** The bits sorted beyond those that evenly spread prefixes need, so that few pairs collide by chance. */
     private static final int SPARE_BITS = 3;
@@ -74,11 +74,7 @@ public final class PointerSort {
      * @param digits how many of the last bytes of the prefixes may differ
      */
     private void sort(int start, int end, int digits) {
-        if (end - start <= FEW) {
-            mergeSort(start, end);
-            return;
-        }
-        int rest = radixSort(start, end, digits);
+        int rest = end - start <= FEW ? insertByPrefixes(start, end) : radixSort(start, end, digits);
         int first = start;
         boolean isOneKey = true;
         for (int i = start + 1; i < end; i++) {
@@ -102,7 +98,7 @@ public final class PointerSort {
         if (!isOneKey) {
             sort(start, end, digits);
         } else if (ties != null && end - start > 1) {
-            mergeSort(start, end);
+            mergeSort(start, end, ties);
         }
     }
 
@@ -171,60 +167,45 @@ public final class PointerSort {
         }
     }
 
-    private void mergeSort(int start, int end) {
-        if (end - start <= INSERTION) {
-            insertionSort(start, end);
+    /** Sorts by whole prefixes, and returns 0 as the number of ignored bytes. */
+    private int insertByPrefixes(int start, int end) {
+        long[] all = pairs;
+        for (int i = 2 * start + 2; i < 2 * end; i += 2) {
+            long prefix = all[i];
+            long address = all[i + 1];
+            int to = i;
+            for (; to > 2 * start && all[to - 2] + Long.MIN_VALUE > prefix + Long.MIN_VALUE; to -= 2) {
+                all[to] = all[to - 2];
+                all[to + 1] = all[to - 1];
+            }
+            all[to] = prefix;
+            all[to + 1] = address;
+        }
+        return 0;
+    }
+
+    /** Sorts pairs with equal prefixes, so only their addresses move. */
+    private void mergeSort(int start, int end, Ties order) {
+        if (end - start < 2) {
             return;
         }
         int middle = (start + end) >>> 1;
-        mergeSort(start, middle);
-        mergeSort(middle, end);
-        if (compare(pairs, 2 * middle - 2, 2 * middle) > 0) {
-            merge(start, middle, end);
+        mergeSort(start, middle, order);
+        mergeSort(middle, end, order);
+        if (order.compare(pairs[2 * middle - 1], pairs[2 * middle + 1]) <= 0) {
+            return;
         }
-    }
-
-    private void merge(int start, int middle, int end) {
-        int left = workStart;
+        int left = workStart + 1;
         int leftEnd = left + 2 * (middle - start);
-        System.arraycopy(pairs, 2 * start, work, left, leftEnd - left);
-        int right = 2 * middle;
-        int target = 2 * start;
-        while (left < leftEnd && right < 2 * end) {
-            if (compare(work, left, right) <= 0) {
+        System.arraycopy(pairs, 2 * start, work, workStart, 2 * (middle - start));
+        for (int target = 2 * start + 1, right = 2 * middle + 1; left < leftEnd; target += 2) {
+            if (right > 2 * end || order.compare(work[left], pairs[right]) <= 0) {
                 pairs[target] = work[left];
-                pairs[target + 1] = work[left + 1];
                 left += 2;
             } else {
                 pairs[target] = pairs[right];
-                pairs[target + 1] = pairs[right + 1];
                 right += 2;
             }
-            target += 2;
         }
-        System.arraycopy(work, left, pairs, target, leftEnd - left);
-    }
-
-    private void insertionSort(int start, int end) {
-        for (int i = start + 1; i < end; i++) {
-            for (int j = 2 * i; j > 2 * start && compare(pairs, j - 2, j) > 0; j -= 2) {
-                swap(j - 2, j);
-            }
-        }
-    }
-
-    private void swap(int left, int right) {
-        long prefix = pairs[left];
-        long address = pairs[left + 1];
-        pairs[left] = pairs[right];
-        pairs[left + 1] = pairs[right + 1];
-        pairs[right] = prefix;
-        pairs[right + 1] = address;
-    }
-
-    /** Compares a pair of either array with one of {@link #pairs}. */
-    private int compare(long[] lefts, int left, int right) {
-        int byPrefix = Long.compareUnsigned(lefts[left], pairs[right]);
-        return byPrefix != 0 || ties == null ? byPrefix : ties.compare(lefts[left + 1], pairs[right + 1]);
     }
 }
