@@ -30,7 +30,7 @@ public record RowWork(
     static final int MAX_STEPS = 4;
 
     /** The number of inputs that a generated loop holds. Further ones get loops of their own. */
-    static final int MAX_INPUTS = 6;
+    public static final int MAX_INPUTS = 6;
 
     /**
      * A map or a filter: exactly one of {@code function} and {@code condition} is null.

@@ -53,15 +53,15 @@ public record WorkPlan(
         int[] copied = new int[work.inputs().size()];
         List<Boolean> called = new ArrayList<>();
         List<Further> further = new ArrayList<>();
-        Map<Integer, LateValues> late = new HashMap<>();
+        Map<Integer, LateValues> late = lateSums(records, work, values);
         for (int i = 0; i < copied.length; i++) {
             Input input = work.inputs().get(i);
             Reads read = input.reads(reads, values);
-            copied[i] = copied(input, read);
+            copied[i] = late.containsKey(i) ? CopiedParts.NONE : copied(input, read);
             boolean isUnasked = input.kind() == Kind.CALLED && input.function() == null && values.isPart();
             if (input.kind() == Kind.LATE && isPure(input, values, read)) {
                 RowAssembler maker = read.components() == null ? records.maker() : records.maker(read.components());
-                late.put(i, new LateValues(records.form(), maker, work.value(), input.function()));
+                late.put(i, new LateValues(records.form(), maker, work.value(), input.function(), read.part()));
             }
             boolean isCalled = copied[i] == CopiedParts.NONE && !isUnasked && !late.containsKey(i);
             called.add(isCalled && i < RowWork.MAX_INPUTS);
@@ -86,6 +86,27 @@ public record WorkPlan(
                         records.form().types()),
                 further,
                 Map.copyOf(late)));
+    }
+
+    /** Returns the sums that share one loop, by index. One or two take less time in the loops that all programs share. */
+    private static Map<Integer, LateValues> lateSums(RecordLoops records, RowWork work, Reads values) {
+        Map<Integer, Input> sums = new HashMap<>();
+        for (int i = 0; i < work.inputs().size() && sums.size() < RowWork.MAX_INPUTS; i++) {
+            Input input = work.inputs().get(i);
+            if (input.kind() == Kind.SUMMAND
+                    && input.function() != null
+                    && isPure(input, values, input.reads(records.reads(), values))) {
+                sums.put(i, input);
+            }
+        }
+        Map<Integer, LateValues> late = new HashMap<>();
+        if (sums.size() > 2) {
+            BitSet read = RowWork.componentsRead(records.reads(), work.value(), List.copyOf(sums.values()));
+            RowAssembler maker = read == null ? records.maker() : records.maker(read);
+            sums.forEach(
+                    (i, sum) -> late.put(i, new LateValues(records.form(), maker, work.value(), sum.function(), null)));
+        }
+        return late;
     }
 
     /** Returns whether all functions from a row to an input are pure. */

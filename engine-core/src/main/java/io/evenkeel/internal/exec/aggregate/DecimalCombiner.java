@@ -11,28 +11,29 @@ public record DecimalCombiner() implements Combiner<Object, Object[]> {
 
     @Override
     public Object[] create(Object value) {
-        return add(new Object[] {0L, 0L, 0L}, value);
+        return value == null ? new Object[] {0L, 0L, 0L} : state(1, (BigDecimal) value);
+    }
+
+    private static Object[] state(long count, BigDecimal sum) {
+        return GroupedDecimals.DECIMAL.fits(sum)
+                ? new Object[] {count, GroupedDecimals.DECIMAL.first(sum), (long) sum.scale()}
+                : new Object[] {count, 0L, (long) sum.scale(), sum};
     }
 
     @Override
     public Object[] add(Object[] combined, Object value) {
-        GroupedDecimals single = single(combined);
-        single.add(0, value);
-        return single.get(0);
+        return value == null ? combined : plus(combined, 1, (BigDecimal) value);
     }
 
     @Override
     public Object[] merge(Object[] first, Object[] second) {
-        GroupedDecimals single = single(first);
-        single.merge(0, second);
-        return single.get(0);
+        long count = NumberCombiner.word(second, 0);
+        return count == 0 ? first : plus(first, count, sum(second));
     }
 
-    private static GroupedDecimals single(Object[] state) {
-        GroupedDecimals single = new GroupedDecimals();
-        single.resize(1);
-        single.merge(0, state);
-        return single;
+    private static Object[] plus(Object[] state, long count, BigDecimal term) {
+        long present = NumberCombiner.word(state, 0);
+        return state(present + count, present == 0 ? term : sum(state).add(term));
     }
 
     /** Returns the sum of a state. */

@@ -7,6 +7,7 @@ import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.vector.Vector;
 import java.math.BigDecimal;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ final class GroupedDecimals extends GroupedWords {
 
     static final int WIDTH = 3;
 
-    private static final LogicalType DECIMAL = LogicalType.of(BigDecimal.class).orElseThrow();
+    static final LogicalType DECIMAL = LogicalType.of(BigDecimal.class).orElseThrow();
     private static final int MAX_DIGITS = 18;
 
     /** The estimated size of an entry of {@link #large}. */
@@ -114,14 +115,13 @@ final class GroupedDecimals extends GroupedWords {
         }
         if (late != null && form instanceof RowForm.Logical column && column.type() == DECIMAL) {
             addColumn(groups, rows, late, column, isPresent);
-            return input + 1;
-        }
-        LateValues.Evaluator values = late == null ? null : late.evaluator();
-        for (int row = 0; row < rows.size(); row++) {
-            rows.combining(row);
-            add(
-                    id(groups[row]),
-                    values == null ? rows.value(input, row) : values.value(rows.columns(), rows.positions()[row]));
+        } else if (late != null) {
+            SumLoops.of(List.of(new SumLoops.Sum(late, null))).addAll(groups, rows, null, this);
+        } else {
+            for (int row = 0; row < rows.size(); row++) {
+                rows.combining(row);
+                add(id(groups[row]), rows.value(input, row));
+            }
         }
         return input + 1;
     }

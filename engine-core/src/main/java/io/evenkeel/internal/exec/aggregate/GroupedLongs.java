@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** A long per group, which starts as the identity of the combiner's operation. */
 final class GroupedLongs<V> extends GroupedAccumulator<V, Long> {
 
-    private final LongCombiner.Kind kind;
-    private long[] combined = {};
+    final LongCombiner.Kind kind;
+    long[] combined = {};
 
     /** Groups whose only value is null. */
     private final BitSet nulls = new BitSet(0);

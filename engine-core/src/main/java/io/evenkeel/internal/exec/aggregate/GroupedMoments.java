@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** {@link Moments} per group. */
 final class GroupedMoments<V> extends GroupedDoubles<V> {
 
-    private final Moments moments;
+    final Moments moments;
     private final SerializableToDoubleFunction<? super V> number;
 
     GroupedMoments(Moments moments, SerializableToDoubleFunction<? super V> number) {

@@ -20,11 +20,7 @@ public record NumberCombiner(Kind kind) implements Combiner<Object, Object[]> {
 
     @Override
     public Object[] create(Object value) {
-        long[] words = new long[WIDTH];
-        if (value != null) {
-            add(words, 0, (Long) value);
-        }
-        return boxed(words, 0, WIDTH);
+        return add(new Object[] {0L, 0L, 0L}, value);
     }
 
     @Override
@@ -34,7 +30,10 @@ public record NumberCombiner(Kind kind) implements Combiner<Object, Object[]> {
         }
         long[] words = unboxed(combined);
         add(words, 0, (Long) value);
-        return boxed(words, 0, WIDTH);
+        combined[0] = words[0];
+        combined[1] = words[1];
+        combined[2] = words[2];
+        return combined;
     }
 
     @Override
@@ -97,12 +96,9 @@ public record NumberCombiner(Kind kind) implements Combiner<Object, Object[]> {
         return state;
     }
 
-    long[] unboxed(Object[] state) {
-        long[] words = new long[WIDTH];
-        for (int i = 0; i < words.length; i++) {
-            words[i] = (Long) state[i];
-        }
-        return words;
+    /** Has no loop, which would keep the JIT from eliminating the array. */
+    private static long[] unboxed(Object[] state) {
+        return new long[] {word(state, 0), word(state, 1), word(state, 2)};
     }
 
     /** Returns one word of a state. */

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.function.SerializableBiFunction;
+import io.evenkeel.testing.Seeds;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 final class CombinersTest {
@@ -19,6 +23,27 @@ final class CombinersTest {
 
     private static void assertUnknown(SerializableBiFunction<?, ?, ?> function) {
         assertThat(Combiners.recognise(function)).isEmpty();
+    }
+
+    @Test
+    void decimalStatesAreExactAtAnyScaleAndSize() {
+        DecimalCombiner combiner = new DecimalCombiner();
+        Seeds.each("CombinersTest#decimalStates", 50, seed -> {
+            Random random = new Random(seed);
+            Object[][] states = {combiner.create(BigDecimal.TEN), {0L, 0L, 0L}};
+            BigDecimal expected = BigDecimal.TEN;
+            for (int count = 2; count < 20; count++) {
+                BigInteger digits = new BigInteger(random.nextInt(40 + (int) (seed & 31)), random);
+                BigDecimal term =
+                        new BigDecimal(random.nextBoolean() ? digits : digits.negate(), random.nextInt(5) - 1);
+                int side = random.nextInt(2);
+                states[side] = combiner.add(states[side], term);
+                expected = expected.add(term);
+                Object[] merged = combiner.merge(states[1].clone(), states[0].clone());
+                assertThat(DecimalCombiner.sum(merged)).isEqualTo(expected);
+                assertThat(NumberCombiner.word(merged, 0)).isEqualTo(count);
+            }
+        });
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.evenkeel.internal.memory.ObjectSizes;
 import io.evenkeel.record.Pair;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -139,6 +140,16 @@ class ColumnWorkTest {
                 assertThat(values.longs(0)[i]).isEqualTo(row.number());
                 assertThat(values.doubles(1)[i]).isEqualTo(row.number());
             }
+        }
+    }
+
+    @Test
+    void leavesThreeToSixSumsToOneLoop() throws Exception {
+        RowWork.Input sum = new RowWork.Input(of(row -> row.number() / 2.0), RowWork.Kind.SUMMAND);
+        for (int sums : new int[] {2, 3, 8}) {
+            RowWork work = new RowWork(List.of(), of(Row::word), new SameValue(), Collections.nCopies(sums, sum));
+            WorkPlan plan = WorkPlan.of(rows().records(), work, false, false).orElseThrow();
+            assertThat(plan.late()).hasSize(sums == 2 ? 0 : Math.min(sums, 6));
         }
     }
 

@@ -209,6 +209,49 @@ final class FieldAggregatesTest {
                                 totals(group).price())));
         assertThat(rows.summarize(sumDecimal(Sale::price)))
                 .contains(totals(sales).price());
+        checkManySums(rows, sales);
+    }
+
+    private static Double sum(List<Sale> group, Function<Sale, Number> field) {
+        return present(group, field).stream()
+                .map(Number::doubleValue)
+                .reduce(Double::sum)
+                .orElse(null);
+    }
+
+    private static List<Object> manySums(List<Sale> group) {
+        Double weight = sum(group, Sale::weight);
+        return Arrays.asList(
+                (long) group.size(),
+                weight == null ? null : weight / present(group, Sale::weight).size(),
+                Arrays.<Object>asList(sum(group, Sale::units), (long) group.size(), sum(group, Sale::day)),
+                present(group, Sale::price).stream()
+                        .map(BigDecimal::negate)
+                        .reduce(BigDecimal::add)
+                        .orElse(null),
+                sum(group, sale -> sale.id() % 2 == 0 ? sale.weight() : null),
+                Arrays.asList(sum(group, sale -> sale.id() / 4.0), 0.0, sum(group, Sale::id)));
+    }
+
+    /** More sums than one loop takes, at two levels and between other aggregates. All are exact in doubles. */
+    private static void checkManySums(Dataset<Sale> rows, List<Sale> sales) {
+        Aggregator<Sale, List<Object>> sums = combine(
+                count(),
+                average(Sale::weight),
+                combine(sumDouble(Sale::units), count(), sumDouble(Sale::day), Arrays::<Object>asList),
+                sumDecimal(sale -> sale.price() == null ? null : sale.price().negate()),
+                sumDouble(Sale::weight).where(sale -> sale.id() % 2 == 0),
+                combine(
+                        sumDouble((Sale sale) -> sale.id() / 4.0),
+                        sumDouble((Sale sale) -> -0.0),
+                        sumDouble(Sale::id),
+                        Arrays::<Object>asList),
+                Arrays::<Object>asList);
+        List<Sale> most = sales.stream().filter(sale -> sale.id() % 5 > 0).toList();
+        assertRows(
+                rows.filter(sale -> sale.id() % 5 > 0).keyBy(Sale::day).aggregate(sums),
+                byGroup(most, Sale::day, group -> Pair.of(group.get(0).day(), manySums(group))));
+        assertThat(rows.summarize(sums)).contains(manySums(sales));
     }
 
     private Dataset<Sale> inFile(TestCluster cluster, List<Sale> sales, String name) {

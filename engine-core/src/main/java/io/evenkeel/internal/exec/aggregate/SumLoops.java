@@ -1,0 +1,96 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.internal.codec.TemplateClass;
+import io.evenkeel.internal.codegen.LateValues;
+import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.codegen.RowWork;
+import io.evenkeel.internal.vector.Vector;
+import java.lang.invoke.MethodHandles;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The loop that evaluates up to {@link RowWork#MAX_INPUTS} fields of a row and adds each to its sum. Consecutive
+ * additions to one sum wait for each other, and those to different sums overlap only in a common loop. Stateless.
+ */
+abstract class SumLoops {
+
+    /** @param moments those of a nullable sum or average of doubles; null for decimals */
+    record Sum(LateValues field, @Nullable Moments moments) {}
+
+    /** Returns the loop for sums whose fields have the same maker and value function. */
+    static SumLoops of(List<Sum> sums) {
+        List<Object> identity =
+                List.of(sums, sums.stream().map(sum -> sum.field().key()).toList());
+        LateValues first = sums.get(0).field();
+        return first.loops(
+                identity,
+                SumLoops.class,
+                () -> TemplateClass.instance(MethodHandles.lookup(), Template.class, List.of(sums)));
+    }
+
+    /**
+     * Adds the rows to their groups.
+     *
+     * @param counts the rows per group, if they are counted too
+     * @param states for each sum, its {@link GroupedDoubles#combined} or its {@link GroupedDecimals}
+     */
+    abstract void addAll(int[] groups, RowValues rows, long @Nullable [] counts, Object... states) throws Exception;
+
+    /** The class that is copied for each list of sums. The JIT treats the components of a record as constants. */
+    @SuppressWarnings({"NullAway", "unchecked"}) // unused sums are null; constants are as they were given
+    static final class Template extends SumLoops {
+        private static final List<Sum> SUMS = TemplateClass.constant(MethodHandles.lookup(), 0, List.class);
+        private static final Sum SUM0 = sum(0);
+        private static final Sum SUM1 = sum(1);
+        private static final Sum SUM2 = sum(2);
+        private static final Sum SUM3 = sum(3);
+        private static final Sum SUM4 = sum(4);
+        private static final Sum SUM5 = sum(5);
+
+        private static Sum sum(int index) {
+            return index < SUMS.size() ? SUMS.get(index) : null;
+        }
+
+        @Override
+        void addAll(int[] groups, RowValues rows, long[] counts, Object... states) throws Exception {
+            Vector[] columns = rows.columns();
+            int row = 0;
+            try {
+                for (int end = rows.size(); row < end; row++) {
+                    Object value =
+                            SUM0.field().value().apply(SUM0.field().maker().make(columns, rows.positions[row]));
+                    int group = GroupedAccumulator.id(groups[row]);
+                    add(SUM0, value, states, 0, group);
+                    add(SUM1, value, states, 1, group);
+                    add(SUM2, value, states, 2, group);
+                    add(SUM3, value, states, 3, group);
+                    add(SUM4, value, states, 4, group);
+                    add(SUM5, value, states, 5, group);
+                    if (counts != null) {
+                        counts[group]++;
+                    }
+                }
+            } catch (Exception e) {
+                rows.combining(row);
+                throw e;
+            }
+        }
+
+        private static void add(Sum sum, Object value, Object[] states, int index, int group) throws Exception {
+            if (sum == null) {
+                return;
+            }
+            Object term =
+                    sum.field().input() == null ? value : sum.field().input().apply(value);
+            if (sum.moments() == Moments.SUM) {
+                ((double[]) states[index])[group] += RowWork.summand((Double) term);
+            } else if (sum.moments() == Moments.COUNTED_SUM) {
+                ((double[]) states[index])[2 * group] += RowWork.summand((Double) term);
+                ((double[]) states[index])[2 * group + 1] += term == null ? 0 : 1;
+            } else {
+                ((GroupedDecimals) states[index]).add(group, term);
+            }
+        }
+    }
+}
