@@ -32,10 +32,10 @@ import io.evenkeel.perf.workload.TpchRecords.PartSupply;
 import io.evenkeel.perf.workload.TpchRecords.Placed;
 import io.evenkeel.perf.workload.TpchRecords.Pricing;
 import io.evenkeel.perf.workload.TpchRecords.Priorities;
-import io.evenkeel.perf.workload.TpchRecords.Profit;
 import io.evenkeel.perf.workload.TpchRecords.Prospects;
 import io.evenkeel.perf.workload.TpchRecords.Quote;
 import io.evenkeel.perf.workload.TpchRecords.Returned;
+import io.evenkeel.perf.workload.TpchRecords.Sale;
 import io.evenkeel.perf.workload.TpchRecords.Shipment;
 import io.evenkeel.perf.workload.TpchRecords.Sold;
 import io.evenkeel.perf.workload.TpchRecords.Supplied;
@@ -43,6 +43,7 @@ import io.evenkeel.perf.workload.TpchRecords.TopSupplier;
 import io.evenkeel.perf.workload.TpchRecords.Volume;
 import io.evenkeel.perf.workload.TpchRecords.Yearly;
 import io.evenkeel.perf.workload.TpchRows.LargeOrder;
+import io.evenkeel.perf.workload.TpchRows.Unshipped;
 import io.evenkeel.perf.workload.TpchTables.Customer;
 import io.evenkeel.perf.workload.TpchTables.Lineitem;
 import io.evenkeel.perf.workload.TpchTables.Nation;
@@ -170,12 +171,7 @@ public record TpchJobs(
                 .semiJoin(customer.filter(c -> c.mktsegment().equals("BUILDING")), Order::custkey, Customer::custkey);
         return lineitem.filter(l -> l.shipdate().isAfter(date))
                 .join(open, Lineitem::orderkey, Order::orderkey, OrderLine::new)
-                .aggregateBy(
-                        key(r -> r.order().orderkey()),
-                        sumDouble(r -> revenue(r.line())),
-                        key(r -> r.order().orderdate()),
-                        key(r -> r.order().shippriority()),
-                        OpenOrder::new)
+                .aggregateBy(key(r -> Unshipped.of(r.order())), sumDouble(r -> revenue(r.line())), OpenOrder::of)
                 .orderBy(descending(OpenOrder::revenue), ascending(OpenOrder::orderdate))
                 .limit(10);
     }
@@ -215,11 +211,7 @@ public record TpchJobs(
         var targets = orders.join(buyers, Order::custkey, Buyer::key, (o, c) -> new Buyer(o.orderkey(), c.nation()));
         return lineitem.filter(l -> isWithin(l.shipdate(), YEAR_1995, 24))
                 .join(suppliersIn(two), Lineitem::suppkey, Located::suppkey, Supplied::new)
-                .join(
-                        targets,
-                        r -> r.line().orderkey(),
-                        Buyer::key,
-                        (r, o) -> new Shipment(r.line(), r.from().nation(), o.nation()))
+                .join(targets, r -> r.line().orderkey(), Buyer::key, Shipment::of)
                 .filter(s -> !s.from().equals(s.to()))
                 .aggregateBy(
                         key(Shipment::from),
@@ -236,12 +228,8 @@ public record TpchJobs(
                 .semiJoin(american, Order::custkey, Customer::custkey);
         var steel = part.filter(p -> p.type().equals("ECONOMY ANODIZED STEEL"));
         return lineitem.semiJoin(steel, Lineitem::partkey, Part::partkey)
-                .join(placed, Lineitem::orderkey, Order::orderkey, OrderLine::new)
-                .join(
-                        suppliersIn(nation),
-                        r -> r.line().suppkey(),
-                        Located::suppkey,
-                        (r, s) -> new Yearly(s.nation(), r.order().orderdate().getYear(), revenue(r.line())))
+                .join(suppliersIn(nation), Lineitem::suppkey, Located::suppkey, Sale::ofRevenue)
+                .join(placed, Sale::orderkey, Order::orderkey, Yearly::of)
                 .aggregateBy(
                         key(Yearly::year),
                         sumDouble(r -> r.nation().equals("BRAZIL") ? r.amount() : 0),
@@ -257,16 +245,8 @@ public record TpchJobs(
                         l -> Pair.of(l.partkey(), l.suppkey()),
                         ps -> Pair.of(ps.partkey(), ps.suppkey()),
                         (l, ps) -> new Amount<>(l, revenue(l) - ps.supplycost() * l.quantity()))
-                .join(
-                        suppliersIn(nation),
-                        r -> r.key().suppkey(),
-                        Located::suppkey,
-                        (r, s) -> new Profit(r.key().orderkey(), s.nation(), r.amount()))
-                .join(
-                        orders,
-                        Profit::orderkey,
-                        Order::orderkey,
-                        (r, o) -> new Yearly(r.nation(), o.orderdate().getYear(), r.amount()))
+                .join(suppliersIn(nation), r -> r.key().suppkey(), Located::suppkey, Sale::ofProfit)
+                .join(orders, Sale::orderkey, Order::orderkey, Yearly::of)
                 .aggregateBy(key(Yearly::nation), key(Yearly::year), sumDouble(Yearly::amount), Yearly::new)
                 .orderBy(ascending(Yearly::nation), descending(Yearly::year));
     }
@@ -347,11 +327,7 @@ public record TpchJobs(
                         key(o -> o.part().size()),
                         countDistinct(Offer::suppkey),
                         Assortment::new)
-                .orderBy(
-                        descending(Assortment::suppliers),
-                        ascending(Assortment::brand),
-                        ascending(Assortment::type),
-                        ascending(Assortment::size));
+                .orderBy(descending(Assortment::suppliers), ascending(row -> row));
     }
 
     private Dataset<Double> q17() {

@@ -1,6 +1,7 @@
 package io.evenkeel.perf.workload;
 
 import io.evenkeel.perf.workload.TpchRows.LargeOrder;
+import io.evenkeel.perf.workload.TpchRows.Unshipped;
 import io.evenkeel.perf.workload.TpchTables.Customer;
 import io.evenkeel.perf.workload.TpchTables.Lineitem;
 import io.evenkeel.perf.workload.TpchTables.Nation;
@@ -97,7 +98,11 @@ public final class TpchRecords {
 
     record OrderLine(Lineitem line, Order order) {}
 
-    record OpenOrder(int orderkey, double revenue, LocalDate orderdate, int shippriority) {}
+    record OpenOrder(int orderkey, double revenue, LocalDate orderdate, int shippriority) {
+        static OpenOrder of(Unshipped order, double revenue) {
+            return new OpenOrder(order.orderkey(), revenue, order.orderdate(), order.shippriority());
+        }
+    }
 
     record Count<K>(K key, long count) {}
 
@@ -116,13 +121,30 @@ public final class TpchRecords {
 
     record Supplied(Lineitem line, Located from) {}
 
-    record Profit(int orderkey, String nation, double amount) {}
+    /** The revenue or profit of a line item, with the nation of its supplier. */
+    record Sale(int orderkey, String nation, double amount) {
+        static Sale ofRevenue(Lineitem line, Located supplier) {
+            return new Sale(line.orderkey(), supplier.nation(), TpchRows.revenue(line));
+        }
 
-    record Shipment(Lineitem line, String from, String to) {}
+        static Sale ofProfit(Amount<Lineitem> profit, Located supplier) {
+            return new Sale(profit.key().orderkey(), supplier.nation(), profit.amount());
+        }
+    }
+
+    record Shipment(Lineitem line, String from, String to) {
+        static Shipment of(Supplied supplied, Buyer buyer) {
+            return new Shipment(supplied.line(), supplied.from().nation(), buyer.nation());
+        }
+    }
 
     record Volume(String from, String to, int year, double revenue) {}
 
-    record Yearly(String nation, int year, double amount) {}
+    record Yearly(String nation, int year, double amount) {
+        static Yearly of(Sale sale, Order order) {
+            return new Yearly(sale.nation(), order.orderdate().getYear(), sale.amount());
+        }
+    }
 
     record Returned(
             int custkey,

@@ -152,19 +152,22 @@ final class TpchTest {
         }
     }
 
-    /** Returns the lines in the bodies of the 22 queries, as the formatter has laid them out. */
-    private static long lines(String file) throws IOException {
+    /** Returns the lines in the body of each query, as the formatter has laid them out. */
+    private static List<Long> lines(String file) throws IOException {
         Matcher bodies = Pattern.compile(" q\\d+\\(\\) \\{\n(.*?)\n    }\n", Pattern.DOTALL)
                 .matcher(Files.readString(ROOT.resolve(file)));
         List<Long> lines =
                 bodies.results().map(body -> body.group(1).lines().count()).toList();
         assertThat(lines).hasSize(22);
-        return lines.stream().mapToLong(Long::longValue).sum();
+        return lines;
     }
 
     @Test
-    void theQueriesTakeAtMostHalfAsManyLinesMoreThanDataFrames() throws IOException {
-        assertThat(2 * lines("perf/src/main/java/io/evenkeel/perf/workload/TpchJobs.java"))
-                .isLessThanOrEqualTo(3 * lines("perf/peers/src/test/java/io/evenkeel/perf/peers/SparkTpch.java"));
+    void eachQueryTakesAtMostHalfAsManyLinesMoreThanDataFrames() throws IOException {
+        List<Long> ours = lines("perf/src/main/java/io/evenkeel/perf/workload/TpchJobs.java");
+        List<Long> spark = lines("perf/peers/src/test/java/io/evenkeel/perf/peers/SparkTpch.java");
+        for (int i = 0; i < ours.size(); i++) {
+            assertThat(2 * ours.get(i)).as("query " + (i + 1)).isLessThanOrEqualTo(3 * spark.get(i));
+        }
     }
 }
