@@ -93,9 +93,8 @@ public record WorkPlan(
         Map<Integer, Input> sums = new HashMap<>();
         for (int i = 0; i < work.inputs().size() && sums.size() < RowWork.MAX_INPUTS; i++) {
             Input input = work.inputs().get(i);
-            if (input.kind() == Kind.SUMMAND
-                    && input.function() != null
-                    && isPure(input, values, input.reads(records.reads(), values))) {
+            Reads read = input.reads(records.reads(), values);
+            if (input.kind() == Kind.SUMMAND && input.function() != null && isPure(input, values, read)) {
                 sums.put(i, input);
             }
         }

@@ -12,9 +12,17 @@ import org.jspecify.annotations.Nullable;
 abstract class GroupedDoubles<V> extends GroupedAccumulator<V, double[]> {
     final int width;
     double[] combined = {};
+    long touched; // keeps the JIT from removing the reads of fetch
 
     GroupedDoubles(int width) {
         this.width = width;
+    }
+
+    /** Prefetches the states of some groups, so that the cache misses overlap more than in a long loop. */
+    final void fetch(int[] groups, int count) {
+        for (int row = 0; row < count && combined.length > ObjectSlots.FEW; row++) {
+            touched += Double.doubleToRawLongBits(combined[id(groups[row]) * width]);
+        }
     }
 
     @Override

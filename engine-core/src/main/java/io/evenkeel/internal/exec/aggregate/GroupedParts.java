@@ -78,6 +78,7 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
             GroupedAccumulator<?, ?> accumulator = part.accumulator();
             LateValues late = rows.late(next);
             if (late != null && accumulator instanceof GroupedMoments<?> sum) {
+                sum.fetch(groups, rows.size());
                 states[sums.size()] = sum.combined;
                 sums.add(new SumLoops.Sum(late, sum.moments));
                 next++;

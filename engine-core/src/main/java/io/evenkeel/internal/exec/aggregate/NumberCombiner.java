@@ -25,14 +25,13 @@ public record NumberCombiner(Kind kind) implements Combiner<Object, Object[]> {
 
     @Override
     public Object[] add(Object[] combined, Object value) {
-        if (value == null) {
-            return combined;
+        if (value != null) {
+            long[] words = unboxed(combined);
+            add(words, 0, (Long) value);
+            combined[0] = words[0];
+            combined[1] = words[1];
+            combined[2] = words[2];
         }
-        long[] words = unboxed(combined);
-        add(words, 0, (Long) value);
-        combined[0] = words[0];
-        combined[1] = words[1];
-        combined[2] = words[2];
         return combined;
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ObjectSlots {
     /** Fewer objects than this fit the CPU cache, and stay boxed. */
-    private static final int FEW = 1 << 13;
+    static final int FEW = 1 << 13;
 
     private @Nullable Object[] objects = {};
 

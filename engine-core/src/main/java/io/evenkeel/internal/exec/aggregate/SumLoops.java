@@ -29,12 +29,7 @@ abstract class SumLoops {
                 () -> TemplateClass.instance(MethodHandles.lookup(), Template.class, List.of(sums)));
     }
 
-    /**
-     * Adds the rows to their groups.
-     *
-     * @param counts the rows per group, if they are counted too
-     * @param states for each sum, its {@link GroupedDoubles#combined} or its {@link GroupedDecimals}
-     */
+    /** Adds rows to the array or {@link GroupedDecimals} of each sum, and to {@code counts} unless it is null. */
     abstract void addAll(int[] groups, RowValues rows, long @Nullable [] counts, Object... states) throws Exception;
 
     /** The class that is copied for each list of sums. The JIT treats the components of a record as constants. */
