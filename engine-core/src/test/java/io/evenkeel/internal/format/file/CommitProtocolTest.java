@@ -221,6 +221,19 @@ class CommitProtocolTest {
         assertThat(store.unpublished()).isZero();
     }
 
+    /** The store lists uploads in pages of two. */
+    @Test
+    void theCleanupAbortsAllPagesOfUploads() throws Exception {
+        for (int part = 0; part < 7; part++) {
+            store.create(FilePath.of(TABLE), "dt=9/part-0000" + part + "-1f2e3d4c.txt").close(); // of a killed job
+        }
+        assertThat(store.listUploads(FilePath.of(TABLE))).hasSizeLessThan(store.unpublished());
+
+        OLD.write(TABLE).commit();
+
+        assertThat(store.unpublished()).isZero();
+    }
+
     @Test
     void theCleanupSparesWhatAnotherProgramIsWriting() throws Exception {
         FilePath table = FilePath.of(TABLE);

@@ -12,10 +12,13 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.storage.StorageLevel;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -55,6 +58,32 @@ class SparkRunnerTest {
                         .reduceByKey(Long::sum)
                         .collect())
                 .containsExactlyInAnyOrder(new Pair<>("a", 3L), new Pair<>("b", 2L), new Pair<>("c", 1L));
+    }
+
+    /** Spark's default serialiser would keep the last 50 frames for each reducer, which is all of these 300 MB. */
+    @Test
+    @Tag("slow")
+    void aMapTaskDoesNotHoldItsOutputOnTheHeap() {
+        LongAccumulator growth = session.longAccumulator("growth");
+        Dataset<byte[]> rows = session.of(List.of(0)).mapMulti((zero, out) -> {
+            long before = liveHeapBytes();
+            SplittableRandom random = new SplittableRandom(1);
+            for (int i = 0; i < 300_000; i++) {
+                byte[] row = new byte[1000];
+                random.nextBytes(row);
+                out.accept(row);
+            }
+            growth.add(liveHeapBytes() - before);
+        });
+
+        assertThat(rows.repartition(40).filter(row -> row.length == 1000).count()).isEqualTo(300_000);
+        assertThat(growth.value()).isLessThan(150_000_000);
+    }
+
+    private static long liveHeapBytes() {
+        MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+        memory.gc();
+        return memory.getHeapMemoryUsage().getUsed();
     }
 
     @Test

@@ -37,12 +37,16 @@ final class SparkLimits {
                             + " is set, but the program's SparkContext writes shuffle and cached data"
                             + " unencrypted. Set " + ENCRYPTION + "=true before creating it.");
         }
-        if (WITHOUT_COMMIT_RETRY.matcher(version).matches()) {
+        if (!retriesFailedCommits(version)) {
             LoggerFactory.getLogger(SparkLimits.class)
                     .warn(
                             "Spark {} does not retry a task that fails while it commits its output; the job fails instead."
                                     + " Spark 3.4.4, 3.5.2 and later versions retry it.",
                             version);
         }
+    }
+
+    static boolean retriesFailedCommits(String version) {
+        return !WITHOUT_COMMIT_RETRY.matcher(version).matches();
     }
 }
