@@ -225,7 +225,8 @@ class CommitProtocolTest {
     @Test
     void theCleanupAbortsAllPagesOfUploads() throws Exception {
         for (int part = 0; part < 7; part++) {
-            store.create(FilePath.of(TABLE), "dt=9/part-0000" + part + "-1f2e3d4c.txt").close(); // of a killed job
+            store.create(FilePath.of(TABLE), "dt=9/part-0000" + part + "-1f2e3d4c.txt")
+                    .close(); // of a killed job
         }
         assertThat(store.listUploads(FilePath.of(TABLE))).hasSizeLessThan(store.unpublished());
 

@@ -76,7 +76,8 @@ class SparkRunnerTest {
             growth.add(liveHeapBytes() - before);
         });
 
-        assertThat(rows.repartition(40).filter(row -> row.length == 1000).count()).isEqualTo(300_000);
+        assertThat(rows.repartition(40).filter(row -> row.length == 1000).count())
+                .isEqualTo(300_000);
         assertThat(growth.value()).isLessThan(150_000_000);
     }
 
