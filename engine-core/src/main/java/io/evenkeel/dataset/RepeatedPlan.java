@@ -1,6 +1,7 @@
 package io.evenkeel.dataset;
 
 import io.evenkeel.internal.codec.EncodedRows;
+import io.evenkeel.internal.checkpoint.LostRows;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.format.compression.StoredFile;
 import io.evenkeel.internal.format.file.FileSource;
@@ -37,6 +38,17 @@ record RepeatedPlan(int hash, int splits, Optional<String> changing) {
                 .or(() -> SplitOrder.firstDependent(dataset.session.optimizer().withCachedData(dataset.node))
                         .map(node -> node.callSite().toString()));
         return new RepeatedPlan(hash(dataset.session, dataset.node, new HashSet<>()), splits(dataset.node), changing);
+    }
+
+    /**
+     * Returns the call site of a local checkpoint in the plan. A restarted application computes its rows again, from a
+     * lineage that the fingerprint cannot see, so only checksums show whether they are the same.
+     */
+    static Optional<String> localCheckpoint(PlanNode plan) {
+        return PlanOrder.of(plan).stream()
+                .filter(node -> node instanceof SourceNode source && source.source() instanceof LostRows)
+                .findFirst()
+                .map(node -> node.callSite().toString());
     }
 
     private static int splits(PlanNode plan) {

@@ -75,7 +75,7 @@ public final class CheckpointSource implements RowSource<Object> {
             directory = file.path().parent().orElseThrow();
             parts.add(CheckpointFormat.part(file, parts.size()));
         }
-        if (directory == null || !isComplete(directory)) {
+        if (directory == null || successMarker(directory).isEmpty()) {
             throw new EngineException(
                     ErrorCode.INPUT_UNREADABLE,
                     path + " is not a complete output of saveAsObjectFile or checkpoint: it has no "
@@ -84,10 +84,10 @@ public final class CheckpointSource implements RowSource<Object> {
         return new CheckpointSource(directory, parts, null);
     }
 
-    private static boolean isComplete(FilePath directory) {
+    private static Optional<FileStatus> successMarker(FilePath directory) {
         FilePath mark = directory.resolve(OutputDirectory.SUCCESS);
         try {
-            return mark.store().look(mark).isPresent();
+            return mark.store().look(mark);
         } catch (IOException e) {
             throw new EngineException(ErrorCode.INPUT_UNREADABLE, mark + " cannot be accessed: " + e, e);
         }
@@ -106,6 +106,12 @@ public final class CheckpointSource implements RowSource<Object> {
     @Override
     public String describe() {
         return (bucketed ? "buckets " : "checkpoint ") + FilePath.of(directory);
+    }
+
+    /** The time of the commit: a directory that is saved again may have other rows in files of the same sizes. */
+    @Override
+    public long[] boundaries() {
+        return successMarker(FilePath.of(directory)).stream().mapToLong(marker -> Math.floorDiv(marker.modifiedMicros(), 1000)).toArray();
     }
 
     @Override

@@ -67,8 +67,8 @@ public interface RowSource<T> extends Serializable {
     }
 
     /**
-     * Returns numbers that change if the same input is split into as many partitions in another way. They are the same in every
-     * JVM, and JDBC ledgers store their hash. Called at the driver.
+     * Returns numbers that change if the same input is split into as many partitions in another way, or is
+     * replaced by one of the same size. They are the same in every JVM, and JDBC ledgers store their hash. Called at the driver.
      */
     default long[] boundaries() {
         return new long[0];

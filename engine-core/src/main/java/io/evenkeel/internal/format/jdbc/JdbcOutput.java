@@ -111,7 +111,7 @@ record JdbcOutput<T>(
                     ErrorCode.OUTPUT_NOT_WRITABLE,
                     "the run cannot be resumed: partition " + partition + " has other rows now than it has written."
                             + " repartition and salted joins place rows by their values, and a recomputed value such as a sum"
-                            + " of doubles may differ. " + ledger.resetAdvice());
+                            + " of doubles may differ; so may the input of a localCheckpoint. " + ledger.resetAdvice());
         }
     }
 

@@ -90,6 +90,15 @@ public final class JdbcWrite {
         }
     }
 
+    /** Returns whether an earlier start of a named run has written a partition without its checksum. */
+    public boolean lacksChecksums() {
+        try {
+            return Objects.requireNonNull(named).lacksChecksums();
+        } catch (SQLException e) {
+            throw failed(e);
+        }
+    }
+
     /**
      * The partitions of a run that has a name that are still to be written.
      *

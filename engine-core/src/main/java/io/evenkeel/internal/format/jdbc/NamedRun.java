@@ -121,6 +121,12 @@ final class NamedRun {
         return RunNote.PARTITIONS.find(parts).filter(all -> written >= all).isPresent();
     }
 
+    /** Returns whether a partition was written without a {@link PartitionChecksum}, as by earlier releases. */
+    boolean lacksChecksums() throws SQLException {
+        List<Integer> parts = parts();
+        return RunNote.ROWS.findAll(parts).count() < parts.stream().filter(part -> part >= 0).count();
+    }
+
     /**
      * The partitions that are not written yet.
      *
@@ -155,7 +161,7 @@ final class NamedRun {
                 .find(parts)
                 .filter(noted -> noted != RunNote.kept(splits))
                 .isPresent()) {
-            throw refused(state + "and its input is split differently now. To resume it, restore the number of cores"
+            throw refused(state + "and its input is split differently now, or was saved again. To resume it, restore the number of cores"
                     + " or partitions and, for Kafka, the offsets");
         }
         return IntStream.range(0, partitions)

@@ -269,6 +269,53 @@ class JdbcRunTest {
         }
     }
 
+    /** Fails at the row {@code failing}, after the earlier partitions if the session has one slot. */
+    private static long writeUntil(Dataset<Long> rows, long failing, TestDatabase database) {
+        Dataset<Long> checked = rows.map(n -> {
+            if (n == failing) {
+                throw new EngineException(ErrorCode.MALFORMED_INPUT, "the test's");
+            }
+            return n;
+        });
+        return write(checked, database, "until").insert("numbers", Row.class);
+    }
+
+    @Test
+    void aLocalCheckpointIsResumedOnlyWithTheSameRows() throws SQLException {
+        TestDatabase database = databases.get(0);
+        try (TestCluster cluster = TestCluster.of(1, 1, directory, "evenkeel.default.parallelism", "4")) {
+            Dataset<Long> rows = numbers(cluster.session()).indeterminate();
+            assertThatThrownBy(() -> writeUntil(rows.localCheckpoint(), ROWS - 1, database)).hasMessageContaining("the test's");
+            assertThatThrownBy(() -> writeUntil(rows.map(n -> ROWS - 1 - n).localCheckpoint(), -1, database)).hasMessageContaining("has other rows now");
+
+            // Earlier releases wrote no checksums, which are the notes from -2^28 to -1.
+            database.execute("UPDATE evenkeel_commits SET run = UPPER(run) WHERE part BETWEEN -268435456 AND -1");
+            assertThatThrownBy(() -> writeUntil(rows.localCheckpoint(), -1, database)).hasMessageContaining("because of localCheckpoint");
+            database.execute("UPDATE evenkeel_commits SET run = LOWER(run)");
+
+            assertThat(writeUntil(rows.localCheckpoint(), -1, database)).isEqualTo(ROWS / PARTITIONS);
+            assertEachOnce(database);
+        }
+    }
+
+    @Test
+    void aCheckpointIsResumedOnlyFromTheSameFiles() throws Exception {
+        TestDatabase database = databases.get(0);
+        Path saved = directory.resolve("saved");
+        try (TestCluster cluster = TestCluster.of(1, 1, directory, "evenkeel.default.parallelism", "4")) {
+            EngineSession session = cluster.session();
+            Dataset<Long> rows = numbers(session);
+            assertThatThrownBy(() -> writeUntil(rows.checkpoint(saved.toString()), ROWS - 1, database)).hasMessageContaining("the test's");
+            Files.move(saved, directory.resolve("first"));
+            assertThatThrownBy(() -> writeUntil(rows.map(n -> n ^ 1).checkpoint(saved.toString()), -1, database)).hasMessageContaining("was saved again");
+
+            Files.move(saved, directory.resolve("second"));
+            Files.move(directory.resolve("first"), saved);
+            assertThat(writeUntil(session.objectFile(saved.toString()), -1, database)).isEqualTo(ROWS / PARTITIONS);
+            assertEachOnce(database);
+        }
+    }
+
     @Test
     void eachStatementHasRunsOfItsOwn() throws SQLException {
         TestDatabase database = databases.get(0);
