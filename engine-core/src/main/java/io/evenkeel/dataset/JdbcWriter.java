@@ -176,7 +176,9 @@ public final class JdbcWriter<T> {
             return 0; // Another program has finished the run in the meantime.
         }
         AtomicLong written = new AtomicLong();
-        boolean isChecked = choices.run().isPresent() && (ValueRouting.mayMoveRows(rows.node) || RepeatedPlan.localCheckpoint(rows.node).isPresent());
+        boolean isChecked = choices.run().isPresent()
+                && (ValueRouting.mayMoveRows(rows.node)
+                        || RepeatedPlan.localCheckpoint(rows.node).isPresent());
         PartitionAction<T, Long> action = write.action(each, rowsMayMove(), isChecked ? rows.node.partitions() : 0);
         SuccessiveJobs jobs = new SuccessiveJobs(rows.session, rows.node, site);
         try {
@@ -269,7 +271,8 @@ public final class JdbcWriter<T> {
             return IntStream.range(0, partitions).mapToObj(PartitionIndex::new).toList();
         }
         RepeatedPlan plan = RepeatedPlan.of(rows);
-        Optional<String> changing = plan.changing().or(() -> RepeatedPlan.localCheckpoint(rows.node).filter(site -> write.lacksChecksums()));
+        Optional<String> changing = plan.changing()
+                .or(() -> RepeatedPlan.localCheckpoint(rows.node).filter(site -> write.lacksChecksums()));
         return write.begin(partitions, plan.hash(), plan.splits(), changing).stream()
                 .map(PartitionIndex::new)
                 .toList();

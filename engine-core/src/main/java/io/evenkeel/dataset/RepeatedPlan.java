@@ -1,7 +1,7 @@
 package io.evenkeel.dataset;
 
-import io.evenkeel.internal.codec.EncodedRows;
 import io.evenkeel.internal.checkpoint.LostRows;
+import io.evenkeel.internal.codec.EncodedRows;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.format.compression.StoredFile;
 import io.evenkeel.internal.format.file.FileSource;

@@ -111,7 +111,9 @@ public final class CheckpointSource implements RowSource<Object> {
     /** The time of the commit: a directory that is saved again may have other rows in files of the same sizes. */
     @Override
     public long[] boundaries() {
-        return successMarker(FilePath.of(directory)).stream().mapToLong(marker -> Math.floorDiv(marker.modifiedMicros(), 1000)).toArray();
+        return successMarker(FilePath.of(directory)).stream()
+                .mapToLong(marker -> Math.floorDiv(marker.modifiedMicros(), 1000))
+                .toArray();
     }
 
     @Override

@@ -137,7 +137,7 @@ record JdbcOutput<T>(
         try (PreparedStatement statement = connection.prepareStatement(sql);
                 StatementCanceller canceller = StatementCanceller.of(statement, database, context)) {
             PreparedStatement parameters = binder instanceof ProgramBinder<?> own
-                    ? SessionZoneParameters.wrap(statement, sql, database, own.localZone())
+                    ? SessionZoneParameters.wrap(statement, sql, database, own)
                     : statement;
             long[] written = {0};
             int[] pending = {0};

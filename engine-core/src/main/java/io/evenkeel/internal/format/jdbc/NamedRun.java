@@ -124,7 +124,8 @@ final class NamedRun {
     /** Returns whether a partition was written without a {@link PartitionChecksum}, as by earlier releases. */
     boolean lacksChecksums() throws SQLException {
         List<Integer> parts = parts();
-        return RunNote.ROWS.findAll(parts).count() < parts.stream().filter(part -> part >= 0).count();
+        return RunNote.ROWS.findAll(parts).count()
+                < parts.stream().filter(part -> part >= 0).count();
     }
 
     /**
@@ -161,7 +162,8 @@ final class NamedRun {
                 .find(parts)
                 .filter(noted -> noted != RunNote.kept(splits))
                 .isPresent()) {
-            throw refused(state + "and its input is split differently now, or was saved again. To resume it, restore the number of cores"
+            throw refused(state
+                    + "and its input is split differently now, or was saved again. To resume it, restore the number of cores"
                     + " or partitions and, for Kafka, the offsets");
         }
         return IntStream.range(0, partitions)

@@ -2,6 +2,7 @@ package io.evenkeel.internal.format.jdbc;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.internal.format.jdbc.TimestampReads.Answer;
 import io.evenkeel.internal.record.RecordColumns;
 import io.evenkeel.internal.record.RowClass;
 import io.evenkeel.jdbc.ConnectionFactory;
@@ -23,17 +24,19 @@ public record RowStatement<T>(String sql, SqlBinder<T> binder) {
 
     /** A program's own statement, for which it has set the zone of local times. */
     public static <T> RowStatement<T> inZone(String sql, SqlBinder<? super T> binder, ZoneId zone) {
-        return new RowStatement<>(sql, new ProgramBinder<>(binder, zone));
+        return new RowStatement<>(sql, new ProgramBinder<>(binder, zone, false));
     }
 
     /** A program's own statement. Its parameters are left to the driver, unless the engine may have converted them when reading. */
     public static <T> RowStatement<T> of(
             ConnectionFactory connections, String sql, SqlBinder<? super T> binder, Zones zones, TimestampReads reads) {
-        if (reads.isEmpty() || !mayHaveSessionZone(connections) || !reads.exist()) {
+        Answer answer = reads.isEmpty() || !mayHaveSessionZone(connections) ? Answer.NO : reads.exist();
+        if (answer == Answer.NO) {
             return new RowStatement<>(sql, binder::bind);
         }
         boolean isDefault = zones.equals(Zones.unlessSaid());
-        return new RowStatement<>(sql, new ProgramBinder<>(binder, isDefault ? null : zones.components()));
+        return new RowStatement<>(
+                sql, new ProgramBinder<>(binder, isDefault ? null : zones.components(), answer == Answer.UNKNOWN));
     }
 
     private static boolean mayHaveSessionZone(ConnectionFactory connections) {

@@ -45,29 +45,23 @@ final class SessionZoneParameters implements InvocationHandler {
     private final Map<Integer, ColumnKind> kinds;
     private final DriverTimes times;
     private final @Nullable ZoneId localZone;
+    private final boolean isUncertain;
     private final Set<Conversion> verified = new HashSet<>();
 
     /** Values that the driver converts alike. */
     private record Conversion(Class<?> type, ZoneOffset jvm, ZoneOffset session) {}
 
     private SessionZoneParameters(
-            PreparedStatement statement,
-            Map<Integer, ColumnKind> kinds,
-            Database database,
-            @Nullable ZoneId localZone) {
+            PreparedStatement statement, Map<Integer, ColumnKind> kinds, Database database, ProgramBinder<?> binder) {
         this.statement = statement;
         this.kinds = kinds;
         this.times = new DriverTimes(database);
-        this.localZone = localZone;
+        this.localZone = binder.localZone();
+        this.isUncertain = binder.isUncertain();
     }
 
-    /**
-     * Returns the statement to pass to the binder: the driver's own if no parameter can be for such a column.
-     *
-     * @param localZone as in {@link ProgramBinder}
-     */
-    static PreparedStatement wrap(
-            PreparedStatement statement, String sql, Database database, @Nullable ZoneId localZone)
+    /** Returns the statement to pass to the binder: the driver's own if no parameter can be for such a column. */
+    static PreparedStatement wrap(PreparedStatement statement, String sql, Database database, ProgramBinder<?> binder)
             throws SQLException {
         if (!database.has(Trait.TIMESTAMP_IS_MOMENT)) {
             return statement;
@@ -87,7 +81,7 @@ final class SessionZoneParameters implements InvocationHandler {
         return (PreparedStatement) Proxy.newProxyInstance(
                 SessionZoneParameters.class.getClassLoader(),
                 new Class<?>[] {PreparedStatement.class},
-                new SessionZoneParameters(statement, kinds, database, localZone));
+                new SessionZoneParameters(statement, kinds, database, binder));
     }
 
     @Override
@@ -123,7 +117,7 @@ final class SessionZoneParameters implements InvocationHandler {
         if (instant == null || instant.getEpochSecond() < MIN_SECOND || instant.getEpochSecond() > MAX_SECOND) {
             return false;
         }
-        boolean isKnown = kinds.containsKey(place);
+        boolean isKnown = !isUncertain && kinds.containsKey(place);
         ZoneOffset offset = times.sessionZone(statement).rules().getOffset(instant);
         if (value instanceof LocalDateTime local) {
             if (local.atZone(localZoneOrDefault()).getOffset().equals(offset)) {
@@ -186,7 +180,15 @@ final class SessionZoneParameters implements InvocationHandler {
         }
     }
 
-    private static EngineException unknownColumn(int place) {
+    private EngineException unknownColumn(int place) {
+        if (isUncertain) {
+            return new EngineException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "the engine cannot tell whether to convert the time in parameter " + place
+                            + ", because the database of a"
+                            + " query of this session cannot be reached. Try again, or call zone(...) on the writer to store"
+                            + " instants. Or give the database session and the JVM the same zone");
+        }
         return new EngineException(
                 ErrorCode.INVALID_ARGUMENT,
                 "the engine cannot tell whether parameter " + place + " is for a TIMESTAMP column, where it would be"

@@ -24,48 +24,59 @@ public final class TimestampReads {
 
     private final Queue<JdbcSource<?>> waiting = new ArrayDeque<>();
     private boolean isFound;
+    private boolean hasDroppedUnknown;
+
+    /** Whether such a column is read. It is unknown if the database of a query cannot be reached. */
+    enum Answer {
+        YES,
+        NO,
+        UNKNOWN
+    }
 
     /** Registers a query of the session. */
     public synchronized void add(JdbcSource<?> source) {
         if (!isFound) {
             waiting.add(source);
-            if (waiting.size() > MAX_WAITING) {
-                examineOldest();
+            if (waiting.size() > MAX_WAITING && !examine(waiting.remove())) {
+                hasDroppedUnknown = true;
             }
         }
     }
 
     /** Returns whether it is known without asking a database that no query reads such a column. */
     synchronized boolean isEmpty() {
-        return !isFound && waiting.isEmpty();
+        return !isFound && !hasDroppedUnknown && waiting.isEmpty();
     }
 
-    /** Returns whether any query so far reads such a column. */
-    synchronized boolean exist() {
-        while (!waiting.isEmpty()) {
-            examineOldest();
-        }
-        return isFound;
-    }
-
-    private void examineOldest() {
-        if (readsTimestamp(waiting.remove())) {
-            isFound = true;
+    /** Returns whether any query so far reads such a column. The next call tries unreachable databases again. */
+    synchronized Answer exist() {
+        waiting.removeIf(source -> isFound || examine(source));
+        if (isFound) {
             waiting.clear();
+            return Answer.YES;
         }
+        return isEmpty() ? Answer.NO : Answer.UNKNOWN;
     }
 
-    /** A query of MySQL that cannot be described, for example because its table is gone, is assumed to. */
-    private static boolean readsTimestamp(JdbcSource<?> source) {
-        boolean isPossible = false;
+    /** Returns false if the query's database cannot be reached. */
+    private boolean examine(JdbcSource<?> source) {
         try (Connection connection = source.connections().open()) {
             Database database = Database.of(connection);
-            isPossible = database.has(Trait.TIMESTAMP_IS_MOMENT);
-            return isPossible
-                    && readColumns(source, columns(connection, source.query(), database)).stream()
-                            .anyMatch(column -> column.kind() == ColumnKind.MOMENT);
+            isFound |= database.has(Trait.TIMESTAMP_IS_MOMENT) && readsTimestamp(source, connection, database);
+            return true;
         } catch (SQLException | RuntimeException e) {
-            return isPossible;
+            return false;
+        }
+    }
+
+    /** A query that cannot be described is assumed to: its table may be gone, and a procedure is described without columns. */
+    private static boolean readsTimestamp(JdbcSource<?> source, Connection connection, Database database) {
+        try {
+            List<SqlColumn> columns = columns(connection, source.query(), database);
+            return columns.isEmpty()
+                    || readColumns(source, columns).stream().anyMatch(column -> column.kind() == ColumnKind.MOMENT);
+        } catch (SQLException | RuntimeException e) {
+            return true;
         }
     }
 

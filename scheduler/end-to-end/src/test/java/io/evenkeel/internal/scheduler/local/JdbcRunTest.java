@@ -285,12 +285,15 @@ class JdbcRunTest {
         TestDatabase database = databases.get(0);
         try (TestCluster cluster = TestCluster.of(1, 1, directory, "evenkeel.default.parallelism", "4")) {
             Dataset<Long> rows = numbers(cluster.session()).indeterminate();
-            assertThatThrownBy(() -> writeUntil(rows.localCheckpoint(), ROWS - 1, database)).hasMessageContaining("the test's");
-            assertThatThrownBy(() -> writeUntil(rows.map(n -> ROWS - 1 - n).localCheckpoint(), -1, database)).hasMessageContaining("has other rows now");
+            assertThatThrownBy(() -> writeUntil(rows.localCheckpoint(), ROWS - 1, database))
+                    .hasMessageContaining("the test's");
+            assertThatThrownBy(() -> writeUntil(rows.map(n -> ROWS - 1 - n).localCheckpoint(), -1, database))
+                    .hasMessageContaining("has other rows now");
 
             // Earlier releases wrote no checksums, which are the notes from -2^28 to -1.
             database.execute("UPDATE evenkeel_commits SET run = UPPER(run) WHERE part BETWEEN -268435456 AND -1");
-            assertThatThrownBy(() -> writeUntil(rows.localCheckpoint(), -1, database)).hasMessageContaining("because of localCheckpoint");
+            assertThatThrownBy(() -> writeUntil(rows.localCheckpoint(), -1, database))
+                    .hasMessageContaining("because of localCheckpoint");
             database.execute("UPDATE evenkeel_commits SET run = LOWER(run)");
 
             assertThat(writeUntil(rows.localCheckpoint(), -1, database)).isEqualTo(ROWS / PARTITIONS);
@@ -305,13 +308,16 @@ class JdbcRunTest {
         try (TestCluster cluster = TestCluster.of(1, 1, directory, "evenkeel.default.parallelism", "4")) {
             EngineSession session = cluster.session();
             Dataset<Long> rows = numbers(session);
-            assertThatThrownBy(() -> writeUntil(rows.checkpoint(saved.toString()), ROWS - 1, database)).hasMessageContaining("the test's");
+            assertThatThrownBy(() -> writeUntil(rows.checkpoint(saved.toString()), ROWS - 1, database))
+                    .hasMessageContaining("the test's");
             Files.move(saved, directory.resolve("first"));
-            assertThatThrownBy(() -> writeUntil(rows.map(n -> n ^ 1).checkpoint(saved.toString()), -1, database)).hasMessageContaining("was saved again");
+            assertThatThrownBy(() -> writeUntil(rows.map(n -> n ^ 1).checkpoint(saved.toString()), -1, database))
+                    .hasMessageContaining("was saved again");
 
             Files.move(saved, directory.resolve("second"));
             Files.move(directory.resolve("first"), saved);
-            assertThat(writeUntil(session.objectFile(saved.toString()), -1, database)).isEqualTo(ROWS / PARTITIONS);
+            assertThat(writeUntil(session.objectFile(saved.toString()), -1, database))
+                    .isEqualTo(ROWS / PARTITIONS);
             assertEachOnce(database);
         }
     }
