@@ -591,7 +591,8 @@ public sealed class Dataset<T> extends DatasetJoins<T> permits KeyedRows {
 
     /**
      * Removes the cached rows of this dataset and stops caching it, so that later actions recompute it. Running jobs
-     * that read it continue. Does nothing if this dataset is not persisted.
+     * that read it continue, unless it is a {@linkplain #localCheckpoint() local checkpoint}, which cannot be recomputed.
+     * Does nothing if this dataset is not persisted.
      */
     public void unpersist() {
         session.unpersistDataset(node);

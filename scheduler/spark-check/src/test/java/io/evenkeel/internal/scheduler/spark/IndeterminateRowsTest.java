@@ -18,7 +18,10 @@ import io.evenkeel.record.Pair;
 import io.evenkeel.stats.LongAccumulator;
 import io.evenkeel.testing.Seeds;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -31,11 +34,14 @@ import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.rdd.RDD;
 import org.apache.spark.scheduler.SparkListener;
 import org.apache.spark.scheduler.SparkListenerJobStart;
+import org.apache.spark.storage.BlockManager;
 import org.apache.spark.storage.RDDBlockId;
+import org.apache.spark.storage.StorageLevel;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import scala.reflect.ClassTag$;
 
 /** Loses output between two jobs, as the loss of an executor does, of rows that move to other partitions when recomputed. */
 @Tag("integration")
@@ -190,6 +196,50 @@ class IndeterminateRowsTest {
         evict(0);
         assertThatThrownBy(ids::collect).hasMessageContaining("a local checkpoint was lost");
         ids.unpersist();
+    }
+
+    @Test
+    void aLocalCheckpointDoesNotDependOnTheVersionOfItsCachedInput() {
+        int before = context.sc().newShuffleId();
+        Dataset<Long> cached = shuffled().cache();
+        cached.count();
+        int stored = Collections.max(context.getPersistentRDDs().keySet());
+        Dataset<Long> first = cached.map(row -> row).localCheckpoint();
+        SparkEnv.get().blockManager().master().removeRdd(stored, true);
+        loseMapsAfter(before);
+        Dataset<Long> second = cached.map(row -> row + ROWS.size()).localCheckpoint();
+        assertThat(first.union(second).collect())
+                .containsExactlyInAnyOrderElementsOf(
+                        LongStream.range(0, 2L * ROWS.size()).boxed().toList());
+        List.of(first, second, cached).forEach(Dataset::unpersist);
+    }
+
+    @Test
+    void aSecondCopyOfALocalCheckpointIsRejected() {
+        Dataset<Long> rows = session.range(0, ROWS.size()).localCheckpoint();
+        assertThat(rows.collect()).isEqualTo(ROWS);
+        BlockManager blocks = SparkEnv.get().blockManager();
+        RDDBlockId block =
+                new RDDBlockId(Collections.max(context.getPersistentRDDs().keySet()), 0);
+        List<byte[]> frames = new ArrayList<>();
+        ScalaCollections.toJava(blocks.getLocalValues(block).get().data(), frame -> (byte[]) frame)
+                .forEachRemaining(frames::add);
+        TaskAttemptId first = CachedOrigin.ofHeader(frames.get(0), true).get(0).attempt();
+        TaskAttemptId second =
+                new TaskAttemptId(first.stage(), new StageAttempt(1), first.partition(), new AttemptNumber(0));
+        frames.set(
+                0,
+                JavaBytes.write(
+                        new ArrayList<>(List.of(new CachedOrigin(second, 0, Set.of(), new HashMap<>(), false)))));
+        blocks.removeBlock(block, true);
+        blocks.putIterator(
+                block,
+                ScalaCollections.toScala(frames.iterator()),
+                StorageLevel.MEMORY_AND_DISK(),
+                true,
+                ClassTag$.MODULE$.apply(byte[].class));
+        assertThatThrownBy(rows::collect).hasMessageContaining("was stored twice");
+        rows.unpersist();
     }
 
     @Test

@@ -33,23 +33,30 @@ final class CachedInputs {
     /**
      * Requests the partitions.
      *
+     * @param partitions opens each of the reads
      * @param isReadOnce whether the task reads each partition at most once
      * @param store holds the copies; the caller closes it
      */
-    CachedInputs(List<Supplier<Iterator<byte[]>>> partitions, boolean isReadOnce, FrameStore store) throws IOException {
+    CachedInputs(
+            List<StagePartition.Cached> reads,
+            List<Supplier<Iterator<byte[]>>> partitions,
+            boolean isReadOnce,
+            FrameStore store)
+            throws IOException {
         this.store = store;
-        this.streamed = isReadOnce && partitions.size() == 1 ? request(partitions.get(0)) : null;
+        this.streamed = isReadOnce && partitions.size() == 1 ? request(reads.get(0), partitions.get(0)) : null;
         if (streamed == null) {
-            for (Supplier<Iterator<byte[]>> partition : partitions) {
-                copy(request(partition));
+            for (int read = 0; read < reads.size(); read++) {
+                copy(request(reads.get(read), partitions.get(read)));
             }
         }
     }
 
     /** Returns the frames after the header. */
-    private Iterator<byte[]> request(Supplier<Iterator<byte[]>> partition) {
+    private Iterator<byte[]> request(StagePartition.Cached read, Supplier<Iterator<byte[]>> partition) {
         Iterator<byte[]> frames = partition.get();
-        CachedOrigin.ofHeader(frames.next()).forEach(origin -> origins.put(origin.attempt(), origin));
+        CachedOrigin.ofHeader(frames.next(), read.isCheckpoint())
+                .forEach(origin -> origins.put(origin.attempt(), origin));
         return frames;
     }
 

@@ -18,32 +18,46 @@ import java.util.Set;
  * @param inputVersion the {@link InputVersion} that the attempt has read
  * @param cachedVersions what it has read through other cached datasets
  * @param added what it added to accumulators
+ * @param isCheckpoint whether the block was read from a complete local checkpoint
  */
 record CachedOrigin(
         TaskAttemptId attempt,
         long inputVersion,
         Set<CachedVersion> cachedVersions,
-        HashMap<AccumulatorId, EncodedRows> added)
+        HashMap<AccumulatorId, EncodedRows> added,
+        boolean isCheckpoint)
         implements Serializable {
 
     CachedOrigin withInputVersion(long version) {
-        return new CachedOrigin(attempt, version, cachedVersions, added);
+        return new CachedOrigin(attempt, version, cachedVersions, added, isCheckpoint);
     }
 
     /** Returns the header of a task's block. It includes the origins of the cached partitions that the task has read. */
-    static byte[] header(TaskReport report) {
+    static byte[] header(TaskReport report, boolean isCheckpoint) {
         ArrayList<CachedOrigin> origins = new ArrayList<>(report.cachedInputs());
         Set<CachedVersion> cachedVersions = CachedVersion.of(origins);
-        if (report.inputVersion() != 0
+        if (isCheckpoint
+                || report.inputVersion() != 0
                 || !cachedVersions.isEmpty()
                 || !report.added().isEmpty()) {
-            origins.add(new CachedOrigin(report.attempt(), report.inputVersion(), cachedVersions, report.added()));
+            origins.add(
+                    new CachedOrigin(report.attempt(), report.inputVersion(), cachedVersions, report.added(), false));
         }
         return origins.isEmpty() ? new byte[0] : JavaBytes.write(origins);
     }
 
+    /** Returns the origins of a block. A complete checkpoint has only its own: it no longer depends on other caches. */
+    static List<CachedOrigin> ofHeader(byte[] header, boolean isCheckpoint) {
+        List<CachedOrigin> origins = decode(header);
+        if (!isCheckpoint) {
+            return origins;
+        }
+        CachedOrigin own = origins.get(origins.size() - 1);
+        return List.of(new CachedOrigin(own.attempt, own.inputVersion, own.cachedVersions, own.added, true));
+    }
+
     @SuppressWarnings("unchecked") // written by header
-    static List<CachedOrigin> ofHeader(byte[] header) {
+    private static List<CachedOrigin> decode(byte[] header) {
         return header.length == 0
                 ? List.of()
                 : (List<CachedOrigin>) JavaBytes.read(header, CachedOrigin.class.getClassLoader());

@@ -85,7 +85,7 @@ final class ExecutorSide implements Closeable {
                         },
                         BlockTransfer.keepingNothing(),
                         broadcasts,
-                        attempt -> running(attempt).mayCommit()));
+                        attempt -> CommitPermission.request(running(attempt).context())));
         services.memory().borrowFrom(this::lender);
     }
 

@@ -78,6 +78,7 @@ final class ReportedTasks implements AutoCloseable {
     private final Map<StageId, List<ShuffleId>> stageInputs = new HashMap<>();
 
     private final ShuffleVersions versions = new ShuffleVersions();
+    private final CheckpointCopies checkpoints = new CheckpointCopies();
 
     /** @param slots says how many tasks run at a time */
     ReportedTasks(
@@ -180,6 +181,9 @@ final class ReportedTasks implements AutoCloseable {
                 accumulate(report.job(), origin.attempt(), AddedAmounts.decode(origin.added(), codecs));
                 versions.read(origin.attempt(), origin.inputVersion());
                 versions.read(origin.attempt(), origin.cachedVersions());
+                if (origin.isCheckpoint()) {
+                    checkpoints.read(origin.attempt());
+                }
             }
         }
         Map<AccumulatorId, Object> added = AddedAmounts.decode(report.added(), codecs);
@@ -297,6 +301,11 @@ final class ReportedTasks implements AutoCloseable {
         return ask(() -> versions.isMixed(stage));
     }
 
+    /** Returns whether tasks have read two computations of a partition of the checkpoint that this stage has stored. */
+    boolean hasConflictingCopies(StageId stage) {
+        return ask(() -> checkpoints.conflict(stage));
+    }
+
     /** Records that a dataset is no longer cached. If it was mixed, only determinate shuffles cannot have its rows. */
     void unpersisted(StageId stage, NodeId dataset) {
         post(() -> {
@@ -318,6 +327,7 @@ final class ReportedTasks implements AutoCloseable {
 
     private void forgetStage(StageId stage) {
         stageInputs.remove(stage);
+        checkpoints.forget(stage);
         accumulations.stageEnded(stage);
         versions.forget(stage);
     }

@@ -5,7 +5,6 @@ import io.evenkeel.internal.cache.DeserializedRows;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.memory.MemoryLender;
 import io.evenkeel.internal.record.Records;
-import org.apache.spark.SparkEnv;
 import org.apache.spark.TaskContext;
 
 /**
@@ -34,16 +33,5 @@ record RunningTask(
             }
         }
         throw new IllegalStateException("the task was sent without " + block.name());
-    }
-
-    /** Asks Spark's driver, which lets one attempt at a partition publish. */
-    boolean mayCommit() {
-        return SparkEnv.get()
-                .outputCommitCoordinator()
-                .canCommit(
-                        context.stageId(),
-                        context.stageAttemptNumber(),
-                        context.partitionId(),
-                        context.attemptNumber());
     }
 }

@@ -53,6 +53,10 @@ final class SparkJob implements Runnable {
             + " removed by unpersist(), and its rows may differ if they are recomputed. checkpoint(directory)"
             + " survives executor loss.";
 
+    private static final String CONFLICTING_CHECKPOINT = "a partition of a local checkpoint was stored twice because"
+            + " an executor was unreachable for a while, and the copies may differ. Create the checkpoint again, or use"
+            + " checkpoint(directory).";
+
     /** Lets Spark fetch adjacent reducers of a map as one block, as it does for Spark SQL. */
     private static final String BATCH_FETCH = "__fetch_continuous_blocks_in_batch_enabled";
 
@@ -186,11 +190,12 @@ final class SparkJob implements Runnable {
         spark.kept().computeIfAbsent(dataset.node().id(), id -> {
             PlannedStage stage = result(dataset.rows());
             CacheNode node = dataset.node();
+            boolean isCheckpoint = node.kind() == CacheNode.Kind.CHECKPOINT;
             RDD<byte[]> rows = spark.rdds()
-                    .rowsToCache(job.id(), stage, spark.reported().decide(id, stage.spec()))
+                    .rowsToCache(job.id(), stage, spark.reported().decide(id, stage.spec()), isCheckpoint)
                     .persist(StorageLevels.of(node.level()));
             // Even if the plan is determinate: programs checkpoint random ids, and files that they then overwrite.
-            return node.kind() == CacheNode.Kind.CHECKPOINT ? rows.localCheckpoint() : rows;
+            return isCheckpoint ? rows.localCheckpoint() : rows;
         });
     }
 
@@ -292,6 +297,9 @@ final class SparkJob implements Runnable {
     }
 
     private void requireOneVersion() {
+        if (cachedStages.stream().anyMatch(spark.reported()::hasConflictingCopies)) {
+            throw new EngineException(ErrorCode.INPUT_UNREADABLE, name() + " failed: " + CONFLICTING_CHECKPOINT);
+        }
         if (cachedStages.stream().anyMatch(spark.reported()::isMixed)) {
             throw new EngineException(ErrorCode.JOB_FAILED, name() + " failed: " + MIXED_CACHE);
         }

@@ -36,8 +36,10 @@ record StagePartition(
      *
      * @param writer the task that computes it
      * @param input the RDD's number among the stage's cached inputs
+     * @param isCheckpoint whether the RDD is a complete local checkpoint
      */
-    record Cached(BlockId.DatasetBlock block, PartitionIndex writer, int input, Partition partition)
+    record Cached(
+            BlockId.DatasetBlock block, PartitionIndex writer, int input, Partition partition, boolean isCheckpoint)
             implements Serializable {}
 
     /** Returns the block that this task computes, if its stage computes a cached dataset. */

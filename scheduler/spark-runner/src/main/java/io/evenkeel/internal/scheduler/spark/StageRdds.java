@@ -85,8 +85,9 @@ record StageRdds(
     }
 
     /** Returns the encoded rows of a dataset that Spark is to cache. */
-    RDD<byte[]> rowsToCache(JobId job, PlannedStage stage, StageReads reads) {
-        return new Builder(stage, reads, all(reads.tasks())).build(job, byte[].class, task -> task::rowsToCache);
+    RDD<byte[]> rowsToCache(JobId job, PlannedStage stage, StageReads reads, boolean isCheckpoint) {
+        return new Builder(stage, reads, all(reads.tasks()))
+                .build(job, byte[].class, task -> isCheckpoint ? task::rowsToCheckpoint : task::rowsToCache);
     }
 
     /** Makes Spark write shuffles concurrently, by a job with one task that depends on them and reads nothing. */
@@ -201,13 +202,14 @@ record StageRdds(
             if (cachedDatasets.add(block.dataset())) {
                 RDD<byte[]> rows = cached.apply(block.dataset());
                 Partition[] current = rows.partitions(); // after a local checkpoint Spark's own, without lineage
+                boolean isCheckpoint = rows.isCheckpointed();
                 for (Partition partition : rows.getPartitions()) {
                     StagePartition writer = (StagePartition) partition;
                     BlockId.DatasetBlock stored = writer.block(block.dataset());
                     cachedBlocks.put(
                             stored,
                             new StagePartition.Cached(
-                                    stored, writer.task(), cachedInputs.size(), current[writer.index()]));
+                                    stored, writer.task(), cachedInputs.size(), current[writer.index()], isCheckpoint));
                 }
                 cachedInputs.add(rows);
             }

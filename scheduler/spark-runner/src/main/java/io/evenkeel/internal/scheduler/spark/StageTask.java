@@ -17,7 +17,7 @@ import org.apache.spark.TaskContext;
 import scala.Tuple2;
 
 /**
- * What all tasks of a stage share, and the three kinds of output that they return to Spark. Immutable by convention.
+ * What all tasks of a stage share, and the kinds of output that they return to Spark. Immutable by convention.
  *
  * @param programs the serialised programs; several if the stage is so large a union that each task gets only its part
  * @param shuffles the shuffles that tasks read
@@ -80,6 +80,12 @@ record StageTask(
     /** Computes a partition of a cached dataset completely, which frees its memory, and returns the encoded rows. */
     Iterator<byte[]> rowsToCache(StagePartition partition, List<Supplier<Iterator<byte[]>>> cached, TaskContext spark)
             throws IOException {
-        return TaskAttempt.start(this, partition, cached, spark).finishBlock();
+        return TaskAttempt.start(this, partition, cached, spark).finishBlock(false);
+    }
+
+    /** Works like {@link #rowsToCache} for a local checkpoint. */
+    Iterator<byte[]> rowsToCheckpoint(
+            StagePartition partition, List<Supplier<Iterator<byte[]>>> cached, TaskContext spark) throws IOException {
+        return TaskAttempt.start(this, partition, cached, spark).finishBlock(true);
     }
 }

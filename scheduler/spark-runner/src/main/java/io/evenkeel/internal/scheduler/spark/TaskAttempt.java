@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.apache.spark.TaskContext;
-import org.apache.spark.executor.CommitDeniedException;
 import org.apache.spark.util.TaskCompletionListener;
 import org.apache.spark.util.TaskFailureListener;
 
@@ -40,6 +39,9 @@ final class TaskAttempt {
     private static final int BUFFER_FRACTION = 8;
 
     private static final long CACHED_BYTES_IN_MEMORY = 4 << 20;
+
+    /** The permission of an attempt that has succeeded never expires, even if Spark ignores its result and loses its block. */
+    private static final int MAX_DENIED_CHECKPOINTS = 10;
 
     private final StageTask stage;
     private final TaskContext spark;
@@ -73,7 +75,8 @@ final class TaskAttempt {
         TaskCompletionListener onCompletion = task -> attempt.close();
         spark.addTaskFailureListener(onFailure);
         spark.addTaskCompletionListener(onCompletion);
-        attempt.run(partition, new CachedInputs(cached, stage.readsCachedOnce(), attempt.cachedInput));
+        attempt.run(
+                partition, new CachedInputs(partition.cached(), cached, stage.readsCachedOnce(), attempt.cachedInput));
         return attempt;
     }
 
@@ -123,9 +126,17 @@ final class TaskAttempt {
         return thread.take();
     }
 
-    /** Works like {@link #finish}, and returns the block that Spark is to cache: a header, then the frames of the rows. */
-    Iterator<byte[]> finishBlock() throws IOException {
-        byte[] header = CachedOrigin.header(report(awaitSuccess()));
+    /**
+     * Works like {@link #finish}, and returns the block that Spark is to cache: a header, then the frames of the rows.
+     *
+     * @param isCheckpoint whether only one attempt may store it; Spark would keep the different rows of all that finish
+     */
+    Iterator<byte[]> finishBlock(boolean isCheckpoint) throws IOException {
+        TaskOutcome outcome = awaitSuccess();
+        if (isCheckpoint && !CommitPermission.request(spark) && spark.attemptNumber() < MAX_DENIED_CHECKPOINTS) {
+            throw CommitPermission.denied(spark, "another attempt stores the partition that " + id + " has computed");
+        }
+        byte[] header = CachedOrigin.header(report(outcome), isCheckpoint);
         Iterator<byte[]> frames = rowsToCache.drain();
         return new Iterator<>() {
             private boolean isAtHeader = true;
@@ -179,9 +190,8 @@ final class TaskAttempt {
         String message = thrown instanceof EngineException
                 ? failed.thrown().message()
                 : failed.thrown().text();
-        if (code == ErrorCode.COMMIT_DENIED) { // Spark does not count this against spark.task.maxFailures
-            return Undeclared.thrown(
-                    new CommitDeniedException(message, spark.stageId(), spark.partitionId(), spark.attemptNumber()));
+        if (code == ErrorCode.COMMIT_DENIED) {
+            return CommitPermission.denied(spark, message);
         }
         return new TaskFailedException(
                 code,
