@@ -34,7 +34,8 @@ final class Checkpoints {
                     site,
                     new CheckpointSource(
                             output.location(), parts, SchemaLineage.of(node).orElse(null)),
-                    MovingPositions.of(node).all());
+                    MovingPositions.of(node).all(),
+                    SchemaLineage.ofCheckpoint(node));
         } catch (RuntimeException | Error e) {
             output.abort(e);
             throw e;
@@ -69,7 +70,8 @@ final class Checkpoints {
                         node.partitions(),
                         site.toString(),
                         SchemaLineage.of(node).orElse(null)),
-                MovingPositions.of(node).all());
+                MovingPositions.of(node).all(),
+                SchemaLineage.ofCheckpoint(node));
         CacheNode cut = new CacheNode(computing.id(), site, lost, level);
         session.track(cut);
         return cut;

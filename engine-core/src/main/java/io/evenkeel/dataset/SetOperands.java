@@ -11,7 +11,6 @@ import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.record.MixedRowProducer;
 import io.evenkeel.internal.record.TableLayout;
-import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.util.List;
@@ -83,27 +82,16 @@ final class SetOperands {
     static boolean needsSqlKeys(PlanNode first, PlanNode second) {
         boolean areConverted = !SchemaLineage.possible(first).isEmpty()
                 && !SchemaLineage.possible(second).isEmpty();
-        return areConverted ? needsSqlKeys(first) : SchemaLineage.count(first) > 0 || SchemaLineage.count(second) > 0;
+        return areConverted ? needsSqlKeys(first) : hasRows(first) || hasRows(second);
     }
 
-    /**
-     * Returns whether a plan has rows whose equal numbers may differ in class or scale, because they have several schemas
-     * or a column that leaves these open.
-     */
+    /** Returns whether a plan has rows whose equal numbers may differ in class or scale. */
     static boolean needsSqlKeys(PlanNode rows) {
-        return SchemaLineage.count(rows) > 1
-                || SchemaLineage.possible(rows).stream().anyMatch(SetOperands::hasOpenNumbers);
+        return SchemaLineage.mixesNumbers(SchemaLineage.withPlaceholders(rows));
     }
 
-    private static boolean hasOpenNumbers(Schema schema) {
-        return schema.columns().stream().map(Schema.Column::type).anyMatch(SetOperands::hasOpenNumbers);
-    }
-
-    private static boolean hasOpenNumbers(ColumnType type) {
-        return type.equals(ColumnType.DECIMAL)
-                || type.equals(ColumnType.ANY)
-                || type.arguments().stream().anyMatch(SetOperands::hasOpenNumbers)
-                || type.fields().filter(SetOperands::hasOpenNumbers).isPresent();
+    private static boolean hasRows(PlanNode node) {
+        return !SchemaLineage.withPlaceholders(node).isEmpty();
     }
 
     /** Returns whether, for each left and right schema, one has all column names of the other. */

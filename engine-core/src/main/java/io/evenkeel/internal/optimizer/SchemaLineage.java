@@ -4,6 +4,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
+import io.evenkeel.internal.exec.operator.ContentOperator;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.LimitOperator;
@@ -42,22 +43,33 @@ import java.util.function.Function;
 /** Follows schemas from the sources of a plan through the operators that pass rows on unchanged. An instance serves one call. */
 public final class SchemaLineage {
 
-    /** The possible schemas of a value, or those of its sides if it is a pair; empty where they are unknown. */
-    private record Known(List<Schema> own, List<Schema> key, List<Schema> value) {
+    /**
+     * The possible schemas of a value, or those of its sides if it is a pair; empty where they are unknown.
+     *
+     * @param grouped those of the rows in the value of a pair, if that is a group
+     */
+    private record Known(List<Schema> own, List<Schema> key, List<Schema> value, List<Schema> grouped) {
 
         static final Known NOTHING = of(List.of());
 
         static Known of(List<Schema> own) {
-            return new Known(own, List.of(), List.of());
+            return new Known(own, List.of(), List.of(), List.of());
         }
 
         static Known ofPair(List<Schema> key, List<Schema> value) {
-            return new Known(List.of(), key, value);
+            return new Known(List.of(), key, value, List.of());
+        }
+
+        static Known ofGroup(List<Schema> rows) {
+            return new Known(List.of(), List.of(), List.of(), rows);
         }
     }
 
     /** Whether a function that returns rows of an unknown schema gets a placeholder schema of its own. */
     private final boolean usesPlaceholders;
+
+    /** Placeholders are named after their node, so that they stay distinct from others when a checkpoint keeps them. */
+    private String currentNode = "";
 
     private int placeholders;
 
@@ -77,13 +89,36 @@ public final class SchemaLineage {
     }
 
     /**
-     * Returns the number of {@link #possible} schemas, where each map to rows of an unknown schema counts as one. Returns 0
-     * if the plan is not proven to have {@link Row}s.
+     * Returns the {@link #possible} schemas, with a placeholder for each map to rows of an unknown schema. Returns an
+     * empty list if the plan is not proven to have {@link Row}s.
      */
-    public static int count(PlanNode root) {
-        return new SchemaLineage(false).hasOrigin(root)
-                ? new SchemaLineage(true).follow(root).size()
-                : 0;
+    public static List<Schema> withPlaceholders(PlanNode root) {
+        return new SchemaLineage(false).hasOrigin(root) ? new SchemaLineage(true).follow(root) : List.of();
+    }
+
+    /** Returns what a checkpoint of a plan must keep of its lineage; empty if it is not proven to have {@link Row}s. */
+    public static Optional<SourceNode.Schemas> ofCheckpoint(PlanNode root) {
+        List<Schema> all = withPlaceholders(root);
+        return all.isEmpty() ? Optional.empty() : Optional.of(new SourceNode.Schemas(possible(root), all));
+    }
+
+    /**
+     * Returns whether equal numbers in rows of these schemas may differ in class or scale, because there are several
+     * schemas or a column leaves these open.
+     */
+    public static boolean mixesNumbers(List<Schema> schemas) {
+        return schemas.size() > 1 || schemas.stream().anyMatch(SchemaLineage::hasOpenNumbers);
+    }
+
+    private static boolean hasOpenNumbers(Schema schema) {
+        return schema.columns().stream().map(Schema.Column::type).anyMatch(SchemaLineage::hasOpenNumbers);
+    }
+
+    private static boolean hasOpenNumbers(ColumnType type) {
+        return type.equals(ColumnType.DECIMAL)
+                || type.equals(ColumnType.ANY)
+                || type.arguments().stream().anyMatch(SchemaLineage::hasOpenNumbers)
+                || type.fields().filter(SchemaLineage::hasOpenNumbers).isPresent();
     }
 
     private List<Schema> follow(PlanNode root) {
@@ -95,6 +130,8 @@ public final class SchemaLineage {
             List<Known> inputs = node.inputs().stream()
                     .map(input -> known.getOrDefault(input.id(), Known.NOTHING))
                     .toList();
+            currentNode = node.id().toString();
+            placeholders = 0;
             known.put(node.id(), of(node, inputs));
         }
         return known.getOrDefault(root.id(), Known.NOTHING).own();
@@ -107,7 +144,7 @@ public final class SchemaLineage {
                         .equals(Known.NOTHING);
                 node = node.inputs().get(0)) {
             if (node.inputs().isEmpty()) {
-                return false;
+                return node instanceof SourceNode source && source.schemas().isPresent();
             }
         }
         return true;
@@ -115,7 +152,9 @@ public final class SchemaLineage {
 
     private Known of(PlanNode node, List<Known> inputs) {
         if (node instanceof SourceNode source) {
-            return Known.of(source.source().schema().stream().toList());
+            return Known.of(source.schemas()
+                    .map(kept -> usesPlaceholders ? kept.withPlaceholders() : kept.possible())
+                    .orElseGet(() -> source.source().schema().stream().toList()));
         } else if (node instanceof PipeNode pipe) {
             return piped(pipe.operator(), inputs.get(0));
         } else if (node instanceof ExchangeNode exchange) {
@@ -137,7 +176,11 @@ public final class SchemaLineage {
     }
 
     private static Known common(List<Known> inputs) {
-        return new Known(anyOf(inputs, Known::own), anyOf(inputs, Known::key), anyOf(inputs, Known::value));
+        return new Known(
+                anyOf(inputs, Known::own),
+                anyOf(inputs, Known::key),
+                anyOf(inputs, Known::value),
+                anyOf(inputs, Known::grouped));
     }
 
     private static List<Schema> anyOf(List<Known> inputs, Function<Known, List<Schema>> part) {
@@ -162,6 +205,8 @@ public final class SchemaLineage {
             return combined(aggregate.combiner(), common(sides));
         } else if (operator instanceof ReduceOperator.AnyJoin join) {
             return join.type().givesPairs() ? Known.NOTHING : first;
+        } else if (operator instanceof ReduceOperator.Group) {
+            return Known.ofGroup(common(sides).value());
         } else if (operator instanceof ReduceOperator.Cogroup) {
             return Known.ofPair(common(sides).key(), List.of());
         }
@@ -172,7 +217,11 @@ public final class SchemaLineage {
         if (operator instanceof MapOperator<?, ?> map) {
             return applied(map.function(), input);
         } else if (operator instanceof FlatMapOperator<?, ?> flatMap) {
-            return Known.of(produced(flatMap.function()));
+            SerializableFunction<?, ?> function = flatMap.function();
+            return Known.of(
+                    function instanceof Projections.PairValue<?, ?> ? input.grouped() : produced(function, input));
+        } else if (operator instanceof ContentOperator) {
+            return Known.ofPair(List.of(), input.own());
         }
         boolean passesRows = operator instanceof FilterOperator
                 || operator instanceof LimitOperator
@@ -191,20 +240,22 @@ public final class SchemaLineage {
             } else if (step instanceof Projections.PairKey<?, ?>) {
                 result = Known.of(result.key());
             } else {
-                result = Known.of(step instanceof Projections.PairValue<?, ?> ? result.value() : produced(step));
+                result =
+                        Known.of(step instanceof Projections.PairValue<?, ?> ? result.value() : produced(step, result));
             }
         }
         return result;
     }
 
-    private List<Schema> produced(SerializableFunction<?, ?> function) {
+    private List<Schema> produced(SerializableFunction<?, ?> function, Known input) {
         if (function instanceof RowProducer rows) {
             return List.of(rows.schema());
         } else if (function instanceof MixedRowProducer rows) {
             return rows.schemas();
         }
+        ColumnType type = usesPlaceholders && mixesNumbers(input.own()) ? ColumnType.ANY : ColumnType.LONG;
         return usesPlaceholders && FieldType.of(function).type() == Row.class
-                ? List.of(Schema.of().with("placeholder " + placeholders++, ColumnType.ANY))
+                ? List.of(Schema.of().with("placeholder " + placeholders++ + " of " + currentNode, type))
                 : List.of();
     }
 }

@@ -233,6 +233,32 @@ class SchemaRowsTest {
     }
 
     @Test
+    void aSampleOfUnorderedRowsIsMatchedByName() throws IOException {
+        Dataset<Row> sample = json("{'a':1,'b':2}").distinct().sample(false, 1.0, 7);
+        Dataset<Row> split =
+                json("{'a':1,'b':2}").limit(5).randomSplit(new double[] {1}, 7).get(0);
+        Dataset<Row> swapped = json("{'b':2.0,'a':1}");
+
+        assertThat(sample.subtract(swapped).count()).isZero();
+        assertThat(split.union(swapped).distinct().map(Row::toString).collect()).containsExactly("{a=1, b=2.0}");
+    }
+
+    @Test
+    void setOperationsCompareNumbersByValueAfterCheckpointsAndFurtherMaps() throws IOException {
+        Dataset<Row> longs = json("{'x':1}").map(row -> row.select("x")).localCheckpoint();
+        Dataset<Row> doubles = json("{'x':1.0}").map(row -> row.select("x")).checkpoint(file("") + ".checkpoint");
+
+        assertThat(longs.subtract(doubles).count()).isZero();
+        assertThat(longs.union(doubles).distinct().count()).isEqualTo(1);
+        assertThat(longs.union(doubles).map(row -> row.select("x")).distinct().count())
+                .isEqualTo(1);
+
+        Dataset<Row> mixed =
+                json("{'a':1,'b':2}").union(json("{'a':'one','b':2}")).checkpoint(file("") + ".mixed");
+        assertThat(mixed.union(json("{'b':2.0,'a':1}")).distinct().count()).isEqualTo(2);
+    }
+
+    @Test
     void intersectionAndSubtractionRejectColumnsThatAreNeverEqual() throws IOException {
         Dataset<Row> numbers = json("{'p':[{'zip':8000}]}");
         Dataset<Row> strings = json("{'p':[{'zip':'8000'}]}");
