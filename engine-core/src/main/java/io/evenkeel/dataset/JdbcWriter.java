@@ -5,6 +5,7 @@ import io.evenkeel.error.ErrorCode;
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.format.jdbc.JdbcWrite;
+import io.evenkeel.internal.format.jdbc.RowCheck;
 import io.evenkeel.internal.format.jdbc.RowStatement;
 import io.evenkeel.internal.format.jdbc.Zones;
 import io.evenkeel.internal.plan.CallSite;
@@ -176,15 +177,21 @@ public final class JdbcWriter<T> {
             return 0; // Another program has finished the run in the meantime.
         }
         AtomicLong written = new AtomicLong();
-        boolean isChecked = choices.run().isPresent()
-                && (ValueRouting.mayMoveRows(rows.node)
-                        || RepeatedPlan.localCheckpoint(rows.node).isPresent());
-        PartitionAction<T, Long> action = write.action(each, rowsMayMove(), isChecked ? rows.node.partitions() : 0);
+        int partitions = rows.node.partitions();
+        boolean isChecked = choices.run().isPresent() && partitions > 1 && RepeatedPlan.needsChecksums(rows.node);
+        // A retried task runs the same functions, so only recomputed values can move its rows.
+        boolean comparesRetries = ValueRouting.mayMoveRows(rows.node)
+                || RepeatedPlan.localCheckpoint(rows.node).isPresent();
+        PartitionAction<T, Long> action =
+                write.action(each, rowsMayMove(), isChecked ? RowCheck.of(partitions, comparesRetries) : null);
         SuccessiveJobs jobs = new SuccessiveJobs(rows.session, rows.node, site);
         try {
-            if (isChecked && missing.size() < rows.node.partitions()) {
+            if (isChecked && missing.size() < partitions) {
                 // The tasks of written partitions only compare their rows, and must do so before others commit.
-                jobs.run(action, allBut(missing), (partition, count) -> {});
+                jobs.run(
+                        write.action(each, rowsMayMove(), RowCheck.of(partitions, true)),
+                        allBut(missing),
+                        (partition, count) -> {});
             }
             jobs.run(action, missing, (partition, count) -> written.addAndGet(count));
         } catch (RuntimeException | Error e) {
@@ -226,7 +233,7 @@ public final class JdbcWriter<T> {
             positions.commitWith(Optional.empty());
             PlanNode together = rows.node.partitions() == 1 ? rows.node : rows.dealtOut(site, 1);
             rows.session.run(
-                    together, write.action(each, false, 0), site, (partition, count) -> written.addAndGet(count));
+                    together, write.action(each, false, null), site, (partition, count) -> written.addAndGet(count));
         } catch (RuntimeException | Error e) {
             write.fail(e);
             throw e;

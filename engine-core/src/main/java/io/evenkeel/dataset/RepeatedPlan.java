@@ -2,6 +2,7 @@ package io.evenkeel.dataset;
 
 import io.evenkeel.internal.checkpoint.LostRows;
 import io.evenkeel.internal.codec.EncodedRows;
+import io.evenkeel.internal.exec.operator.NumberOperator;
 import io.evenkeel.internal.exec.operator.RowSource;
 import io.evenkeel.internal.format.compression.StoredFile;
 import io.evenkeel.internal.format.file.FileSource;
@@ -9,6 +10,7 @@ import io.evenkeel.internal.format.file.WrittenPart;
 import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.Partitioning;
+import io.evenkeel.internal.plan.PipeNode;
 import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.SourceNode;
@@ -49,6 +51,17 @@ record RepeatedPlan(int hash, int splits, Optional<String> changing) {
                 .filter(node -> node instanceof SourceNode source && source.source() instanceof LostRows)
                 .findFirst()
                 .map(node -> node.callSite().toString());
+    }
+
+    /**
+     * Returns whether the partition or the number of a row depends on what the fingerprint cannot see, such as a function
+     * or a broadcast value. Otherwise each partition is computed from its own part of the input alone.
+     */
+    static boolean needsChecksums(PlanNode plan) {
+        return localCheckpoint(plan).isPresent()
+                || PlanOrder.of(plan).stream()
+                        .anyMatch(node -> node instanceof ExchangeNode
+                                || (node instanceof PipeNode pipe && pipe.operator() instanceof NumberOperator));
     }
 
     private static int splits(PlanNode plan) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,39 +24,46 @@ public final class RoundedValues {
 
     /** Returns the value itself if it has no doubles, and otherwise a stand-in that is only good for hashing. */
     public static @Nullable Object of(@Nullable Object value) {
-        if (value instanceof Double number) {
+        return without(value, part -> false);
+    }
+
+    /** Works like {@link #of}, and replaces the ignored parts with null. */
+    public static @Nullable Object without(@Nullable Object value, Predicate<Object> isIgnored) {
+        if (value == null || isIgnored.test(value)) {
+            return null;
+        } else if (value instanceof Double number) {
             return round(number);
         } else if (value instanceof Pair<?, ?> pair) {
-            return ofParts(value, Arrays.asList(pair.key(), pair.value()));
+            return ofParts(value, Arrays.asList(pair.key(), pair.value()), isIgnored);
         } else if (value instanceof Row row) {
-            return ofParts(value, row.values());
+            return ofParts(value, row.values(), isIgnored);
         } else if (value instanceof Record) {
             List<@Nullable Object> parts = new ArrayList<>();
             for (RecordShape.Component component :
                     RecordShape.of(value.getClass()).components()) {
                 parts.add(component.valueOf(value));
             }
-            return ofParts(value, parts);
+            return ofParts(value, parts, isIgnored);
         } else if (value instanceof List<?> list) {
-            return ofParts(value, list);
+            return ofParts(value, list, isIgnored);
         } else if (value instanceof Optional<?> optional) {
-            return ofParts(value, optional.stream().toList());
+            return ofParts(value, optional.stream().toList(), isIgnored);
         } else if (value instanceof double[] numbers) {
             return Arrays.stream(numbers).map(RoundedValues::round).toArray();
         }
         return value;
     }
 
-    @SuppressWarnings("ReferenceEquality") // a part without doubles is returned itself
-    private static Object ofParts(Object whole, List<?> parts) {
+    @SuppressWarnings("ReferenceEquality") // an unchanged part is returned itself
+    private static Object ofParts(Object whole, List<?> parts, Predicate<Object> isIgnored) {
         List<@Nullable Object> rounded = new ArrayList<>(parts.size());
-        boolean hasDoubles = false;
+        boolean isChanged = false;
         for (Object part : parts) {
-            Object standIn = of(part);
-            hasDoubles |= standIn != part;
+            Object standIn = without(part, isIgnored);
+            isChanged |= standIn != part;
             rounded.add(standIn);
         }
-        return hasDoubles ? rounded : whole;
+        return isChanged ? rounded : whole;
     }
 
     private static double round(double number) {

@@ -20,8 +20,15 @@ public final class DetachedRows {
             Object value = detach(pair.value());
             return key == pair.key() && value == pair.value() ? row : new Pair<>(key, value);
         }
-        boolean areGroups =
-                row instanceof Groups.OfTwo || row instanceof Groups.OfThree || row instanceof Groups.OfFour;
-        return areGroups ? ((Groups) row).detached() : row;
+        return areGroups(row) ? ((Groups) row).detached() : row;
+    }
+
+    /** Returns whether a value holds the rows of a group, which may not fit into memory. */
+    public static boolean isGroup(@Nullable Object value) {
+        return value instanceof Detachable || areGroups(value);
+    }
+
+    private static boolean areGroups(@Nullable Object value) {
+        return value instanceof Groups.OfTwo || value instanceof Groups.OfThree || value instanceof Groups.OfFour;
     }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     was not heard of is done again
  * @param batchRows how many rows are sent at a time
  * @param rowsMayMove whether a row may be in another partition when lost shuffle output is recomputed
- * @param checkedPartitions the number of partitions if the ledger has a {@link PartitionChecksum} for each; otherwise 0
+ * @param check null if the ledger has no checksums
  */
 record JdbcOutput<T>(
         ConnectionFactory connections,
@@ -34,7 +34,7 @@ record JdbcOutput<T>(
         List<CommitLedger> ledgers,
         int batchRows,
         boolean rowsMayMove,
-        int checkedPartitions)
+        @Nullable RowCheck check)
         implements PartitionAction<T, Long> {
 
     @Override
@@ -43,8 +43,9 @@ record JdbcOutput<T>(
         try (Connection connection = connections.open()) {
             connection.setAutoCommit(false);
             boolean isWritten = isWritten(partition, connection);
-            PartitionChecksum checksum =
-                    checkedPartitions == 0 ? null : new PartitionChecksum(context, checkedPartitions, isWritten);
+            PartitionChecksum checksum = check == null || (isWritten && !check.compares())
+                    ? null
+                    : new PartitionChecksum(context, check, isWritten);
             if (isWritten) {
                 requireSameRows(context);
                 long count = count(rows, checksum);
@@ -58,7 +59,9 @@ record JdbcOutput<T>(
                 for (CommitLedger ledger : ledgers) {
                     ledger.add(connection, partition);
                     if (checksum != null) {
-                        ledger.add(connection, checksum.note());
+                        for (int note : checksum.notes()) {
+                            ledger.add(connection, note);
+                        }
                     }
                     if (!ledger.releaseClaim(connection)) {
                         throw new EngineException(
@@ -110,8 +113,9 @@ record JdbcOutput<T>(
             throw new EngineException(
                     ErrorCode.OUTPUT_NOT_WRITABLE,
                     "the run cannot be resumed: partition " + partition + " has other rows now than it has written."
-                            + " repartition and salted joins place rows by their values, and a recomputed value such as a sum"
-                            + " of doubles may differ; so may the input of a localCheckpoint. " + ledger.resetAdvice());
+                            + " Going on could lose or duplicate rows. A function, a broadcast value, a reader's option or the"
+                            + " input of a localCheckpoint may have changed, or a value such as a random number or a sum of doubles. "
+                            + ledger.resetAdvice());
         }
     }
 

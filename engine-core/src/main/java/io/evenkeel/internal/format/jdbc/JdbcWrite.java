@@ -158,12 +158,12 @@ public final class JdbcWrite {
      * Returns what each task does with its rows.
      *
      * @param rowsMayMove whether a row may be in another partition when lost shuffle output is recomputed
-     * @param checkedPartitions the number of partitions, if the task of a written partition must check that it has the same rows;
-     *     otherwise 0
+     * @param check null if the ledger gets no checksums
      */
-    public <T> PartitionAction<T, Long> action(RowStatement<T> statement, boolean rowsMayMove, int checkedPartitions) {
+    public <T> PartitionAction<T, Long> action(
+            RowStatement<T> statement, boolean rowsMayMove, @Nullable RowCheck check) {
         return new JdbcOutput<>(
-                connections, statement.sql(), statement.binder(), ledgers, BATCH_ROWS, rowsMayMove, checkedPartitions);
+                connections, statement.sql(), statement.binder(), ledgers, BATCH_ROWS, rowsMayMove, check);
     }
 
     /** Called when the job has succeeded, so that no attempt of it comes any more. */

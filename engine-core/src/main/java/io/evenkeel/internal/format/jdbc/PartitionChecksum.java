@@ -6,8 +6,10 @@ import io.evenkeel.internal.codec.RoundedValues;
 import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.operator.TaskContext;
+import io.evenkeel.record.Pair;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,25 +19,30 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Its {@link RunNote#ROWS note} has the partition in as many low bits as the number of partitions needs, and the checksum in the
  * others. So the notes of a run are distinct, as the ledger's primary key requires. Earlier releases did not round doubles, so the
- * checksum of the exact rows matches too.
+ * checksum of the exact rows matches too. Rows with the current time get a second note, without those times; one match is enough.
+ * A group counts by its key, because its values may be too many to copy, and readable only once.
  */
 final class PartitionChecksum {
 
     private final Codec<Object> codec;
     private final ByteWriter encoded = new ByteWriter(256);
+    private final RowCheck check;
     private final int partition;
     private final int partitionBits;
     private final boolean isCompared;
     private long sum;
     private long exactSum;
+    private long timelessSum;
+    private boolean hasCurrentTime;
     private boolean isKnown = true;
 
     /** @param isCompared whether the partition is written already, so that {@link #differsFrom} will be called */
-    PartitionChecksum(TaskContext context, int partitions, boolean isCompared) {
+    PartitionChecksum(TaskContext context, RowCheck check, boolean isCompared) {
+        this.check = check;
         this.isCompared = isCompared;
         this.codec = context.codecs().tagged();
         this.partition = context.partition().value();
-        this.partitionBits = Integer.SIZE - Integer.numberOfLeadingZeros(partitions - 1);
+        this.partitionBits = Integer.SIZE - Integer.numberOfLeadingZeros(check.partitions() - 1);
     }
 
     void add(Object row) {
@@ -43,8 +50,12 @@ final class PartitionChecksum {
             return;
         }
         try {
-            Object exact = DetachedRows.detach(row);
-            sum += hash(RoundedValues.of(exact));
+            Object exact = DetachedRows.detach(
+                    row instanceof Pair<?, ?> pair && DetachedRows.isGroup(pair.value()) ? pair.key() : row);
+            hasCurrentTime = false;
+            long timeless = hash(RoundedValues.without(exact, this::noteCurrentTime));
+            timelessSum += timeless;
+            sum += hasCurrentTime ? hash(RoundedValues.of(exact)) : timeless;
             if (isCompared) {
                 exactSum += hash(exact);
             }
@@ -53,7 +64,14 @@ final class PartitionChecksum {
             isKnown = false;
             sum = new SecureRandom().nextLong();
             exactSum = sum;
+            timelessSum = sum;
         }
+    }
+
+    private boolean noteCurrentTime(Object value) {
+        boolean isCurrent = check.isCurrentTime(value);
+        hasCurrentTime |= isCurrent;
+        return isCurrent;
     }
 
     @SuppressWarnings("NullAway") // the tagged codec takes null
@@ -64,21 +82,23 @@ final class PartitionChecksum {
     }
 
     /** Returns what the ledger stores. */
-    int note() {
-        return note(sum);
+    int[] notes() {
+        return LongStream.of(sum, timelessSum).mapToInt(this::note).distinct().toArray();
     }
 
     private int note(long checksum) {
         return RunNote.ROWS.with((int) checksum << partitionBits | partition);
     }
 
-    /** Returns whether the ledger has another checksum for this partition. */
+    /** Returns whether the ledger has checksums for this partition, and none of them matches. */
     boolean differsFrom(List<Integer> parts) {
         int mask = (1 << partitionBits) - 1;
-        return RunNote.ROWS
+        List<Integer> stored = RunNote.ROWS
                 .findAll(parts)
-                .anyMatch(noted -> (noted & mask) == partition
-                        && noted != RunNote.kept(note(sum))
-                        && noted != RunNote.kept(note(exactSum)));
+                .filter(noted -> (noted & mask) == partition)
+                .toList();
+        return !stored.isEmpty()
+                && LongStream.of(sum, exactSum, timelessSum)
+                        .noneMatch(checksum -> stored.contains(RunNote.kept(note(checksum))));
     }
 }

@@ -29,7 +29,7 @@ enum RunNote {
     SCHEMA(5),
     /** A hash of where the partitions of its sources begin and end. Missing in ledgers of earlier releases. */
     SPLITS(6),
-    /** For each written partition its {@link PartitionChecksum}, if its rows may move. Missing in ledgers of earlier releases. */
+    /** For each written partition one or two for its {@link PartitionChecksum}, if its rows may move. Missing in ledgers of earlier releases. */
     ROWS(7);
 
     private static final int VALUE_BITS = 28;

@@ -164,7 +164,7 @@ class ServerDriverTest {
                         List.of(new CommitLedger("commits", "run")),
                         10,
                         false,
-                        0)
+                        null)
                 .run(new IteratorRecords<>(List.of(row).iterator()), new RecordedTask(0, 0));
         return driver.calls();
     }
@@ -245,7 +245,7 @@ class ServerDriverTest {
         RowStatement<Texts> insert =
                 RowStatement.insertInto(driver.connections(), "t", Texts.class, Zones.unlessSaid());
         List<Texts> rows = Collections.nCopies(5, new Texts("x".repeat(4 << 20)));
-        new JdbcOutput<>(driver.connections(), insert.sql(), insert.binder(), List.of(), 1_000, false, 0)
+        new JdbcOutput<>(driver.connections(), insert.sql(), insert.binder(), List.of(), 1_000, false, null)
                 .run(new IteratorRecords<>(rows.iterator()), new RecordedTask(0, 0));
         assertThat(Collections.frequency(driver.calls(), "executeBatch()")).isEqualTo(3);
     }

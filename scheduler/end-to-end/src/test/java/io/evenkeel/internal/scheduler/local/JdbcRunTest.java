@@ -3,6 +3,7 @@ package io.evenkeel.internal.scheduler.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.broadcast.Broadcast;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.JdbcWriter;
@@ -13,6 +14,9 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -21,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
@@ -297,6 +302,66 @@ class JdbcRunTest {
             database.execute("UPDATE evenkeel_commits SET run = LOWER(run)");
 
             assertThat(writeUntil(rows.localCheckpoint(), -1, database)).isEqualTo(ROWS / PARTITIONS);
+            assertEachOnce(database);
+        }
+    }
+
+    /** Fails in the last partition if {@code fails}, after the others if the session has one slot. */
+    private static <T> Dataset<T> interrupted(Dataset<T> rows, boolean fails) {
+        int last = rows.numPartitions() - 1;
+        return rows.mapPartitionsWithIndex((partition, part) -> {
+            if (fails && partition == last) {
+                throw new EngineException(ErrorCode.MALFORMED_INPUT, "the test's");
+            }
+            return part;
+        });
+    }
+
+    @Test
+    void aChangedFunctionThatMovesRowsIsRefused() throws SQLException {
+        TestDatabase database = databases.get(0);
+        try (TestCluster cluster = TestCluster.of(1, 1, directory, "evenkeel.default.parallelism", "4")) {
+            Dataset<Long> rows = numbers(cluster.session());
+            List<LongFunction<Dataset<Long>>> plans = List.of(
+                    change -> {
+                        Broadcast<Long> first = cluster.session().broadcast(change);
+                        return rows.filter(n -> n >= first.value()).repartition(PARTITIONS);
+                    },
+                    change -> rows.keyBy(n -> n + change).partitionByHash().values(),
+                    change -> rows.filter(n -> n >= change).zipWithIndex().values());
+            for (LongFunction<Dataset<Long>> plan : plans) {
+                database.execute("DELETE FROM numbers");
+                String run = "changed-" + plans.indexOf(plan);
+                assertThatThrownBy(() -> write(interrupted(plan.apply(0), true), database, run)
+                                .insert("numbers", Row.class))
+                        .hasMessageContaining("the test's");
+                assertThatThrownBy(() -> write(interrupted(plan.apply(1), false), database, run)
+                                .insert("numbers", Row.class))
+                        .hasMessageContaining("has other rows now");
+                write(interrupted(plan.apply(0), false), database, run).insert("numbers", Row.class);
+                assertEachOnce(database);
+            }
+        }
+    }
+
+    record Loaded(long n, Instant at, LocalDateTime local, long millis) {}
+
+    private static long writeLoaded(Dataset<Long> rows, boolean fails, TestDatabase database) {
+        return interrupted(rows, fails)
+                .map(n -> new Loaded(
+                        n, Instant.now(), LocalDateTime.now(ZoneId.systemDefault()), System.currentTimeMillis()))
+                .writeJdbc(database.connections())
+                .runId("loaded")
+                .execute("INSERT INTO numbers VALUES (?)", (row, statement) -> statement.setLong(1, row.n()));
+    }
+
+    @Test
+    void theCurrentTimeDoesNotPreventResuming() throws SQLException {
+        TestDatabase database = databases.get(0);
+        try (TestCluster cluster = TestCluster.of(1, 1, directory, "evenkeel.default.parallelism", "4")) {
+            Dataset<Long> rows = numbers(cluster.session()).repartition(PARTITIONS);
+            assertThatThrownBy(() -> writeLoaded(rows, true, database)).hasMessageContaining("the test's");
+            assertThat(writeLoaded(rows, false, database)).isEqualTo(ROWS / PARTITIONS);
             assertEachOnce(database);
         }
     }
