@@ -103,6 +103,7 @@ final class Checker {
             grant(answer);
         } else if (decision instanceof Decision.AcceptMapOutput accept) {
             acceptOutput(accept.output());
+            endings.accepted(accept.output().attempt());
         } else if (decision instanceof Decision.DropMapOutput drop) {
             MapStatus status = drop.output();
             registered.remove(new Output(status.shuffle(), status.map().value()), status);
@@ -113,6 +114,7 @@ final class Checker {
             acceptUpdates(updates.attempt());
         } else if (decision instanceof Decision.AcceptResult result) {
             acceptResult(result);
+            endings.accepted(result.attempt());
         } else if (decision instanceof Decision.StageStarted started) {
             StageAttempt before = active.put(started.stage(), started.attempt());
             Violation.unless(before == null, started + " while " + before + " is active (SPARK-27065)");

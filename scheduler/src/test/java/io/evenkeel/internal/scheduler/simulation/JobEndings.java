@@ -42,13 +42,20 @@ final class JobEndings {
                 if (!failed.retryable()) {
                     fatal.add(stage);
                 }
-                String task0 = stage + "." + task.attempt().stageAttempt().value() + "/"
-                        + task.attempt().partition().value();
-                if (failures.merge(task0, 1, Integer::sum) >= maxFailures) {
+                if (failures.merge(partitionOf(task.attempt()), 1, Integer::sum) >= maxFailures) {
                     exhausted.add(stage);
                 }
             }
         }
+    }
+
+    /** The failures of a partition count over all attempts of its stage, until its output is accepted. */
+    void accepted(TaskAttemptId attempt) {
+        failures.remove(partitionOf(attempt));
+    }
+
+    private static String partitionOf(TaskAttemptId attempt) {
+        return attempt.stage() + "/" + attempt.partition().value();
     }
 
     void checkReason(Decision.JobFailed failed, StageGraph graph, boolean anyPublished) {

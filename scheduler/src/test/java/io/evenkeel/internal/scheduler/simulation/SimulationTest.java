@@ -49,6 +49,13 @@ final class SimulationTest {
     }
 
     @Test
+    void failuresOfAPartitionCountOverStageAttempts() {
+        Tally tally = new Tally();
+        runOne(7_002_014, tally);
+        assertThat(tally.count("JobFailed JOB_FAILED")).isPositive();
+    }
+
+    @Test
     @Tag("slow")
     void keepsItsPromisesOnVeryManySeeds() {
         run("SimulationTest#keepsItsPromisesOnVeryManySeeds", 50_000);
