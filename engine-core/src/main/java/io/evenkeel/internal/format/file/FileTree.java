@@ -1,6 +1,7 @@
 package io.evenkeel.internal.format.file;
 
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -12,15 +13,20 @@ import org.jspecify.annotations.Nullable;
 /** The removal of a directory with all in it; links are removed, not followed. */
 public final class FileTree {
 
+    private static final int MAX_PASSES = 5;
+
     private FileTree() {}
 
-    /** Does nothing if it is not there. */
+    /** Does nothing if it is not there. Tolerates that others delete entries meanwhile, or add a few. */
     public static void delete(Path root) throws IOException {
-        try {
-            Files.walkFileTree(root, new Remover());
-        } catch (NoSuchFileException e) {
-            if (Files.exists(root)) {
-                throw e;
+        for (int pass = 1; ; pass++) {
+            try {
+                Files.walkFileTree(root, new Remover());
+                return;
+            } catch (DirectoryNotEmptyException e) {
+                if (pass == MAX_PASSES) {
+                    throw e;
+                }
             }
         }
     }
@@ -34,8 +40,16 @@ public final class FileTree {
         }
 
         @Override
+        public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+            if (failure instanceof NoSuchFileException) {
+                return FileVisitResult.CONTINUE;
+            }
+            throw failure;
+        }
+
+        @Override
         public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException failure) throws IOException {
-            if (failure != null) {
+            if (failure != null && !(failure instanceof NoSuchFileException)) {
                 throw failure;
             }
             Files.deleteIfExists(directory);

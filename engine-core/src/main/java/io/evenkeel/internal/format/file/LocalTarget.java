@@ -37,13 +37,18 @@ public record LocalTarget(URI directory, OutputFiles files) implements OutputTar
         @Override
         public OutputStream create(String name) throws IOException {
             Path file = path(name).path();
-            if (!Files.exists(own)) {
-                Files.createDirectory(own);
-            }
-            if (!own.equals(file.getParent())) {
-                Files.createDirectories(Objects.requireNonNull(file.getParent()));
-            }
+            createDirectories(Objects.requireNonNull(file.getParent()));
             return files.create(file);
+        }
+
+        /** Creates none above the attempt's own, so an attempt that outlives its job cannot bring back what was removed. */
+        private void createDirectories(Path directory) throws IOException {
+            if (!Files.isDirectory(directory)) {
+                if (!directory.equals(own)) {
+                    createDirectories(Objects.requireNonNull(directory.getParent()));
+                }
+                Files.createDirectory(directory);
+            }
         }
 
         @Override
@@ -61,7 +66,7 @@ public record LocalTarget(URI directory, OutputFiles files) implements OutputTar
                 Files.delete(own);
             } else {
                 FileTree.delete(published);
-                Files.createDirectories(own);
+                createDirectories(own);
                 Files.move(own, published, StandardCopyOption.ATOMIC_MOVE);
             }
             return List.of();

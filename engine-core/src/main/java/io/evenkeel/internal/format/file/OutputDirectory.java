@@ -154,7 +154,7 @@ public final class OutputDirectory implements JobOutput {
     public void commit(Collection<WrittenPart> parts, int partitions, List<String> runs) {
         try {
             requireComplete(parts, partitions);
-            FileTree.delete(workingPath().resolve(ATTEMPTS));
+            staging.discardAttempts();
             for (WrittenPart part : parts) {
                 spread(workingPath().resolve(part.fileName()));
             }

@@ -31,6 +31,7 @@ import org.slf4j.LoggerFactory;
  *     owner                                           locked as long as the job's process lives
  *     made                                            the job has made the directory that the output is for
  *     new/part-00000 …                                the new output
+ *     discarded/                                      the files of attempts that were not accepted, until they are deleted
  *     clearing                                        the old output is being moved to old/
  *     filling                                         then the new one to its place
  *     renames                                         instead of these two, if only some files change: a {@link RenameJournal}
@@ -45,6 +46,7 @@ final class OutputStaging {
 
     private static final String NEW = "new";
     private static final String OLD = "old";
+    private static final String DISCARDED = "discarded";
     private static final String MADE = "made";
     private static final String CLEARING = "clearing";
     private static final String FILLING = "filling";
@@ -157,6 +159,19 @@ final class OutputStaging {
     /** Where the tasks write. */
     Path files() {
         return place.resolve(NEW);
+    }
+
+    /**
+     * Removes the directory in which attempts write. Some may still run, because a job does not wait for the attempts that it
+     * kills. Renaming it first makes their further calls fail.
+     */
+    void discardAttempts() throws IOException {
+        Path attempts = files().resolve(OutputDirectory.ATTEMPTS);
+        try {
+            Files.move(attempts, place.resolve(DISCARDED), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) { // it is gone, or the file system cannot rename directories
+            FileTree.delete(attempts);
+        }
     }
 
     /** Puts the new output in the place of the old one. If that fails, the old one is back. */
@@ -284,6 +299,7 @@ final class OutputStaging {
             if (isBegun(place) || journal().isOpen()) {
                 return;
             }
+            discardAttempts();
             for (Path entry : entries(place)) {
                 if (!nameOf(entry).equals(OwnerFile.NAME)) {
                     FileTree.delete(entry);

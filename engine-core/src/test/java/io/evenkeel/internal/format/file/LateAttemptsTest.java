@@ -1,0 +1,102 @@
+package io.evenkeel.internal.format.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.id.PartitionIndex;
+import io.evenkeel.internal.exec.operator.RecordedTask;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A job commits or aborts its output while an attempt that it has killed still runs. */
+class LateAttemptsTest {
+
+    private static final int ROUNDS = 5;
+    private static final int FILES_BEFORE_THE_END = 50;
+    private static final int MAX_FILES = 2_000;
+
+    enum Late {
+        WRITES,
+        CLEANS_UP
+    }
+
+    @TempDir
+    Path parent;
+
+    @ParameterizedTest
+    @EnumSource
+    void theCommitHasOnlyTheAcceptedFiles(Late late) throws IOException {
+        for (int round = 0; round < ROUNDS; round++) {
+            OutputDirectory output = prepare(round);
+            AttemptOutput accepted = open(output, 1);
+            String name = WrittenPart.fileName(new PartitionIndex(0));
+            try (OutputStream file = accepted.create("day=0/" + name)) {
+                file.write('a');
+            }
+            accepted.publish(name);
+            CompletableFuture<Void> attempt = start(open(output, 0), late);
+            output.commit(List.of(new WrittenPart(new PartitionIndex(0), name, 1, 1)), 1);
+            attempt.join();
+            try (Stream<Path> all = Files.walk(output.path())) {
+                assertThat(all.map(path -> output.path().relativize(path).toString()))
+                        .containsExactlyInAnyOrder("", "_SUCCESS", "day=0", "day=0/" + name);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theAbortLeavesNothing(Late late) throws IOException {
+        for (int round = 0; round < ROUNDS; round++) {
+            OutputDirectory output = prepare(round);
+            CompletableFuture<Void> attempt = start(open(output, 0), late);
+            Exception failure = new Exception("another task has failed");
+            output.abort(failure);
+            attempt.join();
+            assertThat(failure).hasNoSuppressedExceptions();
+            assertThat(parent).isEmptyDirectory();
+        }
+    }
+
+    private OutputDirectory prepare(int round) {
+        return OutputDirectory.prepare(parent.resolve("out" + round).toString(), false, List.of());
+    }
+
+    private static AttemptOutput open(OutputDirectory output, int attempt) throws IOException {
+        return output.target(OutputFiles.ofThisMachine()).open(new RecordedTask(0, attempt));
+    }
+
+    /** Returns once the attempt has written its first files, while it goes on in another thread. */
+    private static CompletableFuture<Void> start(AttemptOutput attempt, Late late) {
+        CompletableFuture<Void> started = new CompletableFuture<>();
+        Runnable task = () -> {
+            try {
+                write(attempt, 0, FILES_BEFORE_THE_END);
+                started.complete(null);
+                if (late == Late.WRITES) {
+                    write(attempt, FILES_BEFORE_THE_END, MAX_FILES);
+                }
+                attempt.remove(new Exception("killed"));
+            } catch (IOException e) {
+                started.completeExceptionally(e);
+                attempt.remove(e);
+            }
+        };
+        CompletableFuture<Void> ended = CompletableFuture.runAsync(task, work -> new Thread(work).start());
+        started.join();
+        return ended;
+    }
+
+    private static void write(AttemptOutput attempt, int firstDay, int endDay) throws IOException {
+        for (int day = firstDay; day < endDay; day++) {
+            attempt.create("day=" + day + "/part-00000").close();
+        }
+    }
+}
