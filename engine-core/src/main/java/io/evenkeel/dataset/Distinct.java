@@ -35,7 +35,7 @@ final class Distinct {
     /** Returns the distinct rows. */
     static PlanNode of(EngineSession session, PlanNode node, CallSite site) {
         if (SetOperands.needsSqlKeys(node)) {
-            return byKey(session, node, SameValue.function(), site);
+            return bySqlKeys(session, node, site);
         }
         return rows(
                 session,
@@ -45,14 +45,30 @@ final class Distinct {
 
     /** Returns the first row to arrive of each key. */
     static PlanNode byKey(EngineSession session, PlanNode node, SerializableFunction<?, ?> key, CallSite site) {
-        Combiner<Object, Object> first = GroupKeys.FIRST_ROW;
-        Side side = new Side(node, ComparedValues.keys(key), SameValue.function(), Optional.of(first));
+        Determinism determinism =
+                node.determinism() == Determinism.DETERMINATE ? Determinism.DETERMINATE : Determinism.INDETERMINATE;
+        return selected(session, node, key, GroupKeys.FIRST_ROW, determinism, site);
+    }
+
+    /** Returns the one with most digits of the rows that SQL treats as equal, in whichever order they arrive. */
+    private static PlanNode bySqlKeys(EngineSession session, PlanNode node, CallSite site) {
+        return selected(session, node, SameValue.function(), GroupKeys.ORIGINAL, Determinism.DETERMINATE, site);
+    }
+
+    private static PlanNode selected(
+            EngineSession session,
+            PlanNode node,
+            SerializableFunction<?, ?> key,
+            Combiner<Object, Object> selection,
+            Determinism determinism,
+            CallSite site) {
+        Side side = new Side(node, ComparedValues.keys(key), SameValue.function(), Optional.of(selection));
         return new PipeNode(
                 session.newNode(),
                 site,
-                Reductions.plan(session, site, new ReduceOperator.Aggregate(first), List.of(side)),
+                Reductions.plan(session, site, new ReduceOperator.Aggregate(selection), List.of(side)),
                 new MapOperator<>(site.operation(), new Projections.PairValue<>()),
-                node.determinism() == Determinism.DETERMINATE ? Determinism.DETERMINATE : Determinism.INDETERMINATE);
+                determinism);
     }
 
     /** Returns the rows of {@code node} that do not occur in {@code other}. */
@@ -73,8 +89,7 @@ final class Distinct {
     /** Returns the distinct rows that occur in both inputs. */
     static PlanNode intersection(EngineSession session, PlanNode node, PlanNode other, CallSite site) {
         if (SetOperands.needsSqlKeys(node, other)) {
-            return joinedBySqlKeys(
-                    session, byKey(session, node, SameValue.function(), site), other, JoinType.SEMI, site);
+            return joinedBySqlKeys(session, bySqlKeys(session, node, site), other, JoinType.SEMI, site);
         }
         PlanNode groups = Reductions.plan(
                 session, site, new ReduceOperator.Cogroup(2), List.of(side(node, true), side(other, true)));

@@ -65,13 +65,10 @@ public final class SchemaLineage {
         }
     }
 
-    /** Whether a function that returns rows of an unknown schema gets a placeholder schema of its own. */
+    /** Stands for the unknown schemas of the rows that a function returns, whose numbers may have any class and scale. */
+    private static final Schema PLACEHOLDER = Schema.of().with("placeholder", ColumnType.ANY);
+
     private final boolean usesPlaceholders;
-
-    /** Placeholders are named after their node, so that they stay distinct from others when a checkpoint keeps them. */
-    private String currentNode = "";
-
-    private int placeholders;
 
     private SchemaLineage(boolean usesPlaceholders) {
         this.usesPlaceholders = usesPlaceholders;
@@ -89,7 +86,7 @@ public final class SchemaLineage {
     }
 
     /**
-     * Returns the {@link #possible} schemas, with a placeholder for each map to rows of an unknown schema. Returns an
+     * Returns the {@link #possible} schemas, with a placeholder for those of functions that return rows. Returns an
      * empty list if the plan is not proven to have {@link Row}s.
      */
     public static List<Schema> withPlaceholders(PlanNode root) {
@@ -130,8 +127,6 @@ public final class SchemaLineage {
             List<Known> inputs = node.inputs().stream()
                     .map(input -> known.getOrDefault(input.id(), Known.NOTHING))
                     .toList();
-            currentNode = node.id().toString();
-            placeholders = 0;
             known.put(node.id(), of(node, inputs));
         }
         return known.getOrDefault(root.id(), Known.NOTHING).own();
@@ -194,7 +189,8 @@ public final class SchemaLineage {
     }
 
     private static Known combined(Combiner<Object, Object> combiner, Known pairs) {
-        return combiner.equals(GroupKeys.FIRST_ROW) ? pairs : Known.ofPair(pairs.key(), List.of());
+        boolean selectsValue = combiner.equals(GroupKeys.FIRST_ROW) || combiner.equals(GroupKeys.ORIGINAL);
+        return selectsValue ? pairs : Known.ofPair(pairs.key(), List.of());
     }
 
     private static Known reduced(ReduceOperator operator, List<Known> sides) {
@@ -218,8 +214,7 @@ public final class SchemaLineage {
             return applied(map.function(), input);
         } else if (operator instanceof FlatMapOperator<?, ?> flatMap) {
             SerializableFunction<?, ?> function = flatMap.function();
-            return Known.of(
-                    function instanceof Projections.PairValue<?, ?> ? input.grouped() : produced(function, input));
+            return Known.of(function instanceof Projections.PairValue<?, ?> ? input.grouped() : produced(function));
         } else if (operator instanceof ContentOperator) {
             return Known.ofPair(List.of(), input.own());
         }
@@ -240,22 +235,18 @@ public final class SchemaLineage {
             } else if (step instanceof Projections.PairKey<?, ?>) {
                 result = Known.of(result.key());
             } else {
-                result =
-                        Known.of(step instanceof Projections.PairValue<?, ?> ? result.value() : produced(step, result));
+                result = Known.of(step instanceof Projections.PairValue<?, ?> ? result.value() : produced(step));
             }
         }
         return result;
     }
 
-    private List<Schema> produced(SerializableFunction<?, ?> function, Known input) {
+    private List<Schema> produced(SerializableFunction<?, ?> function) {
         if (function instanceof RowProducer rows) {
             return List.of(rows.schema());
         } else if (function instanceof MixedRowProducer rows) {
             return rows.schemas();
         }
-        ColumnType type = usesPlaceholders && mixesNumbers(input.own()) ? ColumnType.ANY : ColumnType.LONG;
-        return usesPlaceholders && FieldType.of(function).type() == Row.class
-                ? List.of(Schema.of().with("placeholder " + placeholders++ + " of " + currentNode, type))
-                : List.of();
+        return usesPlaceholders && FieldType.of(function).type() == Row.class ? List.of(PLACEHOLDER) : List.of();
     }
 }

@@ -18,7 +18,7 @@ public final class SourceNode extends PlanNode {
      * The schemas of checkpointed rows, which no longer have a lineage to follow.
      *
      * @param possible empty if any is unknown
-     * @param withPlaceholders the same, with a placeholder for each unknown one
+     * @param withPlaceholders the same, with a placeholder for the unknown ones
      */
     public record Schemas(List<Schema> possible, List<Schema> withPlaceholders) {}
 

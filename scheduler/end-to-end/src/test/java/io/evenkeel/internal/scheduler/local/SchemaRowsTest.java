@@ -11,6 +11,7 @@ import io.evenkeel.dataset.CsvReader;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.JsonReader;
+import io.evenkeel.dataset.WindowFunctions;
 import io.evenkeel.file.Condition;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.jdbc.ConnectionFactory;
@@ -256,6 +257,46 @@ class SchemaRowsTest {
         Dataset<Row> mixed =
                 json("{'a':1,'b':2}").union(json("{'a':'one','b':2}")).checkpoint(file("") + ".mixed");
         assertThat(mixed.union(json("{'b':2.0,'a':1}")).distinct().count()).isEqualTo(2);
+    }
+
+    @Test
+    void distinctComparesNumbersByValueAfterAnyFunctionThatComputesRows() throws IOException {
+        Dataset<Row> parsed = json("{'x':'1.5'}\n{'x':'1.50'}")
+                .map(row -> row.with("x", ColumnType.DECIMAL, new BigDecimal(row.getString("x"))));
+        Dataset<Row> one = json("{'x':1}");
+        Dataset<Row> mixed = json("{'x':1.0}").map(row -> row.select("x")).union(one);
+        List<Dataset<Row>> equalRows = List.of(
+                parsed,
+                parsed.localCheckpoint(),
+                mixed.zipWithIndex().map(pair -> pair.key()),
+                mixed.join(one, row -> row.getLong("x"), row -> row.getLong("x"), (left, right) -> left.select("x")),
+                mixed.window()
+                        .select(
+                                WindowFunctions.overPartition(FieldAggregators.count()),
+                                (row, count) -> row.with("n", ColumnType.LONG, count)));
+
+        assertThat(equalRows.stream().map(rows -> rows.distinct().count())).containsExactly(1L, 1L, 1L, 1L, 1L);
+        assertThat(parsed.distinct().map(Row::toString).collect()).containsExactly("{x=1.50}");
+    }
+
+    @Test
+    void aColumnOfDecimalsAndDoublesIsSavedAsDecimals() throws IOException {
+        Dataset<Row> decimals = json("{'x':1.5}").toRows(Schema.of().with("x", ColumnType.decimal(9, 2)));
+        Dataset<Row> mixed = decimals.union(json("{'x':0.125}").map(row -> row.select("x")));
+        String saved = file("") + ".saved";
+        mixed.writeCsv(saved).saveRecords();
+
+        assertThat(mixed.schema()).isEqualTo(Schema.of().with("x", ColumnType.DECIMAL));
+        assertThat(session.csv(saved).records().map(row -> row.getDouble("x")).collect())
+                .containsExactly(1.5, 0.125);
+    }
+
+    @Test
+    void aUnionOfOtherColumnsRenamesNothing() throws IOException {
+        Dataset<Row> events = json("{'id':1,'clicks':2}").union(json("{'id':2,'price':3}"));
+
+        assertThat(events.toRows().map(Row::toString).collect())
+                .containsExactly("{id=1, clicks=2, price=null}", "{id=2, clicks=null, price=3}");
     }
 
     @Test
