@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,30 +24,31 @@ public final class RoundedValues {
 
     /** Returns the value itself if it has no doubles, and otherwise a stand-in that is only good for hashing. */
     public static @Nullable Object of(@Nullable Object value) {
-        return without(value, part -> false);
+        return replacing(value, part -> part);
     }
 
-    /** Works like {@link #of}, and replaces the ignored parts with null. */
-    public static @Nullable Object without(@Nullable Object value, Predicate<Object> isIgnored) {
-        if (value == null || isIgnored.test(value)) {
+    /** Works like {@link #of}, but first passes the value and each of its parts through a function. */
+    public static @Nullable Object replacing(@Nullable Object original, UnaryOperator<@Nullable Object> replacement) {
+        Object value = replacement.apply(original);
+        if (value == null) {
             return null;
         } else if (value instanceof Double number) {
             return round(number);
         } else if (value instanceof Pair<?, ?> pair) {
-            return ofParts(value, Arrays.asList(pair.key(), pair.value()), isIgnored);
+            return ofParts(value, Arrays.asList(pair.key(), pair.value()), replacement);
         } else if (value instanceof Row row) {
-            return ofParts(value, row.values(), isIgnored);
+            return ofParts(value, row.values(), replacement);
         } else if (value instanceof Record) {
             List<@Nullable Object> parts = new ArrayList<>();
             for (RecordShape.Component component :
                     RecordShape.of(value.getClass()).components()) {
                 parts.add(component.valueOf(value));
             }
-            return ofParts(value, parts, isIgnored);
+            return ofParts(value, parts, replacement);
         } else if (value instanceof List<?> list) {
-            return ofParts(value, list, isIgnored);
+            return ofParts(value, list, replacement);
         } else if (value instanceof Optional<?> optional) {
-            return ofParts(value, optional.stream().toList(), isIgnored);
+            return ofParts(value, optional.stream().toList(), replacement);
         } else if (value instanceof double[] numbers) {
             return Arrays.stream(numbers).map(RoundedValues::round).toArray();
         }
@@ -55,11 +56,11 @@ public final class RoundedValues {
     }
 
     @SuppressWarnings("ReferenceEquality") // an unchanged part is returned itself
-    private static Object ofParts(Object whole, List<?> parts, Predicate<Object> isIgnored) {
+    private static Object ofParts(Object whole, List<?> parts, UnaryOperator<@Nullable Object> replacement) {
         List<@Nullable Object> rounded = new ArrayList<>(parts.size());
         boolean isChanged = false;
         for (Object part : parts) {
-            Object standIn = without(part, isIgnored);
+            Object standIn = replacing(part, replacement);
             isChanged |= standIn != part;
             rounded.add(standIn);
         }

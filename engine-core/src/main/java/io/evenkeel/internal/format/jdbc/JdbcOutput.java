@@ -146,11 +146,11 @@ record JdbcOutput<T>(
             long[] written = {0};
             int[] pending = {0};
             rows.forEachRemaining(row -> {
+                if (checksum != null) {
+                    checksum.add(row); // The binder may change the row, and is not called for the comparison.
+                }
                 binder.bind(row, parameters);
                 written[0]++;
-                if (checksum != null) {
-                    checksum.add(row);
-                }
                 if (isBatched) {
                     statement.addBatch();
                 } else {

@@ -4,23 +4,27 @@ import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.RoundedValues;
 import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.record.Detachable;
 import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Pair;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A checksum of the rows of one partition, whatever their order and the last digits of their doubles.
+ * A checksum of the rows of one partition, whatever their order, that of their sets and maps, and the last digits of their doubles.
  * A resumed run compares it with that of the interrupted one, to
  * see whether rows have moved between partitions. Confined to the task's thread.
  *
  * <p>Its {@link RunNote#ROWS note} has the partition in as many low bits as the number of partitions needs, and the checksum in the
- * others. So the notes of a run are distinct, as the ledger's primary key requires. Earlier releases did not round doubles, so the
- * checksum of the exact rows matches too. Rows with the current time get a second note, without those times; one match is enough.
- * A group counts by its key, because its values may be too many to copy, and readable only once.
+ * others. So the notes of a run are distinct, as the ledger's primary key requires. Earlier releases did not round doubles, or
+ * hashed sets and maps in their order, so those checksums match too.
+ * Rows with the current time get a second note, without those times; one match is enough.
+ * A pair of a key and its group counts by the key. Any other group is read like a set, because it may be too large to copy.
  */
 final class PartitionChecksum {
 
@@ -32,8 +36,11 @@ final class PartitionChecksum {
     private final boolean isCompared;
     private long sum;
     private long exactSum;
+    private long orderedSum;
     private long timelessSum;
     private boolean hasCurrentTime;
+    private boolean hasUnorderedPart;
+    private boolean hasGroup;
     private boolean isKnown = true;
 
     /** @param isCompared whether the partition is written already, so that {@link #differsFrom} will be called */
@@ -50,28 +57,57 @@ final class PartitionChecksum {
             return;
         }
         try {
-            Object exact = DetachedRows.detach(
-                    row instanceof Pair<?, ?> pair && DetachedRows.isGroup(pair.value()) ? pair.key() : row);
+            Object compared = row instanceof Pair<?, ?> pair && DetachedRows.isGroup(pair.value()) ? pair.key() : row;
             hasCurrentTime = false;
-            long timeless = hash(RoundedValues.without(exact, this::noteCurrentTime));
+            hasUnorderedPart = false;
+            hasGroup = false;
+            long timeless = stableHash(compared, false);
+            long withTimes = hasCurrentTime ? stableHash(compared, true) : timeless;
             timelessSum += timeless;
-            sum += hasCurrentTime ? hash(RoundedValues.of(exact)) : timeless;
-            if (isCompared) {
-                exactSum += hash(exact);
+            sum += withTimes;
+            if (isCompared && !hasGroup) {
+                exactSum += hash(compared);
+                orderedSum += hasUnorderedPart ? hash(RoundedValues.of(compared)) : withTimes;
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | StackOverflowError e) {
             // A row that cannot be serialised can still be written, but the run cannot be resumed.
             isKnown = false;
             sum = new SecureRandom().nextLong();
             exactSum = sum;
+            orderedSum = sum;
             timelessSum = sum;
         }
     }
 
-    private boolean noteCurrentTime(Object value) {
-        boolean isCurrent = check.isCurrentTime(value);
-        hasCurrentTime |= isCurrent;
-        return isCurrent;
+    private long stableHash(@Nullable Object value, boolean keepsTimes) {
+        return hash(RoundedValues.replacing(value, part -> standIn(part, keepsTimes)));
+    }
+
+    /** Replaces a part of a row that may differ in another JVM. */
+    private @Nullable Object standIn(@Nullable Object part, boolean keepsTimes) {
+        if (part instanceof Map<?, ?> map) {
+            return unorderedHash(map.entrySet(), keepsTimes);
+        } else if (part instanceof Set<?> set) {
+            return unorderedHash(set, keepsTimes);
+        } else if (part instanceof Detachable && part instanceof Iterable<?> group) {
+            hasGroup = true;
+            return unorderedHash(group, keepsTimes);
+        } else if (!keepsTimes && check.isCurrentTime(part)) {
+            hasCurrentTime = true;
+            return null;
+        }
+        return part;
+    }
+
+    private long unorderedHash(Iterable<?> elements, boolean keepsTimes) {
+        hasUnorderedPart = true;
+        long total = 0;
+        for (Object element : elements) {
+            total += stableHash(
+                    element instanceof Map.Entry<?, ?> entry ? new Pair<>(entry.getKey(), entry.getValue()) : element,
+                    keepsTimes);
+        }
+        return total;
     }
 
     @SuppressWarnings("NullAway") // the tagged codec takes null
@@ -98,7 +134,7 @@ final class PartitionChecksum {
                 .filter(noted -> (noted & mask) == partition)
                 .toList();
         return !stored.isEmpty()
-                && LongStream.of(sum, exactSum, timelessSum)
+                && LongStream.of(sum, exactSum, orderedSum, timelessSum)
                         .noneMatch(checksum -> stored.contains(RunNote.kept(note(checksum))));
     }
 }
