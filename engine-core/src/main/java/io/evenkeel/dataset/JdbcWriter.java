@@ -278,8 +278,8 @@ public final class JdbcWriter<T> {
             return IntStream.range(0, partitions).mapToObj(PartitionIndex::new).toList();
         }
         RepeatedPlan plan = RepeatedPlan.of(rows);
-        Optional<String> changing = plan.changing()
-                .or(() -> RepeatedPlan.localCheckpoint(rows.node).filter(site -> write.lacksChecksums()));
+        Optional<String> changing =
+                plan.changing().or(() -> RepeatedPlan.unverifiable(rows.node).filter(site -> write.lacksChecksums()));
         return write.begin(partitions, plan.hash(), plan.splits(), changing).stream()
                 .map(PartitionIndex::new)
                 .toList();

@@ -15,6 +15,7 @@ import io.evenkeel.internal.plan.PlanNode;
 import io.evenkeel.internal.plan.PlanOrder;
 import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.plan.SplitOrder;
+import io.evenkeel.internal.plan.UnstablePlacement;
 import java.io.Serializable;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -51,6 +52,14 @@ record RepeatedPlan(int hash, int splits, Optional<String> changing) {
                 .filter(node -> node instanceof SourceNode source && source.source() instanceof LostRows)
                 .findFirst()
                 .map(node -> node.callSite().toString());
+    }
+
+    /** Returns what prevents resuming a run whose partitions an earlier release has written without checksums. */
+    static Optional<String> unverifiable(PlanNode plan) {
+        return localCheckpoint(plan)
+                .or(() -> UnstablePlacement.find(plan)
+                        .map(node -> node.callSite()
+                                + ", which the release that started the run may have partitioned differently"));
     }
 
     /**

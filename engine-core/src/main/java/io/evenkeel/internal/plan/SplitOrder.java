@@ -45,7 +45,7 @@ public final class SplitOrder {
         return seesOrder(node) && node.inputs().stream().anyMatch(reordered::contains);
     }
 
-    private static boolean seesOrder(PlanNode node) {
+    static boolean seesOrder(PlanNode node) {
         if (node instanceof ExchangeNode exchange) {
             return exchange.partitioning() instanceof Partitioning.RoundRobin && exchange.partitions() > 1;
         }

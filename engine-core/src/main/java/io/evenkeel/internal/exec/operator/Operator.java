@@ -39,6 +39,18 @@ public interface Operator<I, O> extends Serializable {
         return false;
     }
 
+    /** Which keys an operator salts for the shuffle that follows it. */
+    enum Salting {
+        NONE,
+        ALL_KEYS,
+        SAMPLED_KEYS
+    }
+
+    /** Returns which keys it salts. */
+    default Salting salting() {
+        return Salting.NONE;
+    }
+
     /** Returns whether the operator has its own code for column batches; {@code explain()} reports those that do not. */
     default boolean acceptsBatches() {
         return false;

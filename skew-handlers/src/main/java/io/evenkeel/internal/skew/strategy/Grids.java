@@ -39,6 +39,10 @@ final class Grids implements Serializable {
         return at < 0 ? others : grids[at];
     }
 
+    boolean spreadsAllKeys() {
+        return !others.isWhole();
+    }
+
     /** How many keys are named. */
     int size() {
         return hashes.length;

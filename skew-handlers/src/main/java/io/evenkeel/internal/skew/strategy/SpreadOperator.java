@@ -35,6 +35,11 @@ record SpreadOperator<K, V>(
     }
 
     @Override
+    public Salting salting() {
+        return grids.spreadsAllKeys() ? Salting.ALL_KEYS : Salting.SAMPLED_KEYS;
+    }
+
+    @Override
     public Records<Pair<SaltedKey, V>> open(Records<Pair<K, V>> input, TaskContext context) throws Exception {
         Salts salts = Salts.of(promise, context);
         Places places = new Places(reducers);
