@@ -74,4 +74,11 @@ public final class ShuffleStatistics {
         outputs.forEach((map, output) -> records[map.value()] = output.records().bytes(first, end));
         return records;
     }
+
+    /** Returns about how much each map wrote for a reducer. All maps must be counted. */
+    public MapSizes sizesByMap(int reducer) {
+        long[] bytes = new long[maps()];
+        outputs.forEach((map, output) -> bytes[map.value()] = output.bytes().bytes(reducer));
+        return new MapSizes(recordsByMap(reducer, reducer + 1), bytes);
+    }
 }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.plan.adapt;
 
 import io.evenkeel.id.ShuffleId;
+import io.evenkeel.internal.shuffle.MapSpan;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,13 +18,16 @@ import org.jspecify.annotations.Nullable;
  * @param parts the number of parts of each input; empty if the tasks are listed
  * @param weight the load of each task, in any unit; heavy tasks start first
  * @param listed the tasks, if they do not follow from the parts
+ * @param spans the spans of the parts of each input; empty, for one input or for all, if the parts have equal numbers of rows
  */
-public record ReadGroup(int first, int end, List<Integer> parts, long weight, List<TaskReadSpec> listed) {
+public record ReadGroup(
+        int first, int end, List<Integer> parts, long weight, List<TaskReadSpec> listed, List<List<MapSpan>> spans) {
 
     /** Copies the lists, and rejects a group without tasks. */
     public ReadGroup {
         parts = List.copyOf(parts);
         listed = List.copyOf(listed);
+        spans = List.copyOf(spans);
         boolean isValid = first >= 0 && end > first && parts.isEmpty() != listed.isEmpty();
         for (int number : parts) { // without a stream, as there may be a group for each of many thousand reducers
             isValid &= number >= 1;
@@ -35,7 +39,7 @@ public record ReadGroup(int first, int end, List<Integer> parts, long weight, Li
 
     /** Creates a group with a task for each combination of parts. */
     public ReadGroup(int first, int end, List<Integer> parts, long weight) {
-        this(first, end, parts, weight, List.of());
+        this(first, end, parts, weight, List.of(), List.of());
     }
 
     /** Creates a group whose load is unknown. */
@@ -50,7 +54,7 @@ public record ReadGroup(int first, int end, List<Integer> parts, long weight, Li
 
     /** Returns a group of the given tasks on one reducer. */
     public static ReadGroup of(int reducer, List<TaskReadSpec> tasks, long weight) {
-        return new ReadGroup(reducer, reducer + 1, List.of(), weight, tasks);
+        return new ReadGroup(reducer, reducer + 1, List.of(), weight, tasks, List.of());
     }
 
     /** Returns the number of tasks. */
@@ -76,7 +80,7 @@ public record ReadGroup(int first, int end, List<Integer> parts, long weight, Li
     }
 
     public ReadGroup withWeight(long changed) {
-        return new ReadGroup(first, end, parts, changed, listed);
+        return new ReadGroup(first, end, parts, changed, listed, spans);
     }
 
     /** Returns the same tasks as a list, each of which names the shuffles that it reads. */
@@ -104,7 +108,8 @@ public record ReadGroup(int first, int end, List<Integer> parts, long weight, Li
             int rest = task;
             for (int input = parts.size() - 1; input >= 0; input--) {
                 int number = parts.get(input);
-                shares[input] = new ShufflePartitionSpec(first, end, rest % number, number);
+                shares[input] = ShufflePartitionSpec.of(
+                        first, end, rest % number, number, spans.isEmpty() ? List.of() : spans.get(input));
                 rest /= number;
             }
             slices.add(new TaskReadSpec(firstPartition + first, List.of(shares), redirect));

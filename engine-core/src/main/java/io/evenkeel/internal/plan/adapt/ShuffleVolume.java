@@ -1,7 +1,9 @@
 package io.evenkeel.internal.plan.adapt;
 
+import io.evenkeel.internal.shuffle.MapSizes;
 import io.evenkeel.internal.shuffle.sketch.KeySketch;
 import java.util.Arrays;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param records records per reducer
  * @param keys the most frequent keys; of no records if keys were not sketched
  * @param mapRanges the limit on splitting if a part must be a range of whole map outputs; null if it can begin at any row
+ * @param sizesByMap returns what the maps wrote for a reducer, to be called only while planning; null if the rules cannot choose the
+ *     rows of a part
  */
 @SuppressWarnings("ArrayRecordComponent") // copied by the caller once, read by all rules
 public record ShuffleVolume(
@@ -20,11 +24,17 @@ public record ShuffleVolume(
         long[] bytes,
         long[] records,
         KeySketch keys,
-        @Nullable MapRanges mapRanges) {
+        @Nullable MapRanges mapRanges,
+        @Nullable IntFunction<MapSizes> sizesByMap) {
 
     /** Describes a shuffle that can be split at any row. */
     public ShuffleVolume(int maps, long[] bytes, long[] records, KeySketch keys) {
-        this(maps, bytes, records, keys, null);
+        this(maps, bytes, records, keys, null, null);
+    }
+
+    /** Describes a shuffle whose parts are ranges of map outputs. */
+    public ShuffleVolume(int maps, long[] bytes, long[] records, KeySketch keys, @Nullable MapRanges mapRanges) {
+        this(maps, bytes, records, keys, mapRanges, null);
     }
 
     /** Limits the splitting of a shuffle whose parts are ranges of map outputs. */

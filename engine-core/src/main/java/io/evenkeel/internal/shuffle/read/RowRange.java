@@ -1,5 +1,6 @@
 package io.evenkeel.internal.shuffle.read;
 
+import io.evenkeel.internal.shuffle.MapSpan;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
 
 /**
@@ -23,6 +24,10 @@ record RowRange(long from, long to) {
      * @param rows how many rows each map output has for the share's reducers
      */
     static RowRange[] of(ShufflePartitionSpec share, long[] rows) {
+        MapSpan span = share.span();
+        if (span != null) {
+            return of(span, rows);
+        }
         long all = 0;
         for (long ofMap : rows) {
             all += ofMap;
@@ -36,6 +41,16 @@ record RowRange(long from, long to) {
             long end = Math.min(to, before + rows[map]);
             ranges[map] = first < end ? new RowRange(first - before, end - before) : NOTHING;
             before += rows[map];
+        }
+        return ranges;
+    }
+
+    private static RowRange[] of(MapSpan span, long[] rows) {
+        RowRange[] ranges = new RowRange[rows.length];
+        for (int map = 0; map < rows.length; map++) {
+            long first = MapSpan.rowsBefore(span.from(), map, rows.length, rows[map]);
+            long end = MapSpan.rowsBefore(span.to(), map, rows.length, rows[map]);
+            ranges[map] = first < end ? new RowRange(first, end) : NOTHING;
         }
         return ranges;
     }

@@ -65,7 +65,12 @@ final class ShuffleOutputs {
     /** How much the outputs hold. */
     ShuffleVolume volume() {
         return new ShuffleVolume(
-                byMap.length, statistics.reducerBytes(), statistics.reducerRecords(), statistics.keys());
+                byMap.length,
+                statistics.reducerBytes(),
+                statistics.reducerRecords(),
+                statistics.keys(),
+                null,
+                statistics.maps() == byMap.length ? statistics::sizesByMap : null);
     }
 
     boolean isComplete() {

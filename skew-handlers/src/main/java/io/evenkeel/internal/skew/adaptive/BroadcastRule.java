@@ -8,6 +8,7 @@ import io.evenkeel.internal.plan.adapt.RuleOutcome;
 import io.evenkeel.internal.plan.adapt.ShuffleVolume;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Has every task of a skewed join read the whole of a side that turned out small, and an equal part of the other side, in
@@ -44,7 +45,8 @@ final class BroadcastRule {
         int large = 1 - small;
         ShuffleVolume side = loads.volume(small);
         if (!site.splittable().contains(large)
-                || side.totalBytes() > settings.broadcastMaxSize().bytes()) {
+                || side.totalBytes() > settings.broadcastMaxSize().bytes()
+                || (loads.volume(large).mapRanges() == null && hasCostlyRows(loads, large))) {
             return Optional.empty();
         }
         double wanted = Math.ceil(loads.total() / loads.level());
@@ -64,5 +66,31 @@ final class BroadcastRule {
                         + " bytes, and a partition has a load of " + (long) loads.largest() + " where the median is "
                         + (long) loads.typical());
         return Optional.of(new ReadPlan(List.of(new ReadGroup(0, site.reducers(), cut)), List.of(outcome)));
+    }
+
+    /**
+     * Returns whether some rows of a hot reducer cost far more than the average row of a side, because they are wide or have many
+     * matches. They are adjacent in each map output, so splits with equal numbers of rows would stay skewed, unless
+     * they are whole map outputs.
+     */
+    private boolean hasCostlyRows(Loads loads, int side) {
+        double all = IntStream.range(0, loads.reducers())
+                .mapToDouble(reducer -> cost(loads, reducer, side))
+                .sum();
+        ShuffleVolume volume = loads.volume(side);
+        double limit = settings.factor() * all / Math.max(1, volume.totalRecords());
+        for (int reducer : loads.hot()) {
+            int parts = Cut.bounded(loads.of(reducer) / loads.level(), settings.maxParts());
+            if (cost(loads, reducer, side) > limit * volume.records()[reducer]
+                    || !loads.spans(reducer, side, parts).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static double cost(Loads loads, int reducer, int side) {
+        ShuffleVolume other = loads.volume(1 - side);
+        return loads.of(reducer) - Load.cost(other.records()[reducer], other.bytes()[reducer]);
     }
 }

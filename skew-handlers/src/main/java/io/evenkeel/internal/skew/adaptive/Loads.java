@@ -6,6 +6,8 @@ import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.adapt.ReadSite;
 import io.evenkeel.internal.plan.adapt.RuntimeStatistics;
 import io.evenkeel.internal.plan.adapt.ShuffleVolume;
+import io.evenkeel.internal.shuffle.MapSizes;
+import io.evenkeel.internal.shuffle.MapSpan;
 import io.evenkeel.internal.shuffle.sketch.KeyEntry;
 import io.evenkeel.internal.shuffle.sketch.KeySketch;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -194,6 +197,28 @@ final class Loads {
 
     Load load(int reducer) {
         return Load.of(volumes, reducer, produced[reducer]);
+    }
+
+    /**
+     * Returns spans that divide one input of a reducer into parts of equal load, or none if equal numbers of rows will do. They do
+     * not if some maps wrote much larger rows than others, such as the states of a hot key.
+     */
+    List<MapSpan> spans(int reducer, int input, int parts) {
+        ShuffleVolume volume = volumes.get(input);
+        IntFunction<MapSizes> sizesByMap = volume.sizesByMap();
+        long rows = volume.records()[reducer];
+        double rowCost = 1 + produced[reducer] / Math.max(1, rows);
+        double byteCost = 1.0 / Load.BYTES_PER_UNIT;
+        if (parts < 2 || sizesByMap == null || volume.bytes()[reducer] * byteCost <= rows * rowCost) {
+            return List.of();
+        }
+        MapSizes sizes = sizesByMap.apply(reducer);
+        // With many reducers, a map's few large rows are retained only as its average number of rows, which hides their
+        // size.
+        boolean areRowsOverstated = Arrays.stream(sizes.rows()).sum() > 2 * rows;
+        return areRowsOverstated || sizes.skewOfEqualParts(parts, rowCost, byteCost) > Cut.WORTHWHILE
+                ? sizes.spans(parts, rowCost, byteCost)
+                : List.of();
     }
 
     double of(int reducer) {

@@ -14,6 +14,7 @@ import io.evenkeel.internal.plan.adapt.RuleOutcome;
 import io.evenkeel.internal.plan.adapt.RuntimeStatistics;
 import io.evenkeel.internal.plan.adapt.ShuffleVolume;
 import io.evenkeel.internal.plan.adapt.TaskReadSpec;
+import io.evenkeel.internal.shuffle.MapSpan;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
 import io.evenkeel.internal.shuffle.sketch.KeyEntry;
 import java.util.ArrayList;
@@ -36,14 +37,20 @@ record RedistributionRule(AdaptiveSettings settings, Redistribution redistributi
     /** Plans one round. The first one selects the partitions and their parts. */
     ReadPlan round(ReadSite site, RuntimeStatistics statistics) {
         List<RuleOutcome> outcomes = new ArrayList<>();
-        List<HotPartition> hot = site.rounds().isEmpty()
-                ? select(site, new Loads(site, statistics, settings), outcomes)
+        Loads loads = site.rounds().isEmpty() ? new Loads(site, statistics, settings) : null;
+        List<HotPartition> hot = loads != null
+                ? select(site, loads, outcomes)
                 : statistics.planOf(site.rounds().get(0).site()).hot();
         List<ReadGroup> groups = new ArrayList<>();
         for (HotPartition partition : hot) {
             List<Source> sources =
                     redistribution.rounds().get(site.role().index()).sources();
-            groups.add(group(site, partition, sources, partition.parts(), partition.records() / partition.parts()));
+            // Other operators read their rows in several rounds, whose parts must be the same.
+            List<MapSpan> spans = loads != null && site.operator() instanceof ReduceOperator.Aggregate
+                    ? loads.spans(partition.reducer(), 0, partition.parts())
+                    : List.of();
+            groups.add(
+                    group(site, partition, sources, partition.parts(), spans, partition.records() / partition.parts()));
         }
         return new ReadPlan(groups, outcomes, hot, 0);
     }
@@ -55,7 +62,7 @@ record RedistributionRule(AdaptiveSettings settings, Redistribution redistributi
                 statistics.planOf(site.rounds().get(0).site()).hot()) {
             int tasks = redistribution.splitsOutput() ? partition.parts() : 1;
             // Their size is unknown, and a part may hold a whole key, so they start first.
-            groups.put(partition.reducer(), group(site, partition, redistribution.sources(), tasks, (long)
+            groups.put(partition.reducer(), group(site, partition, redistribution.sources(), tasks, List.of(), (long)
                     loads.of(partition.reducer())));
         }
         return groups;
@@ -141,14 +148,14 @@ record RedistributionRule(AdaptiveSettings settings, Redistribution redistributi
     }
 
     private static ReadGroup group(
-            ReadSite site, HotPartition partition, List<Source> sources, int count, long weight) {
+            ReadSite site, HotPartition partition, List<Source> sources, int count, List<MapSpan> spans, long weight) {
         List<TaskReadSpec> tasks = new ArrayList<>();
         for (int index = 0; index < count; index++) {
             HotPart part = partition.part(index);
             List<ShuffleId> shuffles = new ArrayList<>();
             List<ShufflePartitionSpec> shares = new ArrayList<>();
             for (Source source : sources) {
-                List<ShufflePartitionSpec> read = shares(source, partition, part, count);
+                List<ShufflePartitionSpec> read = shares(source, partition, part, count, spans);
                 shares.addAll(read);
                 ShuffleId shuffle = source.kind() == Source.Kind.ROWS
                         ? site.shuffles().get(source.index())
@@ -161,10 +168,11 @@ record RedistributionRule(AdaptiveSettings settings, Redistribution redistributi
         return ReadGroup.of(partition.reducer(), tasks, weight);
     }
 
-    private static List<ShufflePartitionSpec> shares(Source source, HotPartition partition, HotPart part, int count) {
+    private static List<ShufflePartitionSpec> shares(
+            Source source, HotPartition partition, HotPart part, int count, List<MapSpan> spans) {
         int reducer = partition.reducer();
         return switch (source.kind()) {
-            case ROWS -> List.of(new ShufflePartitionSpec(reducer, reducer + 1, part.index(), count));
+            case ROWS -> List.of(ShufflePartitionSpec.of(reducer, reducer + 1, part.index(), count, spans));
             case OWN -> List.of(partition.lane(part.index(), 0, 1));
             case SHARED -> List.of(partition.lane(part.sharedLane(), 0, 1));
             case REST -> List.of(partition.lane(part.restLane(), 0, 1));

@@ -4,6 +4,7 @@ import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.adapt.ReadGroup;
 import io.evenkeel.internal.plan.adapt.ReadSite;
 import io.evenkeel.internal.plan.adapt.RuleOutcome;
+import io.evenkeel.internal.shuffle.MapSpan;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,7 +29,19 @@ record SplitRule(AdaptiveSettings settings) {
         Map<Integer, Cut> cuts = obstacle.isPresent() ? Map.of() : cuts(site, loads, hot, level);
         Map<Integer, ReadGroup> groups = new TreeMap<>();
         cuts.forEach((reducer, cut) -> {
-            groups.put(reducer, new ReadGroup(reducer, reducer + 1, cut.parts(), (long) cut.perTask()));
+            List<List<MapSpan>> spans = IntStream.range(0, cut.parts().size())
+                    .mapToObj(input -> loads.spans(reducer, input, cut.parts().get(input)))
+                    .toList();
+            boolean areEqual = spans.stream().allMatch(List::isEmpty);
+            groups.put(
+                    reducer,
+                    new ReadGroup(
+                            reducer,
+                            reducer + 1,
+                            cut.parts(),
+                            (long) cut.perTask(),
+                            List.of(),
+                            areEqual ? List.of() : spans));
             String change = "partition " + reducer + " is read in " + cut;
             outcomes.add(new RuleOutcome(cut.isGrid() ? "grid" : rule, true, change, loads.describe(reducer)));
         });

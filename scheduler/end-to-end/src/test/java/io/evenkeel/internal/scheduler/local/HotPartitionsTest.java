@@ -269,6 +269,66 @@ final class HotPartitionsTest {
     }
 
     @Test
+    void largeStatesOfAdjacentMapsGoToDifferentSplits() {
+        KeyedDataset<Long, Long> sorted = cluster.session().range(0, 4 * ROWS).keyBy(n -> n < 2 * ROWS ? 0 : n / 8);
+        double[] numbers = LongStream.range(0, 2 * ROWS)
+                .mapToDouble(n -> Math.sin((double) n))
+                .sorted()
+                .toArray();
+
+        List<Pair<Long, Double>> medians = sorted.aggregate(Aggregators.median((Long n) -> Math.sin((double) n)))
+                .collect();
+
+        assertThat(medians)
+                .hasSize(1 + ROWS / 4)
+                .contains(Pair.of(0L, numbers[ROWS - 1] + (numbers[ROWS] - numbers[ROWS - 1]) / 2));
+        assertThat(rules()).contains("split-state");
+        assertThat(metrics(TaskMetrics::shuffleBytesRead).max().orElseThrow()).isLessThan(8L * numbers.length / 3);
+    }
+
+    @Test
+    void wideRowsOfOneMapGoToDifferentSplits() {
+        KeyedDataset<Long, Pair<Long, byte[]>> wide = cluster.session()
+                .range(0, KEYS)
+                .mapToPair(n -> {
+                    byte[] bytes = new byte[n < 100 ? 20_000 : 1];
+                    new Random(n).nextBytes(bytes);
+                    return Pair.of(n < 100 || n % 2 == 0 ? 0 : n, Pair.of(n, bytes));
+                });
+
+        LongAccumulator bytes = cluster.session().longAccumulator("bytes");
+
+        List<Long> joined = wide.leftOuterJoin(keys())
+                .values()
+                .map(pair -> {
+                    bytes.add((long) pair.left().right().length);
+                    return pair.left().left();
+                })
+                .collect();
+
+        assertThat(joined.stream().mapToLong(n -> n).sorted().toArray())
+                .isEqualTo(LongStream.range(0, KEYS).toArray());
+        assertThat(cluster.events(EngineEvent.TaskEnded.class).flatMap(task -> task.added().stream()))
+                .isNotEmpty()
+                .allMatch(update -> update.amount() < bytes.value() / 6);
+    }
+
+    @Test
+    void aSmallSideIsNotBroadcastIfAHotKeyMultiplies() {
+        KeyedDataset<Long, Long> burst = cluster.session().range(0, ROWS).keyBy(n -> n < ROWS / 8 ? 0 : 1 + n % KEYS);
+        KeyedDataset<Long, Long> small = cluster.session().range(0, 100).keyBy(n -> n < 20 ? 0 : n);
+        LongAccumulator rows = cluster.session().longAccumulator("rows");
+
+        burst.leftOuterJoin(small).foreach(pair -> rows.add(1L));
+
+        assertThat(rows.value()).isEqualTo(ROWS + 19L * ROWS / 8);
+        assertThat(rules()).doesNotContain("broadcast");
+        assertThat(cluster.events(EngineEvent.TaskEnded.class).flatMap(task -> task.added().stream()))
+                .isNotEmpty()
+                .allMatch(update -> update.amount() < rows.value() / 6);
+    }
+
+    @Test
     void skewThatRemainsIsReportedWithItsReason() {
         joined().mapPartitions(rows -> rows).count();
 
