@@ -1,5 +1,7 @@
 package io.evenkeel.dataset;
 
+import io.evenkeel.error.EngineException;
+import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.lambda.Analysis;
 import io.evenkeel.internal.lambda.FunctionReads;
@@ -17,14 +19,18 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects a join of {@link Row}s whose key columns can never be equal. The class of {@code row.get(name)} follows only from
- * the schema, so a pure key function is applied to an example row. Stateless.
+ * Rejects a join of {@link Row}s whose key columns can never be equal, or are structs whose fields are in different orders.
+ * The class of {@code row.get(name)} follows only from the schema, so a pure key function is applied to an example row.
+ * Stateless.
  */
 @SuppressWarnings("NullAway") // null stands for a value of any type
 final class RowJoinKeys {
@@ -45,6 +51,9 @@ final class RowJoinKeys {
             UUID.class,
             new UUID(0, 0));
 
+    /** A key that is a row or a list. */
+    private record Composite(String name, List<?> parts) {}
+
     private RowJoinKeys() {}
 
     static void requireComparable(
@@ -55,9 +64,16 @@ final class RowJoinKeys {
             SerializableFunction<?, ?> rightKey) {
         Object one = exampleKey(left, leftKey);
         Object other = one == null ? null : exampleKey(right, rightKey);
-        if (!mayBeEqual(one, other)) {
-            throw JoinKeyCasts.mismatch(site.toString(), describe(one), describe(other));
+        if (mayBeEqual(one, other)) {
+            return;
+        } else if (Stream.concat(leaves(one), leaves(other)).anyMatch(ColumnType.class::isInstance)) {
+            throw new EngineException(
+                    ErrorCode.INVALID_ARGUMENT,
+                    site + ": the left key is a " + describe(one) + " and the right key a " + describe(other)
+                            + "; nested values are compared by position, so give both the same type with"
+                            + " toRows(schema), or join on their fields");
         }
+        throw JoinKeyCasts.mismatch(site.toString(), describe(one), describe(other));
     }
 
     /** Returns null if the schema is unknown, or the function reads further columns, which may decide the key's class. */
@@ -68,14 +84,60 @@ final class RowJoinKeys {
             return null;
         }
         PartsRead read = analysis.read(PartsRead.ALL);
-        Object[] values =
-                schema.columns().stream().map(column -> example(column.type())).toArray();
+        int columnsRead = read.isAll() ? schema.size() : read.parts().size();
+        // A key that is computed from the content of a nested column has no known class, so that column is then null.
+        Object key = exampleKey(schema, function, RowJoinKeys::emptyExample);
+        if (leaves(key).noneMatch(ColumnType.class::isInstance)) {
+            key = exampleKey(schema, function, RowJoinKeys::example);
+        }
+        return leaves(key).count() == columnsRead ? key : null;
+    }
+
+    /** Returns the key of an example row. The {@link ColumnType} of a nested column stands for its value. */
+    private static @Nullable Object exampleKey(
+            Schema schema, SerializableFunction<?, ?> function, Function<ColumnType, Object> examples) {
         try {
-            Object key = Projections.untyped(function).apply(Row.of(schema, values));
-            return leaves(key) == (read.isAll() ? schema.size() : read.parts().size()) ? key : null;
+            Row row = Row.of(schema, types(schema).stream().map(examples).toArray());
+            IdentityHashMap<Object, ColumnType> nested = new IdentityHashMap<>();
+            for (int i = 0; i < schema.size(); i++) {
+                if (row.get(i) != null && isNested(schema.column(i).type())) {
+                    nested.put(row.get(i), schema.column(i).type());
+                }
+            }
+            return withTypes(Projections.untyped(function).apply(row), nested);
         } catch (Exception invalidExample) {
             return null;
         }
+    }
+
+    private static Object withTypes(Object key, IdentityHashMap<Object, ColumnType> nested) {
+        if (nested.containsKey(key)) {
+            return nested.get(key);
+        } else if (key instanceof Pair<?, ?> pair) {
+            return Pair.of(withTypes(pair.key(), nested), withTypes(pair.value(), nested));
+        }
+        List<?> parts = components(key);
+        return parts == null
+                ? key
+                : new Composite(
+                        key instanceof Row ? "Row" : "List",
+                        parts.stream().map(part -> withTypes(part, nested)).toList());
+    }
+
+    private static List<ColumnType> types(Schema schema) {
+        return schema.columns().stream().map(Schema.Column::type).toList();
+    }
+
+    private static boolean isNested(ColumnType type) {
+        return type.fields().isPresent() || !type.arguments().isEmpty();
+    }
+
+    /** Returns an {@link #example}, or a nested value without content. */
+    private static Object emptyExample(ColumnType type) {
+        if (!isNested(type)) {
+            return example(type);
+        }
+        return type.javaClass() == List.class ? List.of() : Map.of();
     }
 
     private static Object example(ColumnType type) {
@@ -91,18 +153,26 @@ final class RowJoinKeys {
             return Arrays.asList(pair.key(), pair.value());
         } else if (key instanceof Row row) {
             return row.values();
+        } else if (key instanceof Composite composite) {
+            return composite.parts();
         }
         return key instanceof List<?> list ? list : null;
     }
 
-    private static int leaves(Object key) {
+    private static Stream<Object> leaves(Object key) {
         List<?> parts = components(key);
-        return parts == null ? 1 : parts.stream().mapToInt(RowJoinKeys::leaves).sum();
+        return parts == null ? Stream.of(key) : parts.stream().flatMap(RowJoinKeys::leaves);
     }
 
     private static boolean mayBeEqual(Object one, Object other) {
         if (!isKnown(one) || !isKnown(other)) {
             return true;
+        } else if (one instanceof ColumnType type) {
+            return other instanceof ColumnType otherType
+                    ? typesMayBeEqual(type, otherType)
+                    : other instanceof Composite && type.javaClass() != Map.class;
+        } else if (other instanceof ColumnType) {
+            return mayBeEqual(other, one);
         }
         List<?> left = components(one);
         List<?> right = components(other);
@@ -116,17 +186,43 @@ final class RowJoinKeys {
         return areAlike;
     }
 
+    private static boolean typesMayBeEqual(ColumnType one, ColumnType other) {
+        if (!isNested(one) || !isNested(other)) {
+            return mayBeEqual(isNested(one) ? one : example(one), isNested(other) ? other : example(other));
+        }
+        List<ColumnType> left = one.fields().map(RowJoinKeys::types).orElse(one.arguments());
+        List<ColumnType> right = other.fields().map(RowJoinKeys::types).orElse(other.arguments());
+        boolean areAlike =
+                one.javaClass() == other.javaClass() && left.size() == right.size() && !movesField(one, other);
+        for (int i = 0; areAlike && i < left.size(); i++) {
+            areAlike = typesMayBeEqual(left.get(i), right.get(i));
+        }
+        return areAlike;
+    }
+
+    /** Returns whether two structs have a field of one name at different positions. */
+    private static boolean movesField(ColumnType one, ColumnType other) {
+        Schema left = one.fields().orElse(Schema.of());
+        Schema right = other.fields().orElse(Schema.of());
+        return left.names().stream().anyMatch(name -> right.has(name) && right.indexOf(name) != left.indexOf(name));
+    }
+
     private static boolean isKnown(Object key) {
         return key != null
-                && (key instanceof Number || components(key) != null || EXAMPLES.containsKey(key.getClass()));
+                && (key instanceof Number
+                        || key instanceof ColumnType
+                        || components(key) != null
+                        || EXAMPLES.containsKey(key.getClass()));
     }
 
     private static String describe(Object key) {
         List<?> parts = components(key);
-        if (parts == null) {
+        if (key instanceof ColumnType type) {
+            return type.toString();
+        } else if (parts == null) {
             return key == null ? "Object" : key.getClass().getSimpleName();
         }
-        return (key instanceof List ? "List" : key.getClass().getSimpleName())
+        return (key instanceof Composite composite ? composite.name() : "Pair")
                 + parts.stream().map(RowJoinKeys::describe).toList();
     }
 }

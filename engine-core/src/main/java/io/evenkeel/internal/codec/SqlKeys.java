@@ -7,15 +7,17 @@ import java.math.BigInteger;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * Converts values to keys that have {@link StructuralEquality} if SQL treats the values as equal: numbers of any class and
- * scale by their value, and times with an offset or a zone as instants. That includes the components of pairs, lists, rows,
- * optionals and records without an {@code equals} of their own. Stateless.
+ * scale by their value, and times with an offset or a zone as instants. That includes the components of pairs, lists, maps,
+ * rows, optionals and records without an {@code equals} of their own. Stateless.
  */
 @SuppressWarnings("NullAway") // keys and their components may be null
 public final class SqlKeys {
@@ -65,7 +67,8 @@ public final class SqlKeys {
                 || type.isAssignableFrom(Number.class)
                 || type == Record.class
                 || type == Row.class
-                || List.class.isAssignableFrom(type);
+                || List.class.isAssignableFrom(type)
+                || Map.class.isAssignableFrom(type);
     }
 
     private static boolean hasComponents(Class<?> type) {
@@ -93,8 +96,17 @@ public final class SqlKeys {
             List<Object> keys = new ArrayList<>(list.size());
             list.forEach(element -> keys.add(of(element)));
             return new Elements(keys.size(), tuple(keys));
+        } else if (value instanceof Map<?, ?> map) {
+            return ofMap(map);
         }
         return value instanceof Optional<?> optional ? optional.map(SqlKeys::of) : SqlOrder.asInstant(value);
+    }
+
+    /** A map with two keys that SQL treats as equal stays as it is, so that it loses no entry. */
+    private static Object ofMap(Map<?, ?> map) {
+        Map<Object, Object> keys = new HashMap<>();
+        map.forEach((key, mapped) -> keys.put(of(key), of(mapped)));
+        return keys.size() == map.size() ? keys : map;
     }
 
     private static Object ofRecord(Object value) {
@@ -144,7 +156,10 @@ public final class SqlKeys {
         return isLong ? (Object) stripped.longValue() : stripped;
     }
 
-    /** Returns the key of a value in a join, which is null, and so matches nothing, if any component is null. */
+    /**
+     * Returns the key of a value in a join, which is null, and so matches nothing, if any component is null. As in SQL, a
+     * struct or a list in a column of a row is one value, whose own nulls match.
+     */
     public static Object ofJoin(Object value) {
         return hasNull(value) ? null : of(value);
     }
@@ -161,7 +176,7 @@ public final class SqlKeys {
                 }
             }
         } else if (value instanceof Row row) {
-            return hasNull(row.values());
+            return row.values().contains(null);
         } else if (!(value instanceof String || value instanceof Number) && value instanceof List<?> list) {
             for (Object element : list) {
                 if (hasNull(element)) {

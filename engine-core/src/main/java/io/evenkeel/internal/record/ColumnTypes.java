@@ -20,6 +20,9 @@ public final class ColumnTypes {
     private static final List<Class<?>> INTEGERS = List.of(Byte.class, Short.class, Integer.class, Long.class);
     private static final List<Integer> INTEGER_DIGITS = List.of(3, 5, 10, 19);
 
+    /** A double keeps the digits of every decimal of this precision. */
+    private static final int DOUBLE_DIGITS = 15;
+
     private ColumnTypes() {}
 
     /** Returns the type that formats store for a column. */
@@ -83,30 +86,49 @@ public final class ColumnTypes {
 
     /** Returns the narrowest type for the values of two types; empty if only {@link ColumnType#ANY} holds both. */
     public static Optional<ColumnType> common(ColumnType one, ColumnType other) {
+        return common(one, other, false);
+    }
+
+    /**
+     * Returns the {@link #common} type, but gives one to decimals and doubles too, at any depth: a double if that keeps the
+     * digits of the decimals, and otherwise a decimal of any scale, which holds every finite double.
+     */
+    static Optional<ColumnType> commonOfSamples(ColumnType one, ColumnType other) {
+        return common(one, other, true);
+    }
+
+    private static Optional<ColumnType> common(ColumnType one, ColumnType other, boolean mixesNumbers) {
         if (one.equals(other)) {
             return Optional.of(one);
         } else if (Number.class.isAssignableFrom(one.javaClass()) && Number.class.isAssignableFrom(other.javaClass())) {
-            return commonNumber(one, other).or(() -> commonNumber(other, one));
+            ColumnType mixed = fitsDouble(one) || fitsDouble(other) ? ColumnType.DOUBLE : ColumnType.DECIMAL;
+            return commonNumber(one, other)
+                    .or(() -> commonNumber(other, one))
+                    .or(() -> mixesNumbers ? Optional.of(mixed) : Optional.empty());
         } else if (one.javaClass() != other.javaClass()) {
             return Optional.empty();
         } else if (one.javaClass() == Row.class) {
-            return commonStruct(one.fields().orElseThrow(), other.fields().orElseThrow());
+            return commonStruct(one.fields().orElseThrow(), other.fields().orElseThrow(), mixesNumbers);
         }
         Optional<ColumnType> first =
-                common(one.arguments().get(0), other.arguments().get(0));
+                common(one.arguments().get(0), other.arguments().get(0), mixesNumbers);
         return one.javaClass() == List.class
                 ? first.map(ColumnType::list)
                 : first.flatMap(
-                        key -> common(one.arguments().get(1), other.arguments().get(1))
+                        key -> common(one.arguments().get(1), other.arguments().get(1), mixesNumbers)
                                 .map(value -> ColumnType.map(key, value)));
     }
 
-    private static Optional<ColumnType> commonStruct(Schema one, Schema other) {
+    private static boolean fitsDouble(ColumnType type) {
+        return type.precision() > 0 && type.precision() <= DOUBLE_DIGITS;
+    }
+
+    private static Optional<ColumnType> commonStruct(Schema one, Schema other, boolean mixesNumbers) {
         Map<String, Schema.Column> columns = new LinkedHashMap<>();
         one.columns().forEach(column -> columns.put(column.name(), column));
         for (Schema.Column column : other.columns()) {
             Optional<ColumnType> type =
-                    common(columns.getOrDefault(column.name(), column).type(), column.type());
+                    common(columns.getOrDefault(column.name(), column).type(), column.type(), mixesNumbers);
             if (type.isEmpty()) {
                 return type;
             }

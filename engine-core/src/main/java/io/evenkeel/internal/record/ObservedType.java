@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,11 +98,7 @@ public record ObservedType(ColumnType type, boolean isGuess) implements Serializ
         } else if (other.equals(UNKNOWN) || (other.isGuess && !isGuess && type.javaClass() == other.type.javaClass())) {
             return this;
         }
-        // Decimals and doubles have no common type, but a decimal of any scale holds the finite values of both.
-        boolean areNumbers = Number.class.isAssignableFrom(type.javaClass())
-                && Number.class.isAssignableFrom(other.type.javaClass());
-        return ColumnTypes.common(type, other.type)
-                .or(() -> areNumbers ? Optional.of(ColumnType.DECIMAL) : Optional.empty())
+        return ColumnTypes.commonOfSamples(type, other.type)
                 .map(common -> new ObservedType(common, isGuess && other.isGuess))
                 .orElse(ANY);
     }

@@ -280,8 +280,8 @@ class SchemaRowsTest {
     }
 
     @Test
-    void aColumnOfDecimalsAndDoublesIsSavedAsDecimals() throws IOException {
-        Dataset<Row> decimals = json("{'x':1.5}").toRows(Schema.of().with("x", ColumnType.decimal(9, 2)));
+    void aColumnOfLongDecimalsAndDoublesIsSavedAsDecimals() throws IOException {
+        Dataset<Row> decimals = json("{'x':1.5}").toRows(Schema.of().with("x", ColumnType.decimal(18, 2)));
         Dataset<Row> mixed = decimals.union(json("{'x':0.125}").map(row -> row.select("x")));
         String saved = file("") + ".saved";
         mixed.writeCsv(saved).saveRecords();
