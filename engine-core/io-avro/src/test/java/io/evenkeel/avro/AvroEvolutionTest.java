@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.error.EngineException;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.testing.Seeds;
@@ -24,6 +25,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.avro.AvroTypeException;
 import org.apache.avro.Conversions;
@@ -54,6 +57,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before the tests
 class AvroEvolutionTest {
+
+    private static final Pattern UNMATCHED_RECORD = Pattern.compile("no record has the name or alias (\\w+)");
 
     private final GenericData library = new GenericData();
     private EngineSession session;
@@ -130,7 +135,27 @@ class AvroEvolutionTest {
                     .hasMessageContaining("does not fit the reader schema");
             return;
         }
-        compare(input, reader, expected, random);
+        try {
+            compare(input, reader, expected, random);
+        } catch (EngineException e) {
+            // In a union the library takes a record for any other whose fields fit. The specification matches by name.
+            Matcher unmatched = UNMATCHED_RECORD.matcher(String.valueOf(e.getMessage()));
+            if (!unmatched.find()
+                    || versions.stream().noneMatch(old -> loses(old.schema(), reader, unmatched.group(1)))) {
+                throw e;
+            }
+        }
+    }
+
+    /** Returns whether a field of the reader schema no longer uses a named type that it has in a file. */
+    private static boolean loses(Schema file, Schema reader, String type) {
+        String quoted = '"' + type + '"';
+        return file.getFields().stream()
+                .filter(stored -> stored.schema().toString().contains(quoted))
+                .anyMatch(stored -> reader.getFields().stream()
+                        .filter(field -> field.name().equals(stored.name())
+                                || field.aliases().contains(stored.name()))
+                        .anyMatch(field -> !field.schema().toString().contains(quoted)));
     }
 
     private static void compare(AvroInput whole, Schema schema, List<Map<?, ?>> expected, Random random) {
