@@ -33,7 +33,6 @@ final class PartitionChecksum {
     private final RowCheck check;
     private final int partition;
     private final int partitionBits;
-    private final boolean isCompared;
     private long sum;
     private long exactSum;
     private long orderedSum;
@@ -43,10 +42,13 @@ final class PartitionChecksum {
     private boolean hasGroup;
     private boolean isKnown = true;
 
+    /** Whether the checksums of earlier releases are needed, and cover every row so far. */
+    private boolean hasLegacySums;
+
     /** @param isCompared whether the partition is written already, so that {@link #differsFrom} will be called */
     PartitionChecksum(TaskContext context, RowCheck check, boolean isCompared) {
         this.check = check;
-        this.isCompared = isCompared;
+        this.hasLegacySums = isCompared;
         this.codec = context.codecs().tagged();
         this.partition = context.partition().value();
         this.partitionBits = Integer.SIZE - Integer.numberOfLeadingZeros(check.partitions() - 1);
@@ -65,17 +67,24 @@ final class PartitionChecksum {
             long withTimes = hasCurrentTime ? stableHash(compared, true) : timeless;
             timelessSum += timeless;
             sum += withTimes;
-            if (isCompared && !hasGroup) {
-                exactSum += hash(compared);
-                orderedSum += hasUnorderedPart ? hash(RoundedValues.of(compared)) : withTimes;
-            }
+            hasLegacySums = hasLegacySums && !hasGroup && addToLegacySums(compared, withTimes);
         } catch (RuntimeException | StackOverflowError e) {
             // A row that cannot be serialised can still be written, but the run cannot be resumed.
             isKnown = false;
+            hasLegacySums = false;
             sum = new SecureRandom().nextLong();
-            exactSum = sum;
-            orderedSum = sum;
             timelessSum = sum;
+        }
+    }
+
+    /** Returns false if a set or map cannot be serialised, which only these checksums require. */
+    private boolean addToLegacySums(@Nullable Object row, long stableHash) {
+        try {
+            exactSum += hash(row);
+            orderedSum += hasUnorderedPart ? hash(RoundedValues.of(row)) : stableHash;
+            return true;
+        } catch (RuntimeException | StackOverflowError e) {
+            return false;
         }
     }
 
@@ -133,8 +142,7 @@ final class PartitionChecksum {
                 .findAll(parts)
                 .filter(noted -> (noted & mask) == partition)
                 .toList();
-        return !stored.isEmpty()
-                && LongStream.of(sum, exactSum, orderedSum, timelessSum)
-                        .noneMatch(checksum -> stored.contains(RunNote.kept(note(checksum))));
+        LongStream checksums = hasLegacySums ? LongStream.of(sum, timelessSum, exactSum, orderedSum) : LongStream.of(sum, timelessSum);
+        return !stored.isEmpty() && checksums.noneMatch(checksum -> stored.contains(RunNote.kept(note(checksum))));
     }
 }
