@@ -279,7 +279,7 @@ public final class JdbcWriter<T> {
         }
         RepeatedPlan plan = RepeatedPlan.of(rows);
         Optional<String> changing =
-                plan.changing().or(() -> RepeatedPlan.unverifiable(rows.node).filter(site -> write.lacksChecksums()));
+                plan.changing().or(() -> write.lacksChecksums() ? RepeatedPlan.unverifiable(rows.node, write.hasSplits()) : Optional.empty());
         return write.begin(partitions, plan.hash(), plan.splits(), changing).stream()
                 .map(PartitionIndex::new)
                 .toList();

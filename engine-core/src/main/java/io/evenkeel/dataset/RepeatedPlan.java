@@ -54,10 +54,14 @@ record RepeatedPlan(int hash, int splits, Optional<String> changing) {
                 .map(node -> node.callSite().toString());
     }
 
-    /** Returns what prevents resuming a run whose partitions an earlier release has written without checksums. */
-    static Optional<String> unverifiable(PlanNode plan) {
+    /**
+     * Returns what prevents resuming a run whose partitions an earlier release has written without checksums.
+     *
+     * @param hasKnownSplits whether the ledger has the hash of the {@link #splits}
+     */
+    static Optional<String> unverifiable(PlanNode plan, boolean hasKnownSplits) {
         return localCheckpoint(plan)
-                .or(() -> UnstablePlacement.find(plan)
+                .or(() -> UnstablePlacement.find(plan, hasKnownSplits)
                         .map(node -> node.callSite()
                                 + ", which the release that started the run may have partitioned differently"));
     }

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds operators that another release may have used to place the same rows in other partitions. Input splits and the hashes of
- * keys are the same in all releases. Samples of keys are not, and neither is the position of a row after a shuffle by key: it
+ * Finds operators that another release may have used to place the same rows in other partitions. The hashes of keys and most input
+ * splits are the same in all releases. Samples of keys are not, and neither is the position of a row after a shuffle by key: it
  * follows from how tasks were coalesced, and from the encoding of rows. Confined to one thread.
  */
 public final class UnstablePlacement {
@@ -24,11 +24,19 @@ public final class UnstablePlacement {
     /** Likewise for the order of rows, which a later shuffle by key does not restore. */
     private final Map<PlanNode, PlanNode> reordered = new HashMap<>();
 
-    private UnstablePlacement() {}
+    private final boolean hasKnownSplits;
 
-    /** Returns such an operator, if the contents of the plan's partitions depend on one. */
-    public static Optional<PlanNode> find(PlanNode plan) {
-        return Optional.ofNullable(new UnstablePlacement().search(plan));
+    private UnstablePlacement(boolean hasKnownSplits) {
+        this.hasKnownSplits = hasKnownSplits;
+    }
+
+    /**
+     * Returns such an operator, if the contents of the plan's partitions depend on one.
+     *
+     * @param hasKnownSplits whether the other release has stored the boundaries of the sources, which the caller compares
+     */
+    public static Optional<PlanNode> find(PlanNode plan, boolean hasKnownSplits) {
+        return Optional.ofNullable(new UnstablePlacement(hasKnownSplits).search(plan));
     }
 
     private @Nullable PlanNode search(PlanNode plan) {
@@ -59,7 +67,9 @@ public final class UnstablePlacement {
     }
 
     private boolean isUnstable(PlanNode node) {
-        if (node instanceof ExchangeNode exchange) {
+        if (node instanceof SourceNode source) {
+            return !hasKnownSplits && !source.source().hasStableSplits();
+        } else if (node instanceof ExchangeNode exchange) {
             return !isShuffleByKey(exchange) && exchange.partitions() > 1 && hasUnstablePositions(exchange.input());
         } else if (node instanceof ReduceNode reduce && reduce.operator() instanceof ReduceOperator.AnyJoin join) {
             return join.traits().scattersNullKeys()
@@ -80,7 +90,8 @@ public final class UnstablePlacement {
 
     /** The null keys of unordered rows stay together. */
     private boolean spreadsNullKeys(ExchangeNode side) {
-        return side.input().determinism() != Determinism.UNORDERED && shuffled.contains(side.input());
+        PlanNode input = side.input();
+        return input.determinism() != Determinism.UNORDERED && (shuffled.contains(input) || moved.containsKey(input));
     }
 
     private static boolean restoresPlacement(PlanNode node) {

@@ -174,6 +174,12 @@ public final class ParquetSource<R> implements FileSource<R> {
         return places().orElseThrow();
     }
 
+    /** Releases differ in which row groups they prune. */
+    @Override
+    public boolean hasStableSplits() {
+        return !(shape instanceof FilteredShape);
+    }
+
     @Override
     public Serializable split(int partition) {
         return splits().get(partition);

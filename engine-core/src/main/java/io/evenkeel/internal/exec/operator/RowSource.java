@@ -74,6 +74,14 @@ public interface RowSource<T> extends Serializable {
         return new long[0];
     }
 
+    /**
+     * Returns whether the releases that did not store {@link #boundaries} read the same rows into each partition, given the same
+     * settings. Called at the driver.
+     */
+    default boolean hasStableSplits() {
+        return true;
+    }
+
     /** From where it is read the next time, where it remembers that. Called at the driver. */
     default Optional<SourcePosition> position() {
         return Optional.empty();

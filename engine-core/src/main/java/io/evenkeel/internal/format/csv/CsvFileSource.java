@@ -177,6 +177,11 @@ public final class CsvFileSource<R> implements FileSource<R> {
     }
 
     @Override
+    public boolean hasStableSplits() {
+        return !driverFiles().isPrunable();
+    }
+
+    @Override
     public Serializable split(int partition) {
         List<CsvSplit> known = settled.get();
         if (known == null) {

@@ -178,6 +178,10 @@ public final class CsvInput {
         return file;
     }
 
+    boolean isPrunable() {
+        return wanted.isPrunable();
+    }
+
     List<StoredFile> protectedPaths() {
         return wanted.protectedPaths();
     }

@@ -99,6 +99,15 @@ public final class JdbcWrite {
         }
     }
 
+    /** Returns whether an earlier start of a named run has stored how its input was split. */
+    public boolean hasSplits() {
+        try {
+            return Objects.requireNonNull(named).hasSplits();
+        } catch (SQLException e) {
+            throw failed(e);
+        }
+    }
+
     /**
      * The partitions of a run that has a name that are still to be written.
      *

@@ -128,6 +128,11 @@ final class NamedRun {
                 < parts.stream().filter(part -> part >= 0).count();
     }
 
+    /** Returns whether the ledger says how the input was split, which it does not in earlier releases. */
+    boolean hasSplits() throws SQLException {
+        return RunNote.SPLITS.find(parts()).isPresent();
+    }
+
     /**
      * The partitions that are not written yet.
      *

@@ -44,6 +44,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
     private final BadRows badRows;
     private final int bufferBytes;
     private final String findings;
+    private final boolean isPrunable;
     private final DriverSplits<TextSplit> splits;
     private final transient @Nullable List<StoredFile> protectedPaths;
 
@@ -70,6 +71,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
         }
         FieldChecks.requireConditionColumns(describe(), wanted, options, type);
         this.findings = files.findings();
+        this.isPrunable = wanted.isPrunable();
         this.splits = files.splits();
         this.protectedPaths = wanted.protectedPaths();
     }
@@ -179,6 +181,15 @@ public final class JsonFileSource<R> implements FileSource<R> {
     @Override
     public long[] boundaries() {
         return TextInput.boundaries(splits);
+    }
+
+    /** Earlier releases gave the first line after a cut to the later partition. */
+    @Override
+    public boolean hasStableSplits() {
+        return !isPrunable
+                && splits.all().stream()
+                        .flatMap(split -> split.pieces().stream())
+                        .allMatch(piece -> piece.piece().start() == 0);
     }
 
     @Override

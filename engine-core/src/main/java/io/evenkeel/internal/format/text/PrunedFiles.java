@@ -38,6 +38,12 @@ public record PrunedFiles(Optional<ConditionNode> where, List<FilePiece> listed,
         return new PrunedFiles(where, listed, read);
     }
 
+    /** Returns whether a condition may decide which files are read. Releases differ in what they prune. */
+    public boolean isPrunable() {
+        return where.isPresent()
+                && listed.stream().anyMatch(piece -> !piece.file().columns().isEmpty());
+    }
+
     /** All files that are stored, each once. */
     public List<StoredFile> stored() {
         return listed.stream().map(piece -> piece.file().stored()).distinct().toList();

@@ -9,7 +9,13 @@ import io.evenkeel.dataset.Skew;
 import io.evenkeel.dataset.SkewStep;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
+import io.evenkeel.file.Condition;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,11 +48,13 @@ class JdbcResumeTest {
 
     record Carrier(long n, Object extra) {}
 
+    record Line(long n) {}
+
     @BeforeEach
     void start() throws SQLException {
         database = TestDatabase.all(directory).get(0);
         database.execute("CREATE TABLE numbers (n BIGINT)");
-        cluster = TestCluster.of(1, 1, directory, "evenkeel.default.parallelism", "3");
+        cluster = TestCluster.of(1, 1, directory, "evenkeel.default.parallelism", "3", "evenkeel.text.minSplitSize", "100b");
         numbers = cluster.session().range(0, ROWS);
     }
 
@@ -86,6 +94,17 @@ class JdbcResumeTest {
         return written;
     }
 
+    private long interruptWithoutSplits(Dataset<Carrier> rows) throws SQLException {
+        long written = interruptWithoutChecksums(rows);
+        database.execute("DELETE FROM evenkeel_commits WHERE part BETWEEN -536870912 AND -268435457");
+        return written;
+    }
+
+    private void assertRefused(Dataset<Carrier> rows, long written) throws SQLException {
+        assertThatThrownBy(() -> write(rows, false)).hasMessageContaining("may have partitioned differently");
+        assertThat(database.number("SELECT count(*) FROM numbers")).isEqualTo(written);
+    }
+
     private void assertResumes(Dataset<Carrier> rows, long written) throws SQLException {
         assertThat(write(rows, false)).isEqualTo(ROWS - written);
         assertThat(database.query("SELECT n FROM numbers ORDER BY n").stream()
@@ -110,10 +129,7 @@ class JdbcResumeTest {
                 sorted.repartition(3).zipWithIndex().values().distinct(),
                 joined(numbers, Skew.splitKeys()),
                 joined(numbers.distinct(), Skew.saltAndReplicate(SkewStep.Side.RIGHT, 2)))) {
-            long written = interruptWithoutChecksums(plain(rows));
-            assertThatThrownBy(() -> write(plain(rows), false))
-                    .hasMessageContaining("may have partitioned differently");
-            assertThat(database.number("SELECT count(*) FROM numbers")).isEqualTo(written);
+            assertRefused(plain(rows), interruptWithoutChecksums(plain(rows)));
         }
     }
 
@@ -133,6 +149,78 @@ class JdbcResumeTest {
                 joined(numbers, Skew.saltAndReplicate(SkewStep.Side.RIGHT, 2)))) {
             assertResumes(plain(rows), interruptWithoutChecksums(plain(rows)));
         }
+    }
+
+    /** Writes the numbers into partition directories, and returns their root. */
+    private String files(String name, int count, String header, String format) throws IOException {
+        for (int file = 0; file < count; file++) {
+            Path parent = Files.createDirectories(directory.resolve(name).resolve("k=" + file));
+            Files.writeString(
+                    parent.resolve("part"),
+                    LongStream.range(file * ROWS / count, (file + 1) * ROWS / count)
+                            .mapToObj(format::formatted)
+                            .collect(Collectors.joining("\n", header, "\n")));
+        }
+        return directory.resolve(name).toString();
+    }
+
+    private Dataset<Long> json(int files) throws IOException {
+        String root = files("json" + files, files, "", "{\"n\":%-2d}");
+        return cluster.session().json(root).records(Line.class).map(Line::n);
+    }
+
+    @Test
+    void inputThatAnEarlierReleaseMayHaveSplitDifferentlyIsRefused() throws Exception {
+        Dataset<Long> cut = json(1);
+        Dataset<Long> pruned = cluster.session()
+                .csv(files("csv", 3, "n\n", "%d"))
+                .where(Condition.column("k").atLeast(0))
+                .records(Line.class)
+                .map(Line::n);
+        Dataset<Long> withNullKeys = cut.keyBy(n -> n % 2 == 0 ? null : n)
+                .leftOuterJoin(numbers.keyBy(n -> n))
+                .map(row -> row.value().key());
+        for (Dataset<Long> rows : List.of(cut, pruned, withNullKeys)) {
+            assertRefused(plain(rows), interruptWithoutSplits(plain(rows)));
+        }
+        assertResumes(plain(cut), interrupt(plain(cut)));
+        for (Dataset<Long> rows : List.of(cut.distinct(), json(3))) {
+            assertResumes(plain(rows), interruptWithoutSplits(plain(rows)));
+        }
+    }
+
+    /** A ledger has only the byte offsets of the cuts, so no release may move a line across one. */
+    @Test
+    void theLinesAtACutStayInTheirPartitions() throws IOException {
+        String text = files("text", 1, "", "%08d");
+        assertThat(cluster.session().textFile(text).glom().map(List::size).collect())
+                .containsExactly(20, 20, 20);
+        String csv = files("csv", 1, "n\n", "%08d");
+        assertThat(cluster.session().csv(csv).records(Line.class).glom().map(List::size).collect())
+                .containsExactly(20, 20, 20);
+        assertThat(json(1).glom().map(List::size).collect()).containsExactly(21, 20, 19);
+    }
+
+    private Dataset<Carrier> groupsIn(int partition) {
+        long key = numbers.groupBy(n -> n).keys().glom().collect().get(partition).get(0);
+        return numbers.groupBy(n -> key).map(group -> new Carrier(0, group.value()));
+    }
+
+    @Test
+    void aGroupThatHasMovedToAnEmptyWrittenPartitionIsRefused() throws SQLException {
+        assertThat(write(groupsIn(2), false)).isOne();
+        database.execute("DELETE FROM evenkeel_commits WHERE part = 2"); // Only the empty partitions are written.
+        assertThatThrownBy(() -> write(groupsIn(0), false)).hasMessageContaining("has other rows now");
+    }
+
+    @Test
+    void aSetThatCannotBeSerialisedIsComparedByContent() throws SQLException {
+        Dataset<Carrier> rows = numbers.distinct().map(n -> {
+            Set<Long> set = new TreeSet<>(Comparator.comparing(element -> -element));
+            set.add(n);
+            return new Carrier(n, set);
+        });
+        assertResumes(rows, interrupt(rows));
     }
 
     private Dataset<Carrier> withCollections(String first, String second) {
