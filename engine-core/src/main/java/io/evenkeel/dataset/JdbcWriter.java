@@ -278,8 +278,10 @@ public final class JdbcWriter<T> {
             return IntStream.range(0, partitions).mapToObj(PartitionIndex::new).toList();
         }
         RepeatedPlan plan = RepeatedPlan.of(rows);
-        Optional<String> changing =
-                plan.changing().or(() -> write.lacksChecksums() ? RepeatedPlan.unverifiable(rows.node, write.hasSplits()) : Optional.empty());
+        Optional<String> changing = plan.changing()
+                .or(() -> write.lacksChecksums()
+                        ? RepeatedPlan.unverifiable(rows.node, write.hasSplits())
+                        : Optional.empty());
         return write.begin(partitions, plan.hash(), plan.splits(), changing).stream()
                 .map(PartitionIndex::new)
                 .toList();

@@ -142,7 +142,8 @@ final class PartitionChecksum {
                 .findAll(parts)
                 .filter(noted -> (noted & mask) == partition)
                 .toList();
-        LongStream checksums = hasLegacySums ? LongStream.of(sum, timelessSum, exactSum, orderedSum) : LongStream.of(sum, timelessSum);
+        LongStream checksums =
+                hasLegacySums ? LongStream.of(sum, timelessSum, exactSum, orderedSum) : LongStream.of(sum, timelessSum);
         return !stored.isEmpty() && checksums.noneMatch(checksum -> stored.contains(RunNote.kept(note(checksum))));
     }
 }

@@ -13,17 +13,17 @@ import io.evenkeel.file.Condition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,7 +54,8 @@ class JdbcResumeTest {
     void start() throws SQLException {
         database = TestDatabase.all(directory).get(0);
         database.execute("CREATE TABLE numbers (n BIGINT)");
-        cluster = TestCluster.of(1, 1, directory, "evenkeel.default.parallelism", "3", "evenkeel.text.minSplitSize", "100b");
+        cluster = TestCluster.of(
+                1, 1, directory, "evenkeel.default.parallelism", "3", "evenkeel.text.minSplitSize", "100b");
         numbers = cluster.session().range(0, ROWS);
     }
 
@@ -170,6 +171,7 @@ class JdbcResumeTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway") // keys may be null
     void inputThatAnEarlierReleaseMayHaveSplitDifferentlyIsRefused() throws Exception {
         Dataset<Long> cut = json(1);
         Dataset<Long> pruned = cluster.session()
@@ -196,13 +198,19 @@ class JdbcResumeTest {
         assertThat(cluster.session().textFile(text).glom().map(List::size).collect())
                 .containsExactly(20, 20, 20);
         String csv = files("csv", 1, "n\n", "%08d");
-        assertThat(cluster.session().csv(csv).records(Line.class).glom().map(List::size).collect())
+        assertThat(cluster.session()
+                        .csv(csv)
+                        .records(Line.class)
+                        .glom()
+                        .map(List::size)
+                        .collect())
                 .containsExactly(20, 20, 20);
         assertThat(json(1).glom().map(List::size).collect()).containsExactly(21, 20, 19);
     }
 
     private Dataset<Carrier> groupsIn(int partition) {
-        long key = numbers.groupBy(n -> n).keys().glom().collect().get(partition).get(0);
+        long key =
+                numbers.groupBy(n -> n).keys().glom().collect().get(partition).get(0);
         return numbers.groupBy(n -> key).map(group -> new Carrier(0, group.value()));
     }
 
