@@ -10,7 +10,10 @@ import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.record.Pair;
+import io.evenkeel.record.Row;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The conversions that make the keys of a join's sides match as in SQL. The compiler accepts keys of any two classes,
@@ -22,6 +25,8 @@ record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunct
 
     private static final SerializableFunction<Object, Object> ANY = new StateFunction(SqlKeys::ofJoin);
     private static final List<Class<?>> INTEGERS = List.of(Byte.class, Short.class, Integer.class, Long.class);
+    private static final List<Class<?>> CONTAINERS =
+            List.of(Pair.class, Optional.class, Row.class, List.class, Map.class);
 
     static JoinKeyCasts of(CallSite site, FieldType left, FieldType right) {
         if (left.type() == Pair.class
@@ -41,6 +46,10 @@ record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunct
             return new JoinKeyCasts(toLong(left.type()), checked(site.toString(), left.type(), false)).then(left);
         } else if (isCompared(right)) {
             return new JoinKeyCasts(checked(site.toString(), right.type(), true), toLong(right.type())).then(right);
+        } else if (isWrapper(left) && left.type() != right.type()) {
+            return new JoinKeyCasts(ANY, Projections.inTurn(checked(site.toString(), left.type(), false), ANY));
+        } else if (isWrapper(right) && left.type() != right.type()) {
+            return new JoinKeyCasts(Projections.inTurn(checked(site.toString(), right.type(), true), ANY), ANY);
         }
         return new JoinKeyCasts(ANY, ANY);
     }
@@ -61,6 +70,11 @@ record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunct
     /** Returns whether the class decides how values are compared; the sides of a pair may have any classes. */
     private static boolean isCompared(FieldType field) {
         return field.isExact() && field.type() != Pair.class;
+    }
+
+    /** Returns whether the values equal only those of their own class, but their contents may have any classes. */
+    private static boolean isWrapper(FieldType field) {
+        return field.type() == Pair.class || field.type() == Optional.class;
     }
 
     private static SerializableFunction<Object, Object> ofPair(
@@ -87,14 +101,33 @@ record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunct
             return key ->
                     key instanceof Long ? key : checked(site, widenedInteger(key), key, Long.class, other, isLeft);
         }
-        return FieldType.isScalar(other) || other.isEnum()
-                ? key -> checked(site, key, key, other, other, isLeft)
-                : SameValue.function();
+        if (FieldType.isScalar(other)) {
+            return key -> checked(site, key, key, other, other, isLeft);
+        }
+        // Records and enums of different classes may be the alternatives of one interface.
+        boolean mayHaveAlternatives = !isBuiltIn(other);
+        return new StateFunction(key -> other.isInstance(key) || (mayHaveAlternatives && isUserValue(key))
+                ? key
+                : checked(site, key, key, other, other, isLeft));
+    }
+
+    private static boolean isUserValue(Object key) {
+        return key != null && !isBuiltIn(key.getClass());
+    }
+
+    private static boolean isBuiltIn(Class<?> type) {
+        return FieldType.isScalar(type) || containerOf(type).isPresent();
+    }
+
+    private static Optional<Class<?>> containerOf(Class<?> type) {
+        return CONTAINERS.stream()
+                .filter(container -> container.isAssignableFrom(type))
+                .findFirst();
     }
 
     private static Object checked(
             String site, Object converted, Object key, Class<?> wanted, Class<?> other, boolean isLeft) {
-        if (key == null || wanted.isInstance(converted) || !FieldType.isScalar(key.getClass())) {
+        if (key == null || wanted.isInstance(converted)) {
             return converted;
         }
         throw isLeft ? mismatch(site, key.getClass(), other) : mismatch(site, other, key.getClass());
@@ -110,7 +143,11 @@ record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunct
     }
 
     private static EngineException mismatch(String site, Class<?> left, Class<?> right) {
-        return mismatch(site, left.getSimpleName(), right.getSimpleName());
+        return mismatch(site, nameOf(left), nameOf(right));
+    }
+
+    private static String nameOf(Class<?> type) {
+        return containerOf(type).orElse(type).getSimpleName();
     }
 
     static EngineException mismatch(String site, String left, String right) {

@@ -190,6 +190,52 @@ final class FieldComparisonsTest {
     }
 
     @Test
+    void compositeKeysFailAgainstColumnsOfAnotherClass() {
+        record Nested(int id, Narrow struct, List<Integer> list) {}
+        Dataset<Row> rows = session.of(List.of(new Nested(1, new Narrow(1, "a"), List.of(1))))
+                .toRows();
+
+        assertNeverEqual(rows, left -> new Narrow(left.id(), left.name()), "Narrow", row -> row.get("struct"), "Row");
+        assertNeverEqual(rows, left -> new Box<>(left.id()), "Box", row -> row.get("id"), "Integer");
+        assertNeverEqual(rows, left -> Pair.of(left.id(), left.name()), "Pair", row -> row.get("struct"), "Row");
+        assertNeverEqual(rows, left -> Optional.of(left.id()), "Optional", row -> row.get("id"), "Integer");
+        assertNeverEqual(rows, Narrow::name, "String", row -> row.get("struct"), "Row");
+        assertNeverEqual(rows, Narrow::id, "Integer", row -> row.get("list"), "List");
+        assertNeverEqual(
+                rows,
+                left -> Pair.of(left.id(), new Narrow(left.id(), left.name())),
+                "Narrow",
+                row -> Pair.of(row.get("id"), row.get("struct")),
+                "Row");
+    }
+
+    private static void assertNeverEqual(
+            Dataset<Row> rows,
+            SerializableFunction<Narrow, ?> key,
+            String keyClass,
+            SerializableFunction<Row, ?> column,
+            String columnClass) {
+        assertThatThrownBy(() -> narrow().semiJoin(rows, key, column).count())
+                .hasMessageContaining("the left key is a " + keyClass + " and the right key a " + columnClass);
+        assertThatThrownBy(() -> rows.semiJoin(narrow(), column, key).count())
+                .hasMessageContaining("the left key is a " + columnClass + " and the right key a " + keyClass);
+    }
+
+    @Test
+    void compositeKeysMatchKeysOfAnUnknownClass() {
+        Dataset<Object> records = session.of(Arrays.asList(new Wide(1, "a"), new Narrow(1, "a"), null));
+        Dataset<Object> pairs = session.of(Arrays.asList(Pair.of(1L, "a"), Pair.of(1L, "b"), null));
+        Dataset<Narrow> one = session.of(List.of(new Narrow(1, "a")));
+
+        assertThat(records.semiJoin(one, any -> any, right -> new Narrow(right.id(), right.name()))
+                        .collect())
+                .containsExactly(new Narrow(1, "a"));
+        assertThat(pairs.semiJoin(one, any -> any, right -> Pair.of(right.id(), right.name()))
+                        .collect())
+                .containsExactly(Pair.of(1L, "a"));
+    }
+
+    @Test
     void negativeZeroIsZeroInConditionsAndWindows() {
         Dataset<Double> zeros = session.of(List.of(0.0, -0.0, 2.0));
         assertThat(zeros.join(zeros, JoinCondition.between((Double x) -> x, (Double x) -> x, (Double x) -> x), Pair::of)
