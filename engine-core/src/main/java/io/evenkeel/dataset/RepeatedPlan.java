@@ -17,22 +17,24 @@ import io.evenkeel.internal.plan.SourceNode;
 import io.evenkeel.internal.plan.SplitOrder;
 import io.evenkeel.internal.plan.UnstablePlacement;
 import java.io.Serializable;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.zip.CRC32;
 
 /**
  * A fingerprint that shows whether a restarted application computes the same rows in the same partitions. It does not
  * cover the behavior of user functions. Immutable.
  *
  * @param hash a hash of the operators, their partitioning and the input, which is the same in every JVM
- * @param splits a hash of where the partitions of the sources begin and end
+ * @param splits a hash of where the partitions of the sources begin and end, then its form in earlier releases
  * @param changing the call site of the nondeterministic operator, if there is one
  */
-record RepeatedPlan(int hash, int splits, Optional<String> changing) {
+record RepeatedPlan(int hash, List<Integer> splits, Optional<String> changing) {
 
     /** Returns the fingerprint of a dataset. May run jobs to choose the range bounds of sorts. */
     static RepeatedPlan of(Dataset<?> dataset) {
@@ -77,14 +79,19 @@ record RepeatedPlan(int hash, int splits, Optional<String> changing) {
                                 || (node instanceof PipeNode pipe && pipe.operator() instanceof NumberOperator));
     }
 
-    private static int splits(PlanNode plan) {
+    /** Earlier releases left out the selected parts. Without any, both hashes are equal, as an empty CRC is zero. */
+    private static List<Integer> splits(PlanNode plan) {
         int hash = 0;
+        CRC32 selected = new CRC32();
         for (PlanNode node : PlanOrder.of(plan)) {
             if (node instanceof SourceNode source) {
                 hash = 31 * hash + Arrays.hashCode(source.source().boundaries());
+                for (String part : source.source().selectedParts()) {
+                    selected.update((part + '\n').getBytes(StandardCharsets.UTF_8));
+                }
             }
         }
-        return hash;
+        return List.of(hash + (int) selected.getValue(), hash);
     }
 
     private static Optional<String> changing(PlanNode node) {

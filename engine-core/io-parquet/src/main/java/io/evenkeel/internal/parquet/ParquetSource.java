@@ -174,6 +174,17 @@ public final class ParquetSource<R> implements FileSource<R> {
         return places().orElseThrow();
     }
 
+    @Override
+    public List<String> selectedParts() {
+        if (!(shape instanceof FilteredShape)) {
+            return List.of();
+        }
+        return splits().stream()
+                .flatMap(split -> split.parts().stream())
+                .map(part -> part.file().name() + " " + part.first() + " " + part.end())
+                .toList();
+    }
+
     /** Releases differ in which row groups they prune. */
     @Override
     public boolean hasStableSplits() {

@@ -96,6 +96,17 @@ final class TableSource<R> implements FileSource<R> {
     }
 
     @Override
+    public List<String> selectedParts() {
+        if (rows.where() == null) {
+            return List.of();
+        }
+        return splits.all().stream()
+                .flatMap(split -> split.files().stream())
+                .map(file -> file.location() + " " + file.start())
+                .toList();
+    }
+
+    @Override
     public Serializable split(int partition) {
         return splits.get(partition);
     }

@@ -7,6 +7,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.exec.operator.RecordedTask;
 import io.evenkeel.internal.format.file.RowWriter;
+import io.evenkeel.internal.format.predicate.ConditionNode;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.parquet.ParquetCompression;
 import io.evenkeel.testing.Scale;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -150,6 +152,32 @@ class ParquetSourceTest {
         assertThat(ParquetSource.of(file.toString(), Id.class, 1_000, 1, 1 << 30)
                         .partitions())
                 .isGreaterThan(20);
+    }
+
+    private static ParquetSource<Id> withId(Path input, int id) {
+        return ParquetSource.of(
+                input.toString(),
+                files -> new RowShape.OfRecords<>(Id.class),
+                Optional.of(ConditionNode.equal("id", id)),
+                1,
+                1,
+                1 << 30);
+    }
+
+    @Test
+    void predicatesThatSelectOtherPartsOfTheSameSizeAreToldApart() throws Exception {
+        write("a.parquet", Id.class, List.of(new Id(1)), 1 << 12);
+        write("b.parquet", Id.class, List.of(new Id(2)), 1 << 12);
+        ParquetSource<Id> first = withId(directory, 1);
+        assertThat(first.boundaries()).isEqualTo(withId(directory, 2).boundaries());
+        assertThat(first.selectedParts())
+                .isEqualTo(withId(directory, 1).selectedParts())
+                .isNotEqualTo(withId(directory, 2).selectedParts());
+        assertThat(first.hasStableSplits()).isFalse();
+
+        ParquetSource<Id> all = ParquetSource.of(directory.toString(), Id.class, 1, 1, 1 << 30);
+        assertThat(all.selectedParts()).isEmpty();
+        assertThat(all.hasStableSplits()).isTrue();
     }
 
     @Test

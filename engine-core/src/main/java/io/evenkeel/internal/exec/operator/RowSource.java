@@ -6,6 +6,7 @@ import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Schema;
 import java.io.Serializable;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -72,6 +73,15 @@ public interface RowSource<T> extends Serializable {
      */
     default long[] boundaries() {
         return new long[0];
+    }
+
+    /**
+     * Names the files, or parts of files, that are left after pruning by a predicate; empty if there is no such predicate.
+     * Another predicate may select other parts of the same sizes, which {@link #boundaries} cannot show. The names are the
+     * same in every JVM, and JDBC ledgers store their hash. Called at the driver.
+     */
+    default List<String> selectedParts() {
+        return List.of();
     }
 
     /**

@@ -177,6 +177,11 @@ public final class CsvFileSource<R> implements FileSource<R> {
     }
 
     @Override
+    public List<String> selectedParts() {
+        return driverFiles().selected();
+    }
+
+    @Override
     public boolean hasStableSplits() {
         return !driverFiles().isPrunable();
     }

@@ -178,6 +178,10 @@ public final class CsvInput {
         return file;
     }
 
+    List<String> selected() {
+        return wanted.selected();
+    }
+
     boolean isPrunable() {
         return wanted.isPrunable();
     }

@@ -112,11 +112,12 @@ public final class JdbcWrite {
      * The partitions of a run that has a name that are still to be written.
      *
      * @param plan a hash of how the rows are computed, and from what
-     * @param splits a hash of where the partitions of the sources begin and end
+     * @param splits a hash of where the partitions of the sources begin and end, then other forms that an earlier
+     *     start may have stored
      * @param changing what gives other rows when it is computed again, if anything does
      * @throws io.evenkeel.error.EngineException if an earlier start has written some that these don't go with
      */
-    public List<Integer> begin(int partitions, int plan, int splits, Optional<String> changing) {
+    public List<Integer> begin(int partitions, int plan, List<Integer> splits, Optional<String> changing) {
         try {
             return Objects.requireNonNull(named).begin(partitions, plan, splits, changing);
         } catch (SQLException e) {

@@ -137,14 +137,15 @@ final class NamedRun {
      * The partitions that are not written yet.
      *
      * @param plan a hash of how the rows are computed, and from what
-     * @param splits a hash of where the partitions of the sources begin and end
+     * @param splits a hash of where the partitions of the sources begin and end, then other forms that an earlier
+     *     start may have stored
      * @param changing what gives other rows when it is computed again, if anything does
      * @throws EngineException if an earlier start has written others than these would go with
      */
-    List<Integer> begin(int partitions, int plan, int splits, Optional<String> changing) throws SQLException {
+    List<Integer> begin(int partitions, int plan, List<Integer> splits, Optional<String> changing) throws SQLException {
         List<Integer> parts = parts();
         if (RunNote.BEGUN.find(parts).isEmpty()) {
-            if (note(partitions, plan, splits)) {
+            if (note(partitions, plan, splits.get(0))) {
                 isOurs = true;
                 return IntStream.range(0, partitions).boxed().toList();
             }
@@ -165,11 +166,11 @@ final class NamedRun {
         }
         if (RunNote.SPLITS
                 .find(parts)
-                .filter(noted -> noted != RunNote.kept(splits))
+                .filter(noted -> splits.stream().noneMatch(hash -> noted == RunNote.kept(hash)))
                 .isPresent()) {
             throw refused(state
                     + "and its input is split differently now, or was saved again. To resume it, restore the number of cores"
-                    + " or partitions and, for Kafka, the offsets");
+                    + " or partitions, the condition of a reader's where() and, for Kafka, the offsets");
         }
         return IntStream.range(0, partitions)
                 .filter(part -> !written.contains(part))

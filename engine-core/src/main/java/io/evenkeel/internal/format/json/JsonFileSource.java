@@ -47,6 +47,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
     private final boolean isPrunable;
     private final DriverSplits<TextSplit> splits;
     private final transient @Nullable List<StoredFile> protectedPaths;
+    private final transient @Nullable List<String> selected;
 
     private JsonFileSource(
             String input,
@@ -74,6 +75,7 @@ public final class JsonFileSource<R> implements FileSource<R> {
         this.isPrunable = wanted.isPrunable();
         this.splits = files.splits();
         this.protectedPaths = wanted.protectedPaths();
+        this.selected = wanted.selected();
     }
 
     /**
@@ -181,6 +183,11 @@ public final class JsonFileSource<R> implements FileSource<R> {
     @Override
     public long[] boundaries() {
         return TextInput.boundaries(splits);
+    }
+
+    @Override
+    public List<String> selectedParts() {
+        return Objects.requireNonNull(selected, "only available on the driver");
     }
 
     /** Earlier releases gave the first line after a cut to the later partition. */

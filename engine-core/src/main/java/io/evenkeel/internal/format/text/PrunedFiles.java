@@ -44,6 +44,11 @@ public record PrunedFiles(Optional<ConditionNode> where, List<FilePiece> listed,
                 && listed.stream().anyMatch(piece -> !piece.file().columns().isEmpty());
     }
 
+    /** Returns the names of the files that are read if a condition may have chosen them, and otherwise none. */
+    public List<String> selected() {
+        return isPrunable() ? read.stream().map(FilePiece::name).toList() : List.of();
+    }
+
     /** All files that are stored, each once. */
     public List<StoredFile> stored() {
         return listed.stream().map(piece -> piece.file().stored()).distinct().toList();

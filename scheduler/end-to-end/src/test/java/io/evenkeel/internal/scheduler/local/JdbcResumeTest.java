@@ -191,6 +191,25 @@ class JdbcResumeTest {
         }
     }
 
+    private Dataset<Carrier> selected(String root, int first) {
+        Condition where = Condition.column("k").between(first, first + 2);
+        Dataset<Line> lines = root.endsWith("csv")
+                ? cluster.session().csv(root).where(where).records(Line.class)
+                : cluster.session().json(root).where(where).records(Line.class);
+        return plain(lines.map(Line::n));
+    }
+
+    @Test
+    void aConditionThatSelectsOtherFilesOfTheSameSizeIsRefused() throws Exception {
+        for (String root : List.of(files("csv", 3, "n\n", "%08d"), files("json", 3, "", "{\"n\":%-2d}"))) {
+            Path extra = Files.createDirectory(Path.of(root, "k=3"));
+            Files.copy(Path.of(root, "k=0", "part"), extra.resolve("part"));
+            long written = interrupt(selected(root, 0));
+            assertThatThrownBy(() -> write(selected(root, 1), false)).hasMessageContaining("split differently");
+            assertResumes(selected(root, 0), written);
+        }
+    }
+
     /** A ledger has only the byte offsets of the cuts, so no release may move a line across one. */
     @Test
     void theLinesAtACutStayInTheirPartitions() throws IOException {
