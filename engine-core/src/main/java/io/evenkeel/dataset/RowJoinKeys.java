@@ -4,8 +4,10 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.lambda.Analysis;
+import io.evenkeel.internal.lambda.FieldType;
 import io.evenkeel.internal.lambda.FunctionReads;
 import io.evenkeel.internal.lambda.PartsRead;
+import io.evenkeel.internal.lambda.SerializedLambdas;
 import io.evenkeel.internal.optimizer.SchemaLineage;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Projections;
@@ -13,16 +15,12 @@ import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
+import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,29 +28,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rejects a join of {@link Row}s whose key columns can never be equal, or are structs whose fields are in different orders.
  * The class of {@code row.get(name)} follows only from the schema, so a pure key function is applied to an example row.
- * Stateless.
+ * Lists of the fields of a record are checked in the same way, because their element classes are erased. Stateless.
  */
 @SuppressWarnings("NullAway") // null stands for a value of any type
 final class RowJoinKeys {
 
-    private static final Map<Class<?>, Object> EXAMPLES = Map.of(
-            String.class,
-            "1",
-            Boolean.class,
-            true,
-            LocalDate.class,
-            LocalDate.EPOCH,
-            LocalTime.class,
-            LocalTime.NOON,
-            LocalDateTime.class,
-            LocalDate.EPOCH.atStartOfDay(),
-            Instant.class,
-            Instant.EPOCH,
-            UUID.class,
-            new UUID(0, 0));
-
     /** A key that is a row or a list. */
-    private record Composite(String name, List<?> parts) {}
+    private record Composite(String name, List<?> parts) {
+
+        /** A list of one element may come from splitting the example string, and have another size for other rows. */
+        boolean hasUnknownSize() {
+            return name.equals("List") && parts.size() == 1;
+        }
+    }
 
     private RowJoinKeys() {}
 
@@ -76,14 +64,17 @@ final class RowJoinKeys {
         throw JoinKeyCasts.mismatch(site.toString(), describe(one), describe(other));
     }
 
-    /** Returns null if the schema is unknown, or the function reads further columns, which may decide the key's class. */
+    /** Returns null if the input is unknown, or the function reads further columns, which may decide the key's class. */
     private static @Nullable Object exampleKey(Dataset<?> rows, SerializableFunction<?, ?> function) {
         Schema schema = SchemaLineage.of(rows.node).orElse(null);
         Analysis analysis = FunctionReads.of(function);
-        if (schema == null || !analysis.isPure()) {
+        if (!analysis.isPure()) {
             return null;
         }
         PartsRead read = analysis.read(PartsRead.ALL);
+        if (schema == null) {
+            return exampleListKey(function, read);
+        }
         int columnsRead = read.isAll() ? schema.size() : read.parts().size();
         // A key that is computed from the content of a nested column has no known class, so that column is then null.
         Object key = exampleKey(schema, function, RowJoinKeys::emptyExample);
@@ -91,6 +82,38 @@ final class RowJoinKeys {
             key = exampleKey(schema, function, RowJoinKeys::example);
         }
         return leaves(key).count() == columnsRead ? key : null;
+    }
+
+    /** Returns the key of an example record if it contains a list. {@link JoinKeyCasts} checks the other keys. */
+    private static @Nullable Object exampleListKey(SerializableFunction<?, ?> function, PartsRead read) {
+        if (!FieldType.of(function).has(Class::isInterface)) {
+            return null;
+        }
+        try {
+            Object input = SerializedLambdas.of(function)
+                    .map(lambda -> MethodType.fromMethodDescriptorString(
+                            lambda.getInstantiatedMethodType(),
+                            function.getClass().getClassLoader()))
+                    .map(method -> ExampleValues.of(method.parameterType(0), read))
+                    .orElse(null);
+            Object key = input == null
+                    ? null
+                    : withTypes(Projections.untyped(function).apply(input), new IdentityHashMap<>());
+            return hasList(key) && leaves(key).count() == fieldsRead(read) ? key : null;
+        } catch (Exception | AssertionError invalidExample) {
+            return null;
+        }
+    }
+
+    private static boolean hasList(Object key) {
+        return key instanceof Composite
+                || (key instanceof Pair<?, ?> pair && (hasList(pair.key()) || hasList(pair.value())));
+    }
+
+    private static int fieldsRead(PartsRead read) {
+        return Math.max(
+                1,
+                read.parts().values().stream().mapToInt(RowJoinKeys::fieldsRead).sum());
     }
 
     /** Returns the key of an example row. The {@link ColumnType} of a nested column stands for its value. */
@@ -105,7 +128,7 @@ final class RowJoinKeys {
                 }
             }
             return withTypes(Projections.untyped(function).apply(row), nested);
-        } catch (Exception invalidExample) {
+        } catch (Exception | AssertionError invalidExample) {
             return null;
         }
     }
@@ -144,7 +167,7 @@ final class RowJoinKeys {
         if (type.precision() > 0) {
             return BigDecimal.valueOf(1, type.scale());
         }
-        return Number.class.isAssignableFrom(type.javaClass()) ? (Object) 1L : EXAMPLES.get(type.javaClass());
+        return Number.class.isAssignableFrom(type.javaClass()) ? (Object) 1L : ExampleValues.scalar(type.javaClass());
     }
 
     /** Returns the components of a key; null if it is a single value. */
@@ -173,11 +196,17 @@ final class RowJoinKeys {
                     : other instanceof Composite && type.javaClass() != Map.class;
         } else if (other instanceof ColumnType) {
             return mayBeEqual(other, one);
+        } else if (one instanceof Composite first
+                && other instanceof Composite second
+                && first.parts().size() != second.parts().size()) {
+            return first.hasUnknownSize() || second.hasUnknownSize();
         }
         List<?> left = components(one);
         List<?> right = components(other);
         if (left == null || right == null) {
-            return one.getClass() == other.getClass() || (one instanceof Number && other instanceof Number);
+            return one.getClass() == other.getClass()
+                    || (one instanceof Number && other instanceof Number)
+                    || (one instanceof Enum && other instanceof Enum);
         }
         boolean areAlike = left.size() == right.size() && (one instanceof Pair) == (other instanceof Pair);
         for (int i = 0; areAlike && i < left.size(); i++) {
@@ -212,7 +241,7 @@ final class RowJoinKeys {
                 && (key instanceof Number
                         || key instanceof ColumnType
                         || components(key) != null
-                        || EXAMPLES.containsKey(key.getClass()));
+                        || ExampleValues.scalar(key.getClass()) != null);
     }
 
     private static String describe(Object key) {

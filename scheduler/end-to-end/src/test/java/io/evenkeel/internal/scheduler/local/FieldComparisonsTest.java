@@ -222,6 +222,61 @@ final class FieldComparisonsTest {
     }
 
     @Test
+    void listKeysFailIfTheirElementsAreNeverEqual() {
+        enum Size {
+            SMALL
+        }
+        record Item(Narrow narrow, Size size) {}
+        Dataset<Item> items = session.of(List.of(new Item(new Narrow(1, "SMALL"), Size.SMALL)));
+        Dataset<Row> rows = wide().toRows();
+
+        assertThatThrownBy(
+                        () -> narrow().semiJoin(wide(), l -> List.of(l.id(), l.name()), r -> List.of(r.name(), r.id())))
+                .hasMessageContaining("the left key is a List[Integer, String] and the right key a List[String, Long]");
+        assertThatThrownBy(() -> rows.semiJoin(
+                        items,
+                        row -> row.select("id", "name"),
+                        r -> Arrays.asList(r.narrow().id(), r.size())))
+                .hasMessageContaining("the left key is a Row[Long, String] and the right key a List[Integer, Size]");
+        assertThatThrownBy(() -> narrow().semiJoin(rows, l -> List.of(l.id(), l.name()), row -> row.get("id")))
+                .hasMessageContaining("the left key is a List[Integer, String] and the right key a Long");
+        assertTwoMatch(narrow().semiJoin(rows, l -> List.of(l.id(), l.name()), row -> row.select("id", "name")));
+    }
+
+    @Test
+    void aSplitStringMatchesAKeyOfSeveralFields() {
+        record Name(String first, String last) {}
+        Dataset<Narrow> full = session.of(List.of(new Narrow(1, "a b"), new Narrow(2, "c d"), new Narrow(3, "a")));
+        Dataset<Name> names = session.of(List.of(new Name("a", "b"), new Name("c", "d")));
+
+        assertTwoMatch(full.toRows()
+                .semiJoin(
+                        names.toRows(),
+                        row -> List.of(row.getString("name").split(" ")),
+                        row -> row.select("first", "last")));
+        assertTwoMatch(full.semiJoin(names, l -> List.of(l.name().split(" ")), r -> List.of(r.first(), r.last())));
+    }
+
+    @Test
+    void aKeyFunctionMayRejectValuesThatDoNotOccur() {
+        Dataset<Row> rows = wide().toRows();
+
+        assertTwoMatch(
+                narrow().semiJoin(rows, l -> List.of(l.id(), letter(l.name())), row -> row.select("id", "name")));
+        assertTwoMatch(rows.semiJoin(
+                narrow(),
+                row -> Pair.of(row.get("id"), letter(row.getString("name"))),
+                r -> Pair.of(r.id(), r.name())));
+    }
+
+    private static String letter(String text) {
+        if (text.compareTo("a") < 0) {
+            throw new AssertionError();
+        }
+        return text;
+    }
+
+    @Test
     void compositeKeysMatchKeysOfAnUnknownClass() {
         Dataset<Object> records = session.of(Arrays.asList(new Wide(1, "a"), new Narrow(1, "a"), null));
         Dataset<Object> pairs = session.of(Arrays.asList(Pair.of(1L, "a"), Pair.of(1L, "b"), null));
