@@ -11,6 +11,7 @@ import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
 import java.io.Serializable;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,11 @@ final class AvroSource<R> implements FileSource<R> {
     public long[] boundaries() {
         return splits.sums(
                 split -> split.pieces().stream().mapToLong(FilePiece::length).sum());
+    }
+
+    @Override
+    public List<String> selectedParts() {
+        return Objects.requireNonNull(files, "only available on the driver").selected();
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.Fingerprints;
 import io.evenkeel.file.SaveMode;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Decimal;
@@ -679,6 +680,19 @@ class AvroFilesTest {
                 .records(Sale.class);
         assertThat(some.collect()).containsExactly(new Sale(1, "a"), new Sale(1, "a"));
         assertThat(some.explain()).contains("2 of 4 files are skipped");
+    }
+
+    private List<Integer> fingerprint(String shop) {
+        return Fingerprints.of(AvroFiles.read(session, root + "/shops")
+                .where(column("shop").equalTo(shop))
+                .records(Sale.class));
+    }
+
+    @Test
+    void predicatesThatSelectOtherFilesOfTheSameSizeHaveOtherFingerprints() throws IOException {
+        write("shops/shop=a/part.avro", "{'name':'id','type':'long'}", List.of(List.of(1L)));
+        write("shops/shop=b/part.avro", "{'name':'id','type':'long'}", List.of(List.of(2L)));
+        assertThat(fingerprint("a")).isEqualTo(fingerprint("a")).isNotEqualTo(fingerprint("b"));
     }
 
     @Test

@@ -75,6 +75,11 @@ final class DeltaSnapshot implements TableSnapshot {
     }
 
     @Override
+    public long version() {
+        return snapshot.getVersion();
+    }
+
+    @Override
     public TableSchema schema() {
         return schema;
     }

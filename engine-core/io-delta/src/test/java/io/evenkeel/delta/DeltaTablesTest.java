@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.Fingerprints;
 import io.evenkeel.file.Condition;
 import io.evenkeel.file.SaveMode;
 import io.evenkeel.parquet.ParquetFiles;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -101,6 +103,25 @@ class DeltaTablesTest {
                         .records(CountsByDuration.class)
                         .collect())
                 .hasMessageContainingAll("counts", "the same Duration");
+    }
+
+    @Test
+    void versionsOfTheSameTimeAndSizeHaveOtherFingerprints() throws IOException {
+        String table = newLocation();
+        write(table, 0, 1).saveRecords(Sale.class);
+        List<Integer> first = fingerprint(DeltaTables.read(session, table));
+        write(table, 3, 4).mode(SaveMode.OVERWRITE).saveRecords(Sale.class);
+        Path log = Path.of(table, "_delta_log");
+        FileTime time = Files.getLastModifiedTime(log.resolve("%020d.json".formatted(0)));
+        Files.setLastModifiedTime(log.resolve("%020d.json".formatted(1)), time);
+
+        List<Integer> second = fingerprint(DeltaTables.read(session, table));
+        assertThat(second).startsWith(first.get(0)).isNotEqualTo(first);
+        assertThat(fingerprint(DeltaTables.read(session, table).version(0))).isEqualTo(first);
+    }
+
+    private static List<Integer> fingerprint(DeltaInput input) {
+        return Fingerprints.of(input.records(Sale.class));
     }
 
     @Test

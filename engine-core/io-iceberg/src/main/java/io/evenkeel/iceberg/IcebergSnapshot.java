@@ -94,6 +94,12 @@ final class IcebergSnapshot implements TableSnapshot {
     }
 
     @Override
+    public long version() {
+        Snapshot snapshot = scan.snapshot();
+        return snapshot == null ? -1 : snapshot.snapshotId();
+    }
+
+    @Override
     public TableSchema schema() {
         return schema;
     }

@@ -14,6 +14,9 @@ public interface TableSnapshot extends AutoCloseable {
     /** Returns when it was committed, in milliseconds since the epoch; 0 for a table without commits. */
     long commitMillis();
 
+    /** Returns the number that identifies it among the versions of the table; -1 for a table without commits. */
+    long version();
+
     TableSchema schema();
 
     /**

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The rows of a table's snapshot. Immutable; the splits stay on the driver. */
 final class TableSource<R> implements FileSource<R> {
@@ -20,6 +21,7 @@ final class TableSource<R> implements FileSource<R> {
     private final String name;
     private final String location;
     private final long commitMillis;
+    private final long version;
     private final TableRows rows;
     private final DecimalTypes decimals;
     private final String findings;
@@ -33,6 +35,7 @@ final class TableSource<R> implements FileSource<R> {
         this.name = table.describe();
         this.location = table.location();
         this.commitMillis = table.commitMillis();
+        this.version = table.version();
         this.rows = rows;
         this.decimals = decimals;
         this.findings = findings;
@@ -95,15 +98,13 @@ final class TableSource<R> implements FileSource<R> {
                 .sum());
     }
 
+    /** Two versions may have the same commit time, and even the same files if they differ in deleted rows. */
     @Override
     public List<String> selectedParts() {
-        if (rows.where() == null) {
-            return List.of();
-        }
-        return splits.all().stream()
+        Stream<String> parts = splits.all().stream()
                 .flatMap(split -> split.files().stream())
-                .map(file -> file.location() + " " + file.start())
-                .toList();
+                .map(file -> file.location() + " " + file.start());
+        return Stream.concat(Stream.of("version " + version), parts).toList();
     }
 
     @Override

@@ -76,9 +76,9 @@ public interface RowSource<T> extends Serializable {
     }
 
     /**
-     * Names the files, or parts of files, that are left after pruning by a predicate; empty if there is no such predicate.
-     * Another predicate may select other parts of the same sizes, which {@link #boundaries} cannot show. The names are the
-     * same in every JVM, and JDBC ledgers store their hash. Called at the driver.
+     * Names the files, or parts of files, that a predicate or a table's version selects; empty if the whole input is read.
+     * Another choice may select other parts of the same sizes, which {@link #boundaries} cannot show, so every source that
+     * prunes must override this. The names are the same in every JVM, and JDBC ledgers store their hash. Called at the driver.
      */
     default List<String> selectedParts() {
         return List.of();
