@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.dataset.Fingerprints;
 import io.evenkeel.file.SaveMode;
 import io.evenkeel.internal.parquet.PositionedRows;
 import io.evenkeel.internal.parquet.TableFile;
@@ -99,6 +100,40 @@ class IcebergReadTest extends TableFixture {
                 .partitionBy(partitioning)
                 .saveRecords(Id.class);
         return table;
+    }
+
+    @Test
+    void replacingAUsedColumnChangesTheFingerprintOfASnapshot() {
+        String table = newLocation();
+        Before row = new Before(1, "ann", 0.5f, new Place("Bern", 3000), List.of(7), "old");
+        IcebergTables.write(session.of(List.of(row)), table).saveRecords(Before.class);
+        IcebergInput input = IcebergTables.read(session, table);
+        IcebergInput filtered = input.where(column("name").isNotNull());
+        List<Integer> ofIds = Fingerprints.of(input.records(Id.class));
+        List<Integer> ofFiltered = Fingerprints.of(filtered.records(Id.class));
+        List<Integer> ofPlaces = Fingerprints.of(input.rows("place"));
+        List<Integer> ofAll = Fingerprints.of(input.records(Before.class));
+
+        Table library = load(table);
+        library.updateSchema()
+                .renameColumn("name", "former")
+                .deleteColumn("place.city")
+                .commit();
+        library.updateSchema()
+                .renameColumn("gone", "name")
+                .addColumn("place", "city", Types.StringType.get())
+                .updateColumn("id", Types.LongType.get())
+                .commit();
+
+        assertThat(Fingerprints.of(input.records(Id.class))).isEqualTo(ofIds);
+        assertThat(Fingerprints.of(filtered.records(Id.class))).isNotEqualTo(ofFiltered);
+        assertThat(Fingerprints.of(input.rows("place"))).isNotEqualTo(ofPlaces);
+        IcebergInput fixed = input.snapshot(library.currentSnapshot().snapshotId());
+        assertThat(Fingerprints.of(fixed.records(Before.class))).isEqualTo(ofAll);
+
+        library.updateSchema().renameColumn("id", "number").commit();
+        library.updateSchema().addColumn("id", Types.LongType.get()).commit();
+        assertThat(Fingerprints.of(input.records(Id.class))).isNotEqualTo(ofIds);
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +95,20 @@ public record TableRows(
     /** Returns the same columns of the rows that satisfy a predicate, which is already typed. */
     public TableRows withWhere(@Nullable ConditionNode condition) {
         return new TableRows(schema, rowClass, columns, asMaps, condition);
+    }
+
+    /** Returns the top-level columns that are read, and then those of the predicate. */
+    List<TableField> usedColumns() {
+        List<String> names = schema.row().names();
+        Stream<String> read = rowClass == null
+                ? columns.stream()
+                : IntStream.of(RecordColumns.of(rowClass).findPresent(names))
+                        .filter(place -> place >= 0)
+                        .mapToObj(names::get);
+        Stream<String> tested = where == null
+                ? Stream.empty()
+                : Outcomes.columns(where).stream().sorted();
+        return Stream.concat(read, tested).distinct().map(schema::column).toList();
     }
 
     /** Rejects a constant that cannot be compared with its column, even if no file is read. */

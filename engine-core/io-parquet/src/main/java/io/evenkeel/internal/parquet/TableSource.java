@@ -3,6 +3,8 @@ package io.evenkeel.internal.parquet;
 import io.evenkeel.internal.format.compression.StoredFile;
 import io.evenkeel.internal.format.file.DriverSplits;
 import io.evenkeel.internal.format.file.FileSource;
+import io.evenkeel.internal.format.table.TableField;
+import io.evenkeel.internal.format.table.TableType;
 import io.evenkeel.internal.record.DecimalTypes;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.RowClass;
@@ -98,13 +100,32 @@ final class TableSource<R> implements FileSource<R> {
                 .sum());
     }
 
-    /** Two versions may have the same commit time, and even the same files if they differ in deleted rows. */
+    /**
+     * Two versions may have the same commit time, and even the same files if they differ in deleted rows. Iceberg changes
+     * a schema without a new snapshot, so a name may stand for another column in the same version.
+     */
     @Override
     public List<String> selectedParts() {
         Stream<String> parts = splits.all().stream()
                 .flatMap(split -> split.files().stream())
                 .map(file -> file.location() + " " + file.start());
-        return Stream.concat(Stream.of("version " + version), parts).toList();
+        Stream<String> columns = rows.usedColumns().stream().map(TableSource::identity);
+        return Stream.concat(Stream.concat(Stream.of("version " + version), columns), parts)
+                .toList();
+    }
+
+    /** Returns the name and id of a field and of those nested in it. Promoting a type does not change the values. */
+    private static String identity(TableField field) {
+        List<TableField> nested = List.of();
+        if (field.type() instanceof TableType.Struct struct) {
+            nested = struct.fields();
+        } else if (field.type() instanceof TableType.ListOf list) {
+            nested = List.of(list.element());
+        } else if (field.type() instanceof TableType.MapOf map) {
+            nested = List.of(map.key(), map.value());
+        }
+        return field.name() + " " + field.id() + " "
+                + nested.stream().map(TableSource::identity).toList();
     }
 
     @Override

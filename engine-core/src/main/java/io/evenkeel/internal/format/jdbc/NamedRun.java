@@ -168,10 +168,10 @@ final class NamedRun {
                 .find(parts)
                 .filter(noted -> splits.stream().noneMatch(hash -> noted == RunNote.kept(hash)))
                 .isPresent()) {
-            throw refused(
-                    state
-                            + "and its input is split differently now, or was saved again. To resume it, restore the number of cores"
-                            + " or partitions, the condition of a reader's where(), a table's version and, for Kafka, the offsets");
+            throw refused(state
+                    + "and its input is split differently now, or was saved again. To resume it, restore the number of cores"
+                    + " or partitions, the condition of a reader's where(), a table's version and columns and,"
+                    + " for Kafka, the offsets");
         }
         return IntStream.range(0, partitions)
                 .filter(part -> !written.contains(part))
