@@ -137,6 +137,29 @@ class IcebergReadTest extends TableFixture {
     }
 
     @Test
+    void promotingAUsedColumnChangesTheFingerprintOfASnapshot() {
+        String table = newLocation();
+        Before row = new Before(1, "ann", 0.1f, new Place("Bern", 3000), List.of(7), "old");
+        IcebergTables.write(session.of(List.of(row)), table).saveRecords(Before.class);
+        IcebergInput input = IcebergTables.read(session, table);
+        List<Integer> ofIds = Fingerprints.of(input.maps("id"));
+        List<Integer> ofScores = Fingerprints.of(input.rows("score"));
+        List<Integer> ofNames = Fingerprints.of(input.rows("name"));
+
+        Table library = load(table);
+        library.updateSchema()
+                .updateColumn("id", Types.LongType.get())
+                .updateColumn("score", Types.DoubleType.get())
+                .commit();
+
+        assertThat(Fingerprints.of(input.maps("id"))).isNotEqualTo(ofIds);
+        assertThat(Fingerprints.of(input.rows("score"))).isNotEqualTo(ofScores);
+        assertThat(Fingerprints.of(input.rows("name"))).isEqualTo(ofNames);
+        IcebergInput fixed = input.snapshot(library.currentSnapshot().snapshotId());
+        assertThat(Fingerprints.of(fixed.rows("score"))).isEqualTo(ofScores);
+    }
+
+    @Test
     void columnsAreReadByFieldId() {
         String table = newLocation();
         Before row = new Before(1, "ann", 0.5f, new Place("Bern", 3000), List.of(7), "old");

@@ -109,13 +109,21 @@ final class TableSource<R> implements FileSource<R> {
         Stream<String> parts = splits.all().stream()
                 .flatMap(split -> split.files().stream())
                 .map(file -> file.location() + " " + file.start());
-        Stream<String> columns = rows.usedColumns().stream().map(TableSource::identity);
+        Stream<String> columns = rows.usedColumns().stream().map(this::identity);
         return Stream.concat(Stream.concat(Stream.of("version " + version), columns), parts)
                 .toList();
     }
 
-    /** Returns the name and id of a field and of those nested in it. Promoting a type does not change the values. */
-    private static String identity(TableField field) {
+    /**
+     * Returns the name, id and type of a field and of those nested in it. Promoting a type changes the class of the values,
+     * and the text of a float. Only an int that is read into a record stays the same.
+     */
+    private String identity(TableField field) {
+        if (field.type() instanceof TableType.Scalar scalar) {
+            boolean isLikeLong =
+                    scalar.kind() == TableType.Kind.INT && recordClass().isPresent();
+            return field.name() + " " + field.id() + " " + (isLikeLong ? TableType.Kind.LONG : scalar.kind());
+        }
         List<TableField> nested = List.of();
         if (field.type() instanceof TableType.Struct struct) {
             nested = struct.fields();
@@ -125,7 +133,7 @@ final class TableSource<R> implements FileSource<R> {
             nested = List.of(map.key(), map.value());
         }
         return field.name() + " " + field.id() + " "
-                + nested.stream().map(TableSource::identity).toList();
+                + nested.stream().map(this::identity).toList();
     }
 
     @Override
