@@ -42,6 +42,7 @@ abstract class CombiningLoops {
         }
 
         /** Returns the loops for these values and the current representation of the slots. */
+        @SuppressWarnings("ReferenceEquality") // a shortcut, since it runs for every batch
         CombiningLoops of(LateValues late, ObjectSlots slots) {
             if (last == null || late != values || slots.type() != type) {
                 values = late;
