@@ -51,18 +51,12 @@ record ComparableTypes(String site, Schema other, boolean byName) implements Ser
             map.keySet().forEach(key -> check(column, key, type.arguments().get(0)));
             map.values()
                     .forEach(mapped -> check(column, mapped, type.arguments().get(1)));
-        } else if (!isComparable(value, wanted)) {
+        } else if (!TypeEquality.SET_COLUMNS.mayBeEqual(wanted, value.getClass())) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
                     site + ": column '" + column + "' has the value " + RowText.of(value) + " ("
                             + value.getClass().getSimpleName() + "), but the type " + type
                             + " in the other dataset; read or convert both as the same type");
         }
-    }
-
-    private static boolean isComparable(Object value, Class<?> wanted) {
-        return wanted.isInstance(value)
-                || (value instanceof Number && Number.class.isAssignableFrom(wanted))
-                || (value instanceof String && wanted == Character.class);
     }
 }

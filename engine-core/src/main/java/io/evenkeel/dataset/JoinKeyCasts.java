@@ -10,9 +10,6 @@ import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.record.Pair;
-import io.evenkeel.record.Row;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -24,9 +21,6 @@ import java.util.Optional;
 record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunction<Object, Object> right) {
 
     private static final SerializableFunction<Object, Object> ANY = new StateFunction(SqlKeys::ofJoin);
-    private static final List<Class<?>> INTEGERS = List.of(Byte.class, Short.class, Integer.class, Long.class);
-    private static final List<Class<?>> CONTAINERS =
-            List.of(Pair.class, Optional.class, Row.class, List.class, Map.class);
 
     static JoinKeyCasts of(CallSite site, FieldType left, FieldType right) {
         if (left.type() == Pair.class
@@ -35,10 +29,10 @@ record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunct
             JoinKeyCasts keys = of(site, left.side(0), right.side(0));
             JoinKeyCasts values = of(site, left.side(1), right.side(1));
             return new JoinKeyCasts(ofPair(left, keys.left, values.left), ofPair(right, keys.right, values.right));
-        } else if (left.excludes(right)) {
-            if (!INTEGERS.contains(left.type()) || !INTEGERS.contains(right.type())) {
-                throw mismatch(site.toString(), left.type(), right.type());
-            }
+        } else if ((left.isExact() || right.isExact())
+                && !TypeEquality.DECLARED_KEYS.mayBeEqual(left.type(), right.type())) {
+            throw mismatch(site.toString(), left.type(), right.type());
+        } else if (isCompared(left) && isCompared(right) && left.type() != right.type()) {
             return new JoinKeyCasts(toLong(left.type()), toLong(right.type()));
         } else if (isCompared(left) && isCompared(right)) {
             return new JoinKeyCasts(ofClass(left.type()), ofClass(right.type()));
@@ -92,45 +86,24 @@ record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunct
     }
 
     private static SerializableFunction<Object, Object> toLong(Class<?> type) {
-        return type == Long.class || !INTEGERS.contains(type) ? SameValue.function() : JoinKeyCasts::widenedInteger;
+        return type == Long.class || !TypeEquality.isInteger(type)
+                ? SameValue.function()
+                : JoinKeyCasts::widenedInteger;
     }
 
     /** Returns the conversion of keys of an unknown class, which are compared with keys of a known one. */
     private static SerializableFunction<Object, Object> checked(String site, Class<?> other, boolean isLeft) {
-        if (INTEGERS.contains(other)) {
-            return key ->
-                    key instanceof Long ? key : checked(site, widenedInteger(key), key, Long.class, other, isLeft);
-        }
-        if (FieldType.isScalar(other)) {
-            return key -> checked(site, key, key, other, other, isLeft);
-        }
-        // Records and enums of different classes may be the alternatives of one interface.
-        boolean mayHaveAlternatives = !isBuiltIn(other);
-        return new StateFunction(key -> other.isInstance(key) || (mayHaveAlternatives && isUserValue(key))
-                ? key
-                : checked(site, key, key, other, other, isLeft));
-    }
-
-    private static boolean isUserValue(Object key) {
-        return key != null && !isBuiltIn(key.getClass());
-    }
-
-    private static boolean isBuiltIn(Class<?> type) {
-        return FieldType.isScalar(type) || containerOf(type).isPresent();
-    }
-
-    private static Optional<Class<?>> containerOf(Class<?> type) {
-        return CONTAINERS.stream()
-                .filter(container -> container.isAssignableFrom(type))
-                .findFirst();
-    }
-
-    private static Object checked(
-            String site, Object converted, Object key, Class<?> wanted, Class<?> other, boolean isLeft) {
-        if (key == null || wanted.isInstance(converted)) {
-            return converted;
-        }
-        throw isLeft ? mismatch(site, key.getClass(), other) : mismatch(site, other, key.getClass());
+        Class<?> usual = TypeEquality.isInteger(other) ? Long.class : other;
+        boolean widens = usual == Long.class;
+        return new StateFunction(key -> {
+            Object converted = widens ? widenedInteger(key) : key;
+            if (key == null
+                    || usual.isInstance(converted)
+                    || TypeEquality.ACTUAL_KEYS.mayBeEqual(other, key.getClass())) {
+                return converted;
+            }
+            throw isLeft ? mismatch(site, key.getClass(), other) : mismatch(site, other, key.getClass());
+        });
     }
 
     private static Object widenedInteger(Object key) {
@@ -147,7 +120,7 @@ record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunct
     }
 
     private static String nameOf(Class<?> type) {
-        return containerOf(type).orElse(type).getSimpleName();
+        return TypeEquality.containerOf(type).orElse(type).getSimpleName();
     }
 
     static EngineException mismatch(String site, String left, String right) {

@@ -12,35 +12,22 @@ import io.evenkeel.internal.optimizer.SchemaLineage;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.record.ColumnType;
-import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
-import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects a join of {@link Row}s whose key columns can never be equal, or are structs whose fields are in different orders.
  * The class of {@code row.get(name)} follows only from the schema, so a pure key function is applied to an example row.
  * Lists of the fields of a record are checked in the same way, because their element classes are erased. Stateless.
  */
-@SuppressWarnings("NullAway") // null stands for a value of any type
+@SuppressWarnings("NullAway") // a column without an example is null
 final class RowJoinKeys {
-
-    /** A key that is a row or a list. */
-    private record Composite(String name, List<?> parts) {
-
-        /** A list of one element may come from splitting the example string, and have another size for other rows. */
-        boolean hasUnknownSize() {
-            return name.equals("List") && parts.size() == 1;
-        }
-    }
 
     private RowJoinKeys() {}
 
@@ -50,26 +37,26 @@ final class RowJoinKeys {
             SerializableFunction<?, ?> leftKey,
             Dataset<?> right,
             SerializableFunction<?, ?> rightKey) {
-        Object one = exampleKey(left, leftKey);
-        Object other = one == null ? null : exampleKey(right, rightKey);
-        if (mayBeEqual(one, other)) {
+        KeyShape one = exampleKey(left, leftKey);
+        KeyShape other = one.equals(KeyShape.UNKNOWN) ? one : exampleKey(right, rightKey);
+        if (one.mayEqual(other)) {
             return;
-        } else if (Stream.concat(leaves(one), leaves(other)).anyMatch(ColumnType.class::isInstance)) {
+        } else if (one.hasNestedColumn() || other.hasNestedColumn()) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
-                    site + ": the left key is a " + describe(one) + " and the right key a " + describe(other)
+                    site + ": the left key is a " + one + " and the right key a " + other
                             + "; nested values are compared by position, so give both the same type with"
                             + " toRows(schema), or join on their fields");
         }
-        throw JoinKeyCasts.mismatch(site.toString(), describe(one), describe(other));
+        throw JoinKeyCasts.mismatch(site.toString(), one.toString(), other.toString());
     }
 
-    /** Returns null if the input is unknown, or the function reads further columns, which may decide the key's class. */
-    private static @Nullable Object exampleKey(Dataset<?> rows, SerializableFunction<?, ?> function) {
+    /** The shape is unknown if the input is, or the function reads further columns, which may decide the key's class. */
+    private static KeyShape exampleKey(Dataset<?> rows, SerializableFunction<?, ?> function) {
         Schema schema = SchemaLineage.of(rows.node).orElse(null);
         Analysis analysis = FunctionReads.of(function);
         if (!analysis.isPure()) {
-            return null;
+            return KeyShape.UNKNOWN;
         }
         PartsRead read = analysis.read(PartsRead.ALL);
         if (schema == null) {
@@ -77,17 +64,17 @@ final class RowJoinKeys {
         }
         int columnsRead = read.isAll() ? schema.size() : read.parts().size();
         // A key that is computed from the content of a nested column has no known class, so that column is then null.
-        Object key = exampleKey(schema, function, RowJoinKeys::emptyExample);
-        if (leaves(key).noneMatch(ColumnType.class::isInstance)) {
+        KeyShape key = exampleKey(schema, function, RowJoinKeys::emptyExample);
+        if (!key.hasNestedColumn()) {
             key = exampleKey(schema, function, RowJoinKeys::example);
         }
-        return leaves(key).count() == columnsRead ? key : null;
+        return key.width() == columnsRead ? key : KeyShape.UNKNOWN;
     }
 
     /** Returns the key of an example record if it contains a list. {@link JoinKeyCasts} checks the other keys. */
-    private static @Nullable Object exampleListKey(SerializableFunction<?, ?> function, PartsRead read) {
+    private static KeyShape exampleListKey(SerializableFunction<?, ?> function, PartsRead read) {
         if (!FieldType.of(function).has(Class::isInterface)) {
-            return null;
+            return KeyShape.UNKNOWN;
         }
         try {
             Object input = SerializedLambdas.of(function)
@@ -96,18 +83,13 @@ final class RowJoinKeys {
                             function.getClass().getClassLoader()))
                     .map(method -> ExampleValues.of(method.parameterType(0), read))
                     .orElse(null);
-            Object key = input == null
-                    ? null
-                    : withTypes(Projections.untyped(function).apply(input), new IdentityHashMap<>());
-            return hasList(key) && leaves(key).count() == fieldsRead(read) ? key : null;
+            KeyShape key = input == null
+                    ? KeyShape.UNKNOWN
+                    : KeyShape.of(Projections.untyped(function).apply(input), new IdentityHashMap<>());
+            return key.hasSequence() && key.width() == fieldsRead(read) ? key : KeyShape.UNKNOWN;
         } catch (Exception | AssertionError invalidExample) {
-            return null;
+            return KeyShape.UNKNOWN;
         }
-    }
-
-    private static boolean hasList(Object key) {
-        return key instanceof Composite
-                || (key instanceof Pair<?, ?> pair && (hasList(pair.key()) || hasList(pair.value())));
     }
 
     private static int fieldsRead(PartsRead read) {
@@ -116,48 +98,31 @@ final class RowJoinKeys {
                 read.parts().values().stream().mapToInt(RowJoinKeys::fieldsRead).sum());
     }
 
-    /** Returns the key of an example row. The {@link ColumnType} of a nested column stands for its value. */
-    private static @Nullable Object exampleKey(
+    /** Returns the key of an example row. */
+    private static KeyShape exampleKey(
             Schema schema, SerializableFunction<?, ?> function, Function<ColumnType, Object> examples) {
         try {
-            Row row = Row.of(schema, types(schema).stream().map(examples).toArray());
+            Row row = Row.of(
+                    schema,
+                    schema.columns().stream()
+                            .map(Schema.Column::type)
+                            .map(examples)
+                            .toArray());
             IdentityHashMap<Object, ColumnType> nested = new IdentityHashMap<>();
             for (int i = 0; i < schema.size(); i++) {
-                if (row.get(i) != null && isNested(schema.column(i).type())) {
+                if (row.get(i) != null && KeyShape.isNested(schema.column(i).type())) {
                     nested.put(row.get(i), schema.column(i).type());
                 }
             }
-            return withTypes(Projections.untyped(function).apply(row), nested);
+            return KeyShape.of(Projections.untyped(function).apply(row), nested);
         } catch (Exception | AssertionError invalidExample) {
-            return null;
+            return KeyShape.UNKNOWN;
         }
-    }
-
-    private static Object withTypes(Object key, IdentityHashMap<Object, ColumnType> nested) {
-        if (nested.containsKey(key)) {
-            return nested.get(key);
-        } else if (key instanceof Pair<?, ?> pair) {
-            return Pair.of(withTypes(pair.key(), nested), withTypes(pair.value(), nested));
-        }
-        List<?> parts = components(key);
-        return parts == null
-                ? key
-                : new Composite(
-                        key instanceof Row ? "Row" : "List",
-                        parts.stream().map(part -> withTypes(part, nested)).toList());
-    }
-
-    private static List<ColumnType> types(Schema schema) {
-        return schema.columns().stream().map(Schema.Column::type).toList();
-    }
-
-    private static boolean isNested(ColumnType type) {
-        return type.fields().isPresent() || !type.arguments().isEmpty();
     }
 
     /** Returns an {@link #example}, or a nested value without content. */
     private static Object emptyExample(ColumnType type) {
-        if (!isNested(type)) {
+        if (!KeyShape.isNested(type)) {
             return example(type);
         }
         return type.javaClass() == List.class ? List.of() : Map.of();
@@ -168,90 +133,5 @@ final class RowJoinKeys {
             return BigDecimal.valueOf(1, type.scale());
         }
         return Number.class.isAssignableFrom(type.javaClass()) ? (Object) 1L : ExampleValues.scalar(type.javaClass());
-    }
-
-    /** Returns the components of a key; null if it is a single value. */
-    private static List<?> components(Object key) {
-        if (key instanceof Pair<?, ?> pair) {
-            return Arrays.asList(pair.key(), pair.value());
-        } else if (key instanceof Row row) {
-            return row.values();
-        } else if (key instanceof Composite composite) {
-            return composite.parts();
-        }
-        return key instanceof List<?> list ? list : null;
-    }
-
-    private static Stream<Object> leaves(Object key) {
-        List<?> parts = components(key);
-        return parts == null ? Stream.of(key) : parts.stream().flatMap(RowJoinKeys::leaves);
-    }
-
-    private static boolean mayBeEqual(Object one, Object other) {
-        if (!isKnown(one) || !isKnown(other)) {
-            return true;
-        } else if (one instanceof ColumnType type) {
-            return other instanceof ColumnType otherType
-                    ? typesMayBeEqual(type, otherType)
-                    : other instanceof Composite && type.javaClass() != Map.class;
-        } else if (other instanceof ColumnType) {
-            return mayBeEqual(other, one);
-        } else if (one instanceof Composite first
-                && other instanceof Composite second
-                && first.parts().size() != second.parts().size()) {
-            return first.hasUnknownSize() || second.hasUnknownSize();
-        }
-        List<?> left = components(one);
-        List<?> right = components(other);
-        if (left == null || right == null) {
-            return one.getClass() == other.getClass()
-                    || (one instanceof Number && other instanceof Number)
-                    || (one instanceof Enum && other instanceof Enum);
-        }
-        boolean areAlike = left.size() == right.size() && (one instanceof Pair) == (other instanceof Pair);
-        for (int i = 0; areAlike && i < left.size(); i++) {
-            areAlike = mayBeEqual(left.get(i), right.get(i));
-        }
-        return areAlike;
-    }
-
-    private static boolean typesMayBeEqual(ColumnType one, ColumnType other) {
-        if (!isNested(one) || !isNested(other)) {
-            return mayBeEqual(isNested(one) ? one : example(one), isNested(other) ? other : example(other));
-        }
-        List<ColumnType> left = one.fields().map(RowJoinKeys::types).orElse(one.arguments());
-        List<ColumnType> right = other.fields().map(RowJoinKeys::types).orElse(other.arguments());
-        boolean areAlike =
-                one.javaClass() == other.javaClass() && left.size() == right.size() && !movesField(one, other);
-        for (int i = 0; areAlike && i < left.size(); i++) {
-            areAlike = typesMayBeEqual(left.get(i), right.get(i));
-        }
-        return areAlike;
-    }
-
-    /** Returns whether two structs have a field of one name at different positions. */
-    private static boolean movesField(ColumnType one, ColumnType other) {
-        Schema left = one.fields().orElse(Schema.of());
-        Schema right = other.fields().orElse(Schema.of());
-        return left.names().stream().anyMatch(name -> right.has(name) && right.indexOf(name) != left.indexOf(name));
-    }
-
-    private static boolean isKnown(Object key) {
-        return key != null
-                && (key instanceof Number
-                        || key instanceof ColumnType
-                        || components(key) != null
-                        || ExampleValues.scalar(key.getClass()) != null);
-    }
-
-    private static String describe(Object key) {
-        List<?> parts = components(key);
-        if (key instanceof ColumnType type) {
-            return type.toString();
-        } else if (parts == null) {
-            return key == null ? "Object" : key.getClass().getSimpleName();
-        }
-        return (key instanceof Composite composite ? composite.name() : "Pair")
-                + parts.stream().map(RowJoinKeys::describe).toList();
     }
 }

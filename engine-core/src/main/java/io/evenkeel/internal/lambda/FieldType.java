@@ -58,13 +58,6 @@ public record FieldType(Class<?> type, List<FieldType> sides, boolean isNullable
         return isScalar(type) || type.isEnum() || type.isRecord();
     }
 
-    /** Returns whether no value can be equal to one of another type. */
-    public boolean excludes(FieldType other) {
-        return (isExact() || other.isExact())
-                && !type.isAssignableFrom(other.type)
-                && !other.type.isAssignableFrom(type);
-    }
-
     /** Returns whether a class is one of the JDK's strings, numbers, dates and other single values. */
     public static boolean isScalar(Class<?> type) {
         return ConstantClasses.isValue(type) || type == OffsetDateTime.class || type == ZonedDateTime.class;
