@@ -40,6 +40,11 @@ abstract class GroupedAccumulator<V, C> {
      */
     abstract int addAll(int[] groups, RowValues rows, int input) throws Exception;
 
+    /** Leaves a batch to a pass that several accumulators share. Returns false if it needs {@link #addAll} instead. */
+    boolean deferTo(LateSums sums, int[] groups, RowValues rows, int input) {
+        return false;
+    }
+
     /** Returns the descriptor of the codec of the states, if they consist of a fixed number of primitives. */
     Optional<String> stateDescriptor() {
         return Optional.empty();

@@ -7,7 +7,6 @@ import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.vector.Vector;
 import java.math.BigDecimal;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +27,8 @@ final class GroupedDecimals extends GroupedWords {
 
     /** The parts of sums that did not fit their words, by group. */
     private final Map<Integer, BigDecimal> large = new HashMap<>();
+
+    private final LateSums sums = new LateSums();
 
     GroupedDecimals() {
         super(WIDTH);
@@ -116,7 +117,8 @@ final class GroupedDecimals extends GroupedWords {
         if (late != null && form instanceof RowForm.Logical column && column.type() == DECIMAL) {
             addColumn(groups, rows, late, column, isPresent);
         } else if (late != null) {
-            SumLoops.of(List.of(new SumLoops.Sum(late, null))).addAll(groups, rows, null, this);
+            sums.include(new SumLoops.Sum(late, null), this);
+            sums.addAll(groups, rows);
         } else {
             for (int row = 0; row < rows.size(); row++) {
                 rows.combining(row);

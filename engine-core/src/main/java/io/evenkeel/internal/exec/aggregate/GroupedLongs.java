@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** A long per group, which starts as the identity of the combiner's operation. */
 final class GroupedLongs<V> extends GroupedAccumulator<V, Long> {
 
-    final LongCombiner.Kind kind;
-    long[] combined = {};
+    private final LongCombiner.Kind kind;
+    private long[] combined = {};
 
     /** Groups whose only value is null. */
     private final BitSet nulls = new BitSet(0);
@@ -56,7 +56,7 @@ final class GroupedLongs<V> extends GroupedAccumulator<V, Long> {
     @Override
     int addAll(int[] groups, RowValues rows, int input) {
         if (kind == LongCombiner.Kind.COUNT) {
-            count(groups, rows.size());
+            count(combined, groups, rows.size());
         } else if (rows.hasOthers(input) || !nulls.isEmpty()) {
             addObjects(groups, rows, input);
         } else {
@@ -65,8 +65,12 @@ final class GroupedLongs<V> extends GroupedAccumulator<V, Long> {
         return input + 1;
     }
 
-    private void count(int[] groups, int rows) {
-        long[] all = combined;
+    @Override
+    boolean deferTo(LateSums sums, int[] groups, RowValues rows, int input) {
+        return kind == LongCombiner.Kind.COUNT && sums.includeCounts(combined);
+    }
+
+    static void count(long[] all, int[] groups, int rows) {
         for (int row = 0; row < rows; row++) {
             all[id(groups[row])]++;
         }

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.function.SerializableToDoubleFunction;
+import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowValues;
 import io.evenkeel.internal.vector.Batch;
 import java.util.Objects;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** {@link Moments} per group. */
 final class GroupedMoments<V> extends GroupedDoubles<V> {
 
-    final Moments moments;
+    private final Moments moments;
     private final SerializableToDoubleFunction<? super V> number;
 
     GroupedMoments(Moments moments, SerializableToDoubleFunction<? super V> number) {
@@ -50,6 +51,16 @@ final class GroupedMoments<V> extends GroupedDoubles<V> {
             addToAll(combined, groups, numbers, rows.size());
         }
         return input + 1;
+    }
+
+    @Override
+    boolean deferTo(LateSums sums, int[] groups, RowValues rows, int input) {
+        LateValues late = rows.late(input);
+        if (late != null) {
+            fetch(groups, rows.size());
+            sums.include(new SumLoops.Sum(late, moments), combined);
+        }
+        return late != null;
     }
 
     private static double sum(double first, double[] numbers, int rows) {

@@ -2,10 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.TupleCodec;
-import io.evenkeel.internal.codegen.LateValues;
 import io.evenkeel.internal.codegen.RowValues;
-import io.evenkeel.internal.codegen.RowWork;
-import io.evenkeel.internal.exec.aggregate.LongCombiner.Kind;
 import io.evenkeel.internal.vector.Batch;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,8 +18,7 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
     record Part(SerializableFunction<Object, Object> input, GroupedAccumulator<Object, Object> accumulator) {}
 
     private final Part[] parts;
-    private List<SumLoops.Sum> lastSums = List.of();
-    private @Nullable SumLoops loops;
+    private final LateSums sums = new LateSums();
 
     GroupedParts(List<Part> parts) {
         this.parts = parts.toArray(Part[]::new);
@@ -71,31 +67,11 @@ final class GroupedParts<V> extends GroupedAccumulator<V, Object[]> {
     @Override
     int addAll(int[] groups, RowValues rows, int input) throws Exception {
         int next = input;
-        List<SumLoops.Sum> sums = new ArrayList<>();
-        Object[] states = new Object[RowWork.MAX_INPUTS];
-        GroupedLongs<?> count = null;
         for (Part part : parts) {
             GroupedAccumulator<?, ?> accumulator = part.accumulator();
-            LateValues late = rows.late(next);
-            if (late != null && accumulator instanceof GroupedMoments<?> sum) {
-                sum.fetch(groups, rows.size());
-                states[sums.size()] = sum.combined;
-                sums.add(new SumLoops.Sum(late, sum.moments));
-                next++;
-            } else if (count == null && accumulator instanceof GroupedLongs<?> longs && longs.kind == Kind.COUNT) {
-                count = longs;
-                next++;
-            } else {
-                next = accumulator.addAll(groups, rows, next);
-            }
+            next = accumulator.deferTo(sums, groups, rows, next) ? next + 1 : accumulator.addAll(groups, rows, next);
         }
-        if (!sums.isEmpty()) {
-            loops = loops != null && sums.equals(lastSums) ? loops : SumLoops.of(sums);
-            lastSums = sums;
-            loops.addAll(groups, rows, count == null ? null : count.combined, states);
-        } else if (count != null) {
-            count.addAll(groups, rows, input); // a count reads no input
-        }
+        sums.addAll(groups, rows);
         return next;
     }
 

@@ -30,7 +30,7 @@ abstract class SumLoops {
     }
 
     /** Adds rows to the array or {@link GroupedDecimals} of each sum, and to {@code counts} unless it is null. */
-    abstract void addAll(int[] groups, RowValues rows, long @Nullable [] counts, Object... states) throws Exception;
+    abstract void addAll(int[] groups, RowValues rows, long @Nullable [] counts, Object[] states) throws Exception;
 
     /** The class that is copied for each list of sums. The JIT treats the components of a record as constants. */
     @SuppressWarnings({"NullAway", "unchecked"}) // unused sums are null; constants are as they were given
@@ -48,7 +48,7 @@ abstract class SumLoops {
         }
 
         @Override
-        void addAll(int[] groups, RowValues rows, long[] counts, Object... states) throws Exception {
+        void addAll(int[] groups, RowValues rows, long[] counts, Object[] states) throws Exception {
             Vector[] columns = rows.columns();
             int row = 0;
             try {
