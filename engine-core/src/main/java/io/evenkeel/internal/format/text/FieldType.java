@@ -1,5 +1,6 @@
 package io.evenkeel.internal.format.text;
 
+import io.evenkeel.internal.format.scan.IsoTimes;
 import io.evenkeel.internal.record.ScalarType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -9,6 +10,7 @@ import java.time.MonthDay;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.Year;
+import java.time.YearMonth;
 import java.time.ZonedDateTime;
 import java.util.Base64;
 import java.util.Locale;
@@ -54,17 +56,17 @@ public record FieldType(String title, boolean primitive, Function<String, Object
             case BYTES ->
                 number("byte array in Base64", text -> Base64.getDecoder().decode(text));
             case UUID -> number("UUID", FieldType::uuid);
-            case LOCAL_DATE -> number("date such as 2026-01-31", IsoText::date);
+            case LOCAL_DATE -> number("date such as 2026-01-31", IsoTimes::date);
             case LOCAL_TIME -> number("time such as 23:59:59", LocalTime::parse);
-            case LOCAL_DATE_TIME -> number("date and time such as 2026-01-31T23:59:59", IsoText::dateTime);
-            case INSTANT -> number("instant such as 2026-01-31T23:59:59Z", IsoText::instant);
+            case LOCAL_DATE_TIME -> number("date and time such as 2026-01-31T23:59:59", IsoTimes::dateTime);
+            case INSTANT -> number("instant such as 2026-01-31T23:59:59Z", IsoTimes::instant);
             case OFFSET_DATE_TIME ->
                 number("date, time and offset such as 2026-01-31T23:59:59+01:00", OffsetDateTime::parse);
             case ZONED_DATE_TIME ->
                 number("date, time and zone such as 2026-01-31T23:59:59+01:00[Europe/Paris]", ZonedDateTime::parse);
             case OFFSET_TIME -> number("time and offset such as 23:59:59+01:00", OffsetTime::parse);
             case YEAR -> number("year such as 2026", text -> Year.of(Integer.parseInt(text)));
-            case YEAR_MONTH -> number("year and month such as 2026-01", IsoText::yearMonth);
+            case YEAR_MONTH -> number("year and month such as 2026-01", FieldType::yearMonth);
             case MONTH_DAY -> number("month and day such as --01-31", MonthDay::parse);
             case DURATION -> number("duration such as PT1H30M", Duration::parse);
         };
@@ -172,6 +174,12 @@ public record FieldType(String title, boolean primitive, Function<String, Object
             throw new NumberFormatException(text);
         }
         return text;
+    }
+
+    /** {@code YearMonth} prints years above 9999 without the sign that it needs to parse them. */
+    private static YearMonth yearMonth(String text) {
+        return YearMonth.parse(
+                text.indexOf('-') > "2026".length() && Character.isDigit(text.charAt(0)) ? "+" + text : text);
     }
 
     /** Rejects missing digits, for which {@link UUID#fromString} would insert zeros. */

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Objects;
@@ -70,6 +71,13 @@ class TextWordParsersTest {
         LogicalType logical = LogicalType.of(type).orElseThrow();
         assertThatCode(() -> {
                     Object value = ValueSpelling.USUAL.read(type, text).orElseThrow();
+                    if (type == Instant.class) { // the general parser shares IsoTimes, so ask the JDK too
+                        assertThat(value)
+                                .isEqualTo(OffsetDateTime.parse(text.replace(' ', 'T'))
+                                        .toInstant());
+                    } else if (type == LocalDateTime.class) {
+                        assertThat(value).isEqualTo(LocalDateTime.parse(text.replace(' ', 'T')));
+                    }
                     assertThat(logical.fits(value)).isTrue();
                     assertThat(new long[] {first[0], second[0]})
                             .containsExactly(logical.first(value), logical.second(value));

@@ -1,4 +1,4 @@
-package io.evenkeel.internal.format.text;
+package io.evenkeel.internal.format.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,7 +14,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Dates and times that are read digit by digit are those that the JDK reads. */
-class IsoTextTest {
+class IsoTimesTest {
 
     private static final List<String> TEXTS = List.of(
             "2026-01-31",
@@ -43,7 +43,7 @@ class IsoTextTest {
     @Test
     void anyTextIsWhatTheJdkTakesItFor() {
         int[] read = {0};
-        Seeds.each("IsoTextTest", 200, seed -> {
+        Seeds.each("IsoTimesTest", 200, seed -> {
             Random random = new Random(seed);
             for (String text : TEXTS) {
                 StringBuilder changed = new StringBuilder(text);
@@ -51,31 +51,16 @@ class IsoTextTest {
                     changed.setCharAt(random.nextInt(text.length()), "0123456789-:TZ. ٣".charAt(random.nextInt(17)));
                 }
                 String given = changed.toString();
-                assertThat(read(IsoText::date, given)).as(given).isEqualTo(read(LocalDate::parse, given));
-                assertThat(read(IsoText::dateTime, given))
+                assertThat(read(IsoTimes::date, given)).as(given).isEqualTo(read(LocalDate::parse, given));
+                assertThat(read(IsoTimes::dateTime, given))
                         .as(given)
                         .isEqualTo(read(same -> LocalDateTime.parse(same.replace(' ', 'T')), given));
                 if (given.indexOf(' ') < 0) {
-                    assertThat(read(IsoText::instant, given)).as(given).isEqualTo(read(Instant::parse, given));
+                    assertThat(read(IsoTimes::instant, given)).as(given).isEqualTo(read(Instant::parse, given));
                 }
-                read[0] += read(IsoText::date, given).isPresent() ? 1 : 0;
+                read[0] += read(IsoTimes::date, given).isPresent() ? 1 : 0;
             }
         });
         assertThat(read[0]).as("texts that are dates").isPositive();
-    }
-
-    @Test
-    void bytesAreCounted() {
-        Seeds.each("IsoTextTest.bytes", 100, seed -> {
-            Random random = new Random(seed);
-            byte[] bytes = new byte[random.nextInt(40)];
-            int from = random.nextInt(bytes.length + 1);
-            int count = 0;
-            for (int i = 0; i < bytes.length; i++) {
-                bytes[i] = (byte) (random.nextInt(3) == 0 ? '\n' : random.nextInt(256));
-                count += i >= from && bytes[i] == '\n' ? 1 : 0;
-            }
-            assertThat(ByteSearch.count((byte) '\n', bytes, from, bytes.length)).isEqualTo(count);
-        });
     }
 }

@@ -1,0 +1,26 @@
+package io.evenkeel.internal.format.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.testing.Seeds;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** Counting a word at a time gives the same result as counting single bytes. */
+class ByteSearchTest {
+
+    @Test
+    void bytesAreCounted() {
+        Seeds.each("ByteSearchTest", 100, seed -> {
+            Random random = new Random(seed);
+            byte[] bytes = new byte[random.nextInt(40)];
+            int from = random.nextInt(bytes.length + 1);
+            int count = 0;
+            for (int i = 0; i < bytes.length; i++) {
+                bytes[i] = (byte) (random.nextInt(3) == 0 ? '\n' : random.nextInt(256));
+                count += i >= from && bytes[i] == '\n' ? 1 : 0;
+            }
+            assertThat(ByteSearch.count((byte) '\n', bytes, from, bytes.length)).isEqualTo(count);
+        });
+    }
+}
