@@ -170,6 +170,7 @@ public final class SparkRunner implements PlanRunner {
                 .setIfMissing("spark.app.name", configuration.get(ApplicationSettings.NAME));
         if (isFirst) {
             ExecutorOptions.addTo(spark);
+            ShuffleDefaults.addTo(spark);
             if (configuration.get(EncryptedFiles.ENABLED)) {
                 spark.set(SparkLimits.ENCRYPTION, "true");
             }
