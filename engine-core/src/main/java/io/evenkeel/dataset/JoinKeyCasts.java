@@ -32,10 +32,10 @@ record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunct
         } else if ((left.isExact() || right.isExact())
                 && !TypeEquality.DECLARED_KEYS.mayBeEqual(left.type(), right.type())) {
             throw mismatch(site.toString(), left.type(), right.type());
-        } else if (isCompared(left) && isCompared(right) && left.type() != right.type()) {
-            return new JoinKeyCasts(toLong(left.type()), toLong(right.type()));
         } else if (isCompared(left) && isCompared(right)) {
-            return new JoinKeyCasts(ofClass(left.type()), ofClass(right.type()));
+            return left.type() == right.type()
+                    ? new JoinKeyCasts(ofClass(left.type()), ofClass(right.type()))
+                    : new JoinKeyCasts(toLong(left.type()), toLong(right.type()));
         } else if (isCompared(left)) {
             return new JoinKeyCasts(toLong(left.type()), checked(site.toString(), left.type(), false)).then(left);
         } else if (isCompared(right)) {
@@ -94,9 +94,8 @@ record JoinKeyCasts(SerializableFunction<Object, Object> left, SerializableFunct
     /** Returns the conversion of keys of an unknown class, which are compared with keys of a known one. */
     private static SerializableFunction<Object, Object> checked(String site, Class<?> other, boolean isLeft) {
         Class<?> usual = TypeEquality.isInteger(other) ? Long.class : other;
-        boolean widens = usual == Long.class;
         return new StateFunction(key -> {
-            Object converted = widens ? widenedInteger(key) : key;
+            Object converted = usual == Long.class ? widenedInteger(key) : key;
             if (key == null
                     || usual.isInstance(converted)
                     || TypeEquality.ACTUAL_KEYS.mayBeEqual(other, key.getClass())) {

@@ -1,5 +1,6 @@
 package io.evenkeel.dataset;
 
+import java.util.Arrays;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
@@ -37,8 +38,8 @@ final class RowJoinKeys {
             SerializableFunction<?, ?> leftKey,
             Dataset<?> right,
             SerializableFunction<?, ?> rightKey) {
-        KeyShape one = exampleKey(left, leftKey);
-        KeyShape other = one.equals(KeyShape.UNKNOWN) ? one : exampleKey(right, rightKey);
+        JoinKeyType one = exampleKey(left, leftKey);
+        JoinKeyType other = one.equals(JoinKeyType.UNKNOWN) ? one : exampleKey(right, rightKey);
         if (one.mayEqual(other)) {
             return;
         } else if (one.hasNestedColumn() || other.hasNestedColumn()) {
@@ -51,12 +52,12 @@ final class RowJoinKeys {
         throw JoinKeyCasts.mismatch(site.toString(), one.toString(), other.toString());
     }
 
-    /** The shape is unknown if the input is, or the function reads further columns, which may decide the key's class. */
-    private static KeyShape exampleKey(Dataset<?> rows, SerializableFunction<?, ?> function) {
+    /** The type is unknown if the input is, or the function reads further columns, which may decide the key's class. */
+    private static JoinKeyType exampleKey(Dataset<?> rows, SerializableFunction<?, ?> function) {
         Schema schema = SchemaLineage.of(rows.node).orElse(null);
         Analysis analysis = FunctionReads.of(function);
         if (!analysis.isPure()) {
-            return KeyShape.UNKNOWN;
+            return JoinKeyType.UNKNOWN;
         }
         PartsRead read = analysis.read(PartsRead.ALL);
         if (schema == null) {
@@ -64,17 +65,17 @@ final class RowJoinKeys {
         }
         int columnsRead = read.isAll() ? schema.size() : read.parts().size();
         // A key that is computed from the content of a nested column has no known class, so that column is then null.
-        KeyShape key = exampleKey(schema, function, RowJoinKeys::emptyExample);
+        JoinKeyType key = exampleKey(schema, function, true);
         if (!key.hasNestedColumn()) {
-            key = exampleKey(schema, function, RowJoinKeys::example);
+            key = exampleKey(schema, function, false);
         }
-        return key.width() == columnsRead ? key : KeyShape.UNKNOWN;
+        return key.width() == columnsRead ? key : JoinKeyType.UNKNOWN;
     }
 
     /** Returns the key of an example record if it contains a list. {@link JoinKeyCasts} checks the other keys. */
-    private static KeyShape exampleListKey(SerializableFunction<?, ?> function, PartsRead read) {
+    private static JoinKeyType exampleListKey(SerializableFunction<?, ?> function, PartsRead read) {
         if (!FieldType.of(function).has(Class::isInterface)) {
-            return KeyShape.UNKNOWN;
+            return JoinKeyType.UNKNOWN;
         }
         try {
             Object input = SerializedLambdas.of(function)
@@ -83,12 +84,12 @@ final class RowJoinKeys {
                             function.getClass().getClassLoader()))
                     .map(method -> ExampleValues.of(method.parameterType(0), read))
                     .orElse(null);
-            KeyShape key = input == null
-                    ? KeyShape.UNKNOWN
-                    : KeyShape.of(Projections.untyped(function).apply(input), new IdentityHashMap<>());
-            return key.hasSequence() && key.width() == fieldsRead(read) ? key : KeyShape.UNKNOWN;
+            JoinKeyType key = input == null
+                    ? JoinKeyType.UNKNOWN
+                    : JoinKeyType.of(Projections.untyped(function).apply(input), new IdentityHashMap<>());
+            return key.hasSequence() && key.width() == fieldsRead(read) ? key : JoinKeyType.UNKNOWN;
         } catch (Exception | AssertionError invalidExample) {
-            return KeyShape.UNKNOWN;
+            return JoinKeyType.UNKNOWN;
         }
     }
 
@@ -98,38 +99,28 @@ final class RowJoinKeys {
                 read.parts().values().stream().mapToInt(RowJoinKeys::fieldsRead).sum());
     }
 
-    /** Returns the key of an example row. */
-    private static KeyShape exampleKey(
-            Schema schema, SerializableFunction<?, ?> function, Function<ColumnType, Object> examples) {
+    /** Returns the key of an example row, whose nested columns are empty or else null. */
+    private static JoinKeyType exampleKey(Schema schema, SerializableFunction<?, ?> function, boolean hasNested) {
         try {
-            Row row = Row.of(
-                    schema,
-                    schema.columns().stream()
-                            .map(Schema.Column::type)
-                            .map(examples)
-                            .toArray());
+            Object[] values = new Object[schema.size()];
+            Arrays.setAll(values, i -> example(schema.column(i).type(), hasNested));
+            Row row = Row.of(schema, values);
             IdentityHashMap<Object, ColumnType> nested = new IdentityHashMap<>();
             for (int i = 0; i < schema.size(); i++) {
-                if (row.get(i) != null && KeyShape.isNested(schema.column(i).type())) {
+                if (row.get(i) != null && JoinKeyType.isNested(schema.column(i).type())) {
                     nested.put(row.get(i), schema.column(i).type());
                 }
             }
-            return KeyShape.of(Projections.untyped(function).apply(row), nested);
+            return JoinKeyType.of(Projections.untyped(function).apply(row), nested);
         } catch (Exception | AssertionError invalidExample) {
-            return KeyShape.UNKNOWN;
+            return JoinKeyType.UNKNOWN;
         }
     }
 
-    /** Returns an {@link #example}, or a nested value without content. */
-    private static Object emptyExample(ColumnType type) {
-        if (!KeyShape.isNested(type)) {
-            return example(type);
-        }
-        return type.javaClass() == List.class ? List.of() : Map.of();
-    }
-
-    private static Object example(ColumnType type) {
-        if (type.precision() > 0) {
+    private static Object example(ColumnType type, boolean hasNested) {
+        if (hasNested && JoinKeyType.isNested(type)) {
+            return type.javaClass() == List.class ? List.of() : Map.of();
+        } else if (type.precision() > 0) {
             return BigDecimal.valueOf(1, type.scale());
         }
         return Number.class.isAssignableFrom(type.javaClass()) ? (Object) 1L : ExampleValues.scalar(type.javaClass());

@@ -69,13 +69,13 @@ class TypeEqualityTest {
     }
 
     private static void assertMayEqual(Object one, Object other, boolean expected) {
-        assertThat(List.of(shape(one).mayEqual(shape(other)), shape(other).mayEqual(shape(one))))
-                .as("%s and %s", shape(one), shape(other))
+        assertThat(List.of(typeOf(one).mayEqual(typeOf(other)), typeOf(other).mayEqual(typeOf(one))))
+                .as("%s and %s", typeOf(one), typeOf(other))
                 .containsOnly(expected);
     }
 
-    private static KeyShape shape(Object key) {
-        return key instanceof ColumnType column ? KeyShape.of(column) : KeyShape.of(key, new IdentityHashMap<>());
+    private static JoinKeyType typeOf(Object key) {
+        return key instanceof ColumnType column ? JoinKeyType.of(column) : JoinKeyType.of(key, new IdentityHashMap<>());
     }
 
     @Test

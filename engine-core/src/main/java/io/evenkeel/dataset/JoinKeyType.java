@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * @param parts the components of a pair, a row or a list, or the types inside a nested column
  * @param column the type of a nested column that is used as one value; otherwise null
  */
-record KeyShape(
-        Class<?> type, List<KeyShape> parts, @Nullable ColumnType column) {
+record JoinKeyType(
+        Class<?> type, List<JoinKeyType> parts, @Nullable ColumnType column) {
 
-    static final KeyShape UNKNOWN = new KeyShape(Object.class, List.of(), null);
+    static final JoinKeyType UNKNOWN = new JoinKeyType(Object.class, List.of(), null);
 
-    /** Returns the shape of a key, given the columns that its nested values come from. */
-    static KeyShape of(@Nullable Object key, IdentityHashMap<Object, ColumnType> nested) {
+    /** Returns the type of a key, given the columns that its nested values come from. */
+    static JoinKeyType of(@Nullable Object key, IdentityHashMap<Object, ColumnType> nested) {
         if (key == null) {
             return UNKNOWN;
         } else if (nested.containsKey(key)) {
@@ -37,22 +37,22 @@ record KeyShape(
         return key instanceof List<?> list ? of(List.class, list, nested) : of(key.getClass(), List.of(), nested);
     }
 
-    private static KeyShape of(Class<?> type, List<?> parts, IdentityHashMap<Object, ColumnType> nested) {
-        return new KeyShape(type, parts.stream().map(part -> of(part, nested)).toList(), null);
+    private static JoinKeyType of(Class<?> type, List<?> parts, IdentityHashMap<Object, ColumnType> nested) {
+        return new JoinKeyType(type, parts.stream().map(part -> of(part, nested)).toList(), null);
     }
 
-    static KeyShape of(ColumnType type) {
+    static JoinKeyType of(ColumnType type) {
         Stream<ColumnType> parts = type.fields()
                 .map(fields -> fields.columns().stream().map(Schema.Column::type))
                 .orElse(type.arguments().stream());
-        return new KeyShape(type.javaClass(), parts.map(KeyShape::of).toList(), isNested(type) ? type : null);
+        return new JoinKeyType(type.javaClass(), parts.map(JoinKeyType::of).toList(), isNested(type) ? type : null);
     }
 
     static boolean isNested(ColumnType type) {
         return type.fields().isPresent() || !type.arguments().isEmpty();
     }
 
-    boolean mayEqual(KeyShape other) {
+    boolean mayEqual(JoinKeyType other) {
         if (!isKnown() || !other.isKnown()) {
             return true;
         } else if (!isContainer() || !other.isContainer()) {
@@ -67,7 +67,7 @@ record KeyShape(
                 || (parts.size() == other.parts.size() ? partsMayEqual(other) : mayBeSplit() || other.mayBeSplit());
     }
 
-    private boolean partsMayEqual(KeyShape other) {
+    private boolean partsMayEqual(JoinKeyType other) {
         return parts.size() == other.parts.size()
                 && IntStream.range(0, parts.size()).allMatch(i -> parts.get(i).mayEqual(other.parts.get(i)));
     }
@@ -98,17 +98,17 @@ record KeyShape(
     }
 
     boolean hasSequence() {
-        return isSequence() || parts.stream().anyMatch(KeyShape::hasSequence);
+        return isSequence() || parts.stream().anyMatch(JoinKeyType::hasSequence);
     }
 
     boolean hasNestedColumn() {
-        return column != null || parts.stream().anyMatch(KeyShape::hasNestedColumn);
+        return column != null || parts.stream().anyMatch(JoinKeyType::hasNestedColumn);
     }
 
     /** Returns the number of single values and nested columns. */
     int width() {
         return column == null && isContainer()
-                ? parts.stream().mapToInt(KeyShape::width).sum()
+                ? parts.stream().mapToInt(JoinKeyType::width).sum()
                 : 1;
     }
 
