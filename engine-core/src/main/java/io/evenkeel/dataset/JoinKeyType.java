@@ -38,7 +38,8 @@ record JoinKeyType(
     }
 
     private static JoinKeyType of(Class<?> type, List<?> parts, IdentityHashMap<Object, ColumnType> nested) {
-        return new JoinKeyType(type, parts.stream().map(part -> of(part, nested)).toList(), null);
+        return new JoinKeyType(
+                type, parts.stream().map(part -> of(part, nested)).toList(), null);
     }
 
     static JoinKeyType of(ColumnType type) {

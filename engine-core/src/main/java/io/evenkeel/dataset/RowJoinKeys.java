@@ -1,6 +1,5 @@
 package io.evenkeel.dataset;
 
-import java.util.Arrays;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.function.SerializableFunction;
@@ -17,10 +16,10 @@ import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
+import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 
 /**
  * Rejects a join of {@link Row}s whose key columns can never be equal, or are structs whose fields are in different orders.
