@@ -56,7 +56,10 @@ public record LocalTarget(URI directory, OutputFiles files) implements OutputTar
             return new LocalPath(own).resolve(name);
         }
 
-        /** What an attempt has published that nobody heard of gives way. */
+        /**
+         * Replaces what a lost attempt has published. Every change to the output is a rename into or out of the directory of
+         * the attempts, so none succeeds after the job has discarded that directory.
+         */
         @Override
         public List<PendingFile> publish(String name) throws IOException {
             Path file = own.resolve(name);
@@ -65,8 +68,11 @@ public record LocalTarget(URI directory, OutputFiles files) implements OutputTar
                 Files.move(file, published, StandardCopyOption.ATOMIC_MOVE);
                 Files.delete(own);
             } else {
-                FileTree.delete(published);
                 createDirectories(own);
+                if (Files.exists(published)) {
+                    Path replaced = own.resolveSibling(own.getFileName() + ".replaced");
+                    Files.move(published, replaced, StandardCopyOption.ATOMIC_MOVE);
+                }
                 Files.move(own, published, StandardCopyOption.ATOMIC_MOVE);
             }
             return List.of();

@@ -153,8 +153,8 @@ public final class OutputDirectory implements JobOutput {
     @Override
     public void commit(Collection<WrittenPart> parts, int partitions, List<String> runs) {
         try {
+            staging.discardAttempts(); // first, so that no attempt changes what is checked
             requireComplete(parts, partitions);
-            staging.discardAttempts();
             for (WrittenPart part : parts) {
                 spread(workingPath().resolve(part.fileName()));
             }

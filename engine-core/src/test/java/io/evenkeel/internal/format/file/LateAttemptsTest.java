@@ -1,6 +1,7 @@
 package io.evenkeel.internal.format.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.evenkeel.id.PartitionIndex;
 import io.evenkeel.internal.exec.operator.RecordedTask;
@@ -8,12 +9,16 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A job commits or aborts its output while an attempt that it has killed still runs. */
 class LateAttemptsTest {
@@ -63,6 +68,57 @@ class LateAttemptsTest {
             assertThat(failure).hasNoSuppressedExceptions();
             assertThat(parent).isEmptyDirectory();
         }
+    }
+
+    /** An attempt can have the permission to commit and still be replaced, if its executor is taken for lost. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "day=0/"})
+    void anAttemptThatPublishesDuringTheCommitChangesNothing(String directory) throws IOException {
+        OutputDirectory output = prepare(0);
+        String name = WrittenPart.fileName(new PartitionIndex(0));
+        AttemptOutput late = open(output, 0);
+        late.create(directory + name).close();
+        AttemptOutput accepted = open(output, 1);
+        try (OutputStream file = accepted.create(directory + name)) {
+            file.write('a');
+        }
+        accepted.publish(name);
+        AtomicInteger refusals = new AtomicInteger();
+        List<WrittenPart> parts = new AbstractList<>() {
+            @Override
+            public WrittenPart get(int index) {
+                if (!Files.exists(output.workingPath().resolve(OutputDirectory.ATTEMPTS))) {
+                    assertThatIOException().isThrownBy(() -> late.publish(name));
+                    refusals.incrementAndGet();
+                }
+                return new WrittenPart(new PartitionIndex(0), name, 1, 1);
+            }
+
+            @Override
+            public int size() {
+                return 1;
+            }
+        };
+
+        output.commit(parts, 1);
+
+        assertThat(refusals).hasPositiveValue();
+        assertThat(output.path().resolve(directory + name)).hasContent("a");
+    }
+
+    @Test
+    void aRetryReplacesTheFilesThatALostAttemptHasPublished() throws IOException {
+        OutputDirectory output = prepare(0);
+        String name = WrittenPart.fileName(new PartitionIndex(0));
+        for (int attempt = 0; attempt < 2; attempt++) {
+            AttemptOutput files = open(output, attempt);
+            files.create("day=" + attempt + "/" + name).close();
+            files.publish(name);
+        }
+
+        output.commit(List.of(new WrittenPart(new PartitionIndex(0), name, 0, 0)), 1);
+
+        assertThat(output.path().toFile().list()).containsExactlyInAnyOrder("_SUCCESS", "day=1");
     }
 
     private OutputDirectory prepare(int round) {
