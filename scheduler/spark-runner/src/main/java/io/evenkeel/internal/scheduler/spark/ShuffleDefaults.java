@@ -11,13 +11,23 @@ final class ShuffleDefaults {
 
     private static final String BYPASS_THRESHOLD = "spark.shuffle.sort.bypassMergeThreshold";
     private static final String FILE_BUFFER = "spark.shuffle.file.buffer";
+    private static final String MERGE_BUFFER = "spark.shuffle.file.merge.buffer";
 
     private ShuffleDefaults() {}
 
-    /** Leaves a configured threshold alone, and then the buffer too: the bypass writer allocates one per reducer. */
-    static void addTo(SparkConf spark) {
-        if (!spark.contains(BYPASS_THRESHOLD)) {
-            spark.set(BYPASS_THRESHOLD, "0").setIfMissing(FILE_BUFFER, "1m");
+    /**
+     * Leaves a configured threshold alone, and then the buffer too: the bypass writer allocates one per reducer.
+     *
+     * <p>To merge encrypted spills, Spark allocates a buffer per spill outside the heap, so that one must stay small. Spark 3
+     * has no separate setting for it.
+     */
+    static void addTo(SparkConf spark, String sparkVersion) {
+        if (spark.contains(BYPASS_THRESHOLD)) {
+            return;
+        }
+        spark.set(BYPASS_THRESHOLD, "0");
+        if (!spark.contains(FILE_BUFFER) && !sparkVersion.startsWith("3.")) {
+            spark.set(FILE_BUFFER, "1m").setIfMissing(MERGE_BUFFER, "32k");
         }
     }
 }

@@ -71,6 +71,7 @@ import org.apache.spark.SparkEnv;
 import org.apache.spark.TaskContext;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
+import org.apache.spark.package$;
 import org.apache.spark.rdd.RDD;
 import org.jspecify.annotations.Nullable;
 
@@ -170,7 +171,7 @@ public final class SparkRunner implements PlanRunner {
                 .setIfMissing("spark.app.name", configuration.get(ApplicationSettings.NAME));
         if (isFirst) {
             ExecutorOptions.addTo(spark);
-            ShuffleDefaults.addTo(spark);
+            ShuffleDefaults.addTo(spark, package$.MODULE$.SPARK_VERSION());
             if (configuration.get(EncryptedFiles.ENABLED)) {
                 spark.set(SparkLimits.ENCRYPTION, "true");
             }
