@@ -17,9 +17,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -194,6 +196,29 @@ class ConfiguredSparkTest {
                 })
                 .collect();
         assertThat(granted).as("the first page is spilled").containsExactly(Writer.PAGE_BYTES);
+    }
+
+    @Test
+    void aRowLargerThanSparksExecutionMemoryIsShuffled() {
+        int large = Math.toIntExact(SparkEnv.get().memoryManager().maxOnHeapStorageMemory() + 1);
+        List<Integer> sizes = List.of(Frame.MAX_BYTES, 0, large, 3 * Frame.MAX_BYTES - 1, 1);
+
+        List<Integer> hashes = session.of(sizes)
+                .map(ConfiguredSparkTest::randomBytes)
+                .repartition(5)
+                .map(Arrays::hashCode)
+                .collect();
+
+        assertThat(hashes)
+                .containsExactlyInAnyOrderElementsOf(sizes.stream()
+                        .map(size -> Arrays.hashCode(randomBytes(size)))
+                        .toList());
+    }
+
+    private static byte[] randomBytes(int size) {
+        byte[] bytes = new byte[size];
+        new SplittableRandom(size).nextBytes(bytes);
+        return bytes;
     }
 
     /** Spills only for itself, as Spark's sorting shuffle writer does. */

@@ -34,7 +34,11 @@ class FramesTest {
 
     private static Frame frame(int map, int reducer, int sequence) {
         byte[] bytes = (map + "/" + reducer + "/" + sequence).getBytes(StandardCharsets.UTF_8);
-        return new Frame(map, reducer, sequence, 1, 7, bytes, bytes.length);
+        return new Frame(map, reducer, sequence, 1, 7, bytes, bytes.length, 0);
+    }
+
+    private static Frame part(int sequence, String text, int remaining) {
+        return new Frame(0, 0, sequence, 1, 7, text.getBytes(StandardCharsets.UTF_8), text.length(), remaining);
     }
 
     private static String text(Frame frame) {
@@ -111,6 +115,19 @@ class FramesTest {
                 .hasMessageContaining("frame 1 was expected");
         assertThatThrownBy(() -> ordered(window, List.of(frame(0, 0, 0), frame(0, 0, 0))))
                 .hasMessageContaining("frame 1 was expected");
+    }
+
+    @Test
+    void aSplitChunkIsReturnedWholeOrNotAtAll() throws IOException {
+        BlockRange window = new BlockRange(0, 2, 0, 1);
+        Frame first = part(0, "ab", 3);
+        Frame second = part(1, "cd", 1);
+
+        assertThat(ordered(window, List.of(first, frame(1, 0, 0), part(3, "f", 0), part(2, "e", 0), second)))
+                .containsExactly("abcde", "f", "1/0/0");
+        assertThatThrownBy(() -> ordered(window, List.of(first, second))).hasMessageContaining("after frame 1");
+        assertThatThrownBy(() -> ordered(window, List.of(first, second, frame(1, 0, 0))))
+                .hasMessageContaining("after frame 1");
     }
 
     private List<String> ordered(BlockRange window, List<Frame> fetched) throws IOException {

@@ -23,14 +23,15 @@ import scala.reflect.ClassTag;
  *
  * <pre>
  * byte     length of the header
- * header   varint map, reducer, sequence, records, length; long layout; int CRC32C of the header so far and the records
+ * header   varint map, reducer, sequence, records, length, remaining; long layout;
+ *          int CRC32C of the header so far and the records
  * records
  * </pre>
  */
 @SuppressWarnings("TypeParameterUnusedInFormals") // Spark's signatures
 final class FrameSerializer extends Serializer implements Serializable {
 
-    private static final int MAX_HEADER_BYTES = 5 * 5 + Long.BYTES + Integer.BYTES;
+    private static final int MAX_HEADER_BYTES = 6 * 5 + Long.BYTES + Integer.BYTES;
 
     @Override
     public SerializerInstance newInstance() {
@@ -101,6 +102,7 @@ final class FrameSerializer extends Serializer implements Serializable {
             header.writeVarInt(frame.sequence());
             header.writeVarInt(frame.records());
             header.writeVarInt(frame.length());
+            header.writeVarInt(frame.remaining());
             header.writeLong(frame.layout());
             header.writeInt(checksum(header.array(), header.position(), frame.bytes(), frame.length()));
             try {
@@ -177,6 +179,7 @@ final class FrameSerializer extends Serializer implements Serializable {
             int sequence = fields.readVarInt();
             int records = fields.readVarInt();
             int length = fields.readVarInt();
+            int remaining = fields.readVarInt();
             long layout = fields.readLong();
             if (length < 0) {
                 throw corrupt("has an invalid header");
@@ -186,7 +189,7 @@ final class FrameSerializer extends Serializer implements Serializable {
             if (fields.readInt() != checksum(header, headerLength - Integer.BYTES, bytes, length)) {
                 throw corrupt("has a wrong checksum");
             }
-            return new Frame(map, reducer, sequence, records, layout, bytes, length);
+            return new Frame(map, reducer, sequence, records, layout, bytes, length, remaining);
         }
 
         private void readFully(byte[] target, int length) throws IOException {

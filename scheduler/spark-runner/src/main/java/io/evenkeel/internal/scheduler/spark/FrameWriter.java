@@ -144,7 +144,14 @@ final class FrameWriter implements ShuffleWriter {
         reducerBytes[reducer] += Math.max(1, length); // 0 would mean no records
         reducerRecords[reducer] += records;
         context.counters().addShuffleWritten(records, length);
-        output.accept(new Frame(map, reducer, sequences[reducer]++, records, layout.fingerprint(), bytes, length));
+        int offset = 0;
+        do {
+            int size = Math.min(Frame.MAX_BYTES, length - offset);
+            byte[] part = size == length ? bytes : Arrays.copyOfRange(bytes, offset, offset + size);
+            offset += size;
+            output.accept(new Frame(
+                    map, reducer, sequences[reducer]++, records, layout.fingerprint(), part, size, length - offset));
+        } while (offset < length);
     }
 
     @Override

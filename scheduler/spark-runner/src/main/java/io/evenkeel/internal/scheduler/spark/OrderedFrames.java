@@ -5,6 +5,7 @@ import io.evenkeel.error.ErrorCode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -43,9 +44,38 @@ final class OrderedFrames implements Closeable {
         this.reducer = window.firstReducer();
     }
 
-    /** Returns the next frame, or null at the end. */
+    /** Returns the next chunk as one frame, or null at the end. */
     @Nullable
     Frame next() throws IOException {
+        Frame first = nextFrame();
+        return first == null || first.remaining() == 0 ? first : assemble(first);
+    }
+
+    private Frame assemble(Frame first) throws IOException {
+        byte[] chunk = Arrays.copyOf(first.bytes(), first.length() + first.remaining());
+        for (Frame last = first; last.remaining() > 0; ) {
+            Frame part = nextFrame();
+            if (part == null || part.sequence() != last.sequence() + 1) { // another block would start at 0
+                throw new EngineException(
+                        ErrorCode.CORRUPT_DATA,
+                        "Spark's shuffle lost the frames after frame " + last.sequence() + " of map " + last.map()
+                                + " for reducer " + last.reducer());
+            }
+            System.arraycopy(part.bytes(), 0, chunk, chunk.length - last.remaining(), part.length());
+            last = part;
+        }
+        return new Frame(
+                first.map(),
+                first.reducer(),
+                first.sequence(),
+                first.records(),
+                first.layout(),
+                chunk,
+                chunk.length,
+                0);
+    }
+
+    private @Nullable Frame nextFrame() throws IOException {
         Iterator<Buffered> rest = sorted;
         if (rest == null) {
             while (fetched.hasNext()) {
@@ -54,7 +84,7 @@ final class OrderedFrames implements Closeable {
                     sequence++;
                     return frame;
                 }
-                buffered.add(new Buffered(withBytes(frame, IN_STORE), store.size()));
+                buffered.add(new Buffered(frame.withBytes(IN_STORE), store.size()));
                 store.add(frame.bytes());
             }
             buffered.sort(ORDER);
@@ -66,7 +96,7 @@ final class OrderedFrames implements Closeable {
         }
         Buffered next = rest.next();
         advanceTo(next.header());
-        return withBytes(next.header(), store.get(next.number()));
+        return next.header().withBytes(store.get(next.number()));
     }
 
     private void advanceTo(Frame frame) {
@@ -80,11 +110,6 @@ final class OrderedFrames implements Closeable {
         map = frame.map();
         reducer = frame.reducer();
         sequence = expected + 1;
-    }
-
-    private static Frame withBytes(Frame frame, byte[] bytes) {
-        return new Frame(
-                frame.map(), frame.reducer(), frame.sequence(), frame.records(), frame.layout(), bytes, frame.length());
     }
 
     @Override
