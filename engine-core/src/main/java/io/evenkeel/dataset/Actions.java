@@ -149,6 +149,11 @@ final class Actions {
             implements PartitionAction<T, List<A>> {
 
         @Override
+        public String whyPartitionsMatter() {
+            return "aggregate " + ZeroValues.NOT_NEUTRAL;
+        }
+
+        @Override
         @SuppressWarnings("unchecked") // rows are combined to what the functions give
         public List<A> run(Records<T> rows, TaskContext context) throws Exception {
             SerializableBiFunction<A, A, A> neverMerged = (first, second) -> first;

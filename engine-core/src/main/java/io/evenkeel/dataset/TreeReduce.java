@@ -33,6 +33,11 @@ final class TreeReduce {
             implements Operator<T, Pair<Integer, A>> {
 
         @Override
+        public String whyPartitionsMatter() {
+            return ZeroValues.NOT_NEUTRAL;
+        }
+
+        @Override
         public Records<Pair<Integer, A>> open(Records<T> input, TaskContext context) throws Exception {
             List<Pair<Integer, A>> results = new ArrayList<>();
             int task = context.attempt().partition().value();

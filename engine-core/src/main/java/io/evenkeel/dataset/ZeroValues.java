@@ -13,6 +13,9 @@ import java.util.Collections;
 /** Checks the initial value of {@code aggregate} and {@code treeAggregate}, with which every task starts. Stateless. */
 final class ZeroValues {
 
+    /** Why an action keeps its partitions unless {@link #allowSplits} holds. */
+    static final String NOT_NEUTRAL = "counts its initial value once for each partition, and that value is not neutral";
+
     private ZeroValues() {}
 
     /**

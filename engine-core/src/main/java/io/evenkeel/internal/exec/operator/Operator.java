@@ -21,6 +21,11 @@ public interface Operator<I, O> extends Serializable {
         return true;
     }
 
+    /** Returns what follows its call site in reports of skew that remains because it {@link #seesPartitions}. */
+    default String whyPartitionsMatter() {
+        return "sees how rows lie in partitions";
+    }
+
     /**
      * Whether each row it gives comes of one input row, and none of the end: where the input's rows pause, its own pause, and go
      * on with them. A long chain of such operators is run link by link, not by calls within calls.

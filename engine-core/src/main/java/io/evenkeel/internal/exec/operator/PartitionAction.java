@@ -23,6 +23,11 @@ public interface PartitionAction<T, R> extends Serializable {
         return PartitionVisibility.NUMBERS;
     }
 
+    /** Returns why the {@link #sight} is {@code NUMBERS}, for reports of skew that remains. */
+    default String whyPartitionsMatter() {
+        return "the action sees the numbers of partitions";
+    }
+
     /** The functions by which it looks at rows; null if it may look at all there is of them. */
     default @Nullable List<SerializableFunction<Object, Object>> readers() {
         return null;

@@ -3,6 +3,7 @@ package io.evenkeel.internal.scheduler.dag;
 import io.evenkeel.id.NodeId;
 import io.evenkeel.id.StageId;
 import io.evenkeel.internal.codec.KeyOrder;
+import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.exec.operator.PartitionVisibility;
 import io.evenkeel.internal.plan.CacheNode;
 import io.evenkeel.internal.plan.Determinism;
@@ -79,17 +80,17 @@ final class ReadSites {
     static List<ReadSite> ofResult(
             StageId stage,
             PlanNode root,
-            PartitionVisibility sight,
+            PartitionAction<?, ?> action,
             boolean isWhole,
             AuxiliaryStages auxiliary,
             ExternalCache kept) {
+        PartitionVisibility sight = action.sight();
         ReadSites sites = new ReadSites(auxiliary, kept, List.of(stage));
         sites.showsCount = sight == PartitionVisibility.COUNT;
         sites.keepsCount = sight == PartitionVisibility.BOUNDARIES;
         Optional<String> fixed = !isWhole
                 ? Optional.of("the action selects partitions")
-                : Optional.of("the action sees the numbers of partitions")
-                        .filter(reason -> sight == PartitionVisibility.NUMBERS);
+                : Optional.of(action.whyPartitionsMatter()).filter(reason -> sight == PartitionVisibility.NUMBERS);
         return sites.collect(List.of(new Place(root, 0, fixed, !isWhole, isWhole)));
     }
 
@@ -152,7 +153,7 @@ final class ReadSites {
         @Override
         public List<Place> pipe(PipeNode node) {
             Optional<String> reason = node.operator().seesPartitions()
-                    ? Optional.of(node.callSite() + " sees how rows lie in partitions")
+                    ? Optional.of(node.callSite() + " " + node.operator().whyPartitionsMatter())
                     : Optional.empty();
             return List.of(place.below(node.input(), reason));
         }

@@ -102,7 +102,7 @@ public final class StagePlanner {
         StageSteps steps = StageSteps.upTo(root, kept);
         StageId id = new StageId(nextStage++);
         List<ReadSite> sites =
-                ReadSites.ofResult(id, read, action.sight(), partitions.size() == root.partitions(), auxiliary, kept);
+                ReadSites.ofResult(id, read, action, partitions.size() == root.partitions(), auxiliary, kept);
         ResultStage result = new ResultStage(
                 id, root.partitions(), inputs(steps, sites), sites, root.determinism(), callSite.toString());
         addAuxiliary(result, producers);

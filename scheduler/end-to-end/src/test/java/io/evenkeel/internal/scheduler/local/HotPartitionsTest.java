@@ -105,6 +105,9 @@ final class HotPartitionsTest {
         assertThat(values.<Long>aggregate(() -> 10L, Long::sum, Long::sum)).isEqualTo(expected);
         assertThat(values.<Long>treeAggregate(() -> 10L, Long::sum, Long::sum)).isEqualTo(expected);
         assertThat(rules()).doesNotContain("split");
+        assertThat(cluster.events(EngineEvent.SkewRemains.class))
+                .hasSize(2)
+                .allSatisfy(remains -> assertThat(remains.reason()).contains("initial value", "not neutral"));
         cluster.forgetEvents();
 
         assertThat(values.<Long>aggregate(() -> 10L, Math::max, Math::max)).isEqualTo(ROWS - 1L);
