@@ -24,6 +24,10 @@ public final class UniformCost {
 
     private static final double MOST = 1.02;
     private static final int WARM_UP = 20;
+
+    /** A session has its own threads and directories, which can shift all its times alike, so it serves only a few pairs. */
+    private static final int PAIRS_PER_SESSION = 10;
+
     private static final Median MEDIAN = new Median();
 
     private UniformCost() {}
@@ -63,14 +67,10 @@ public final class UniformCost {
         long rows = arguments.length > 0 ? Long.parseLong(arguments[0]) : 2_000_000;
         int pairs = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 101;
         List<String> names = Stream.of(arguments).skip(2).toList();
-        AtomicInteger started = new AtomicInteger();
         boolean holds = true;
-        try (EngineSession off = session(false, started);
-                EngineSession on = session(true, started)) {
-            for (Job job : JOBS) {
-                if (names.isEmpty() || names.contains(job.name())) {
-                    holds &= measure(job, rows, pairs, List.of(off, on), started);
-                }
+        for (Job job : JOBS) {
+            if (names.isEmpty() || names.contains(job.name())) {
+                holds &= measure(job, rows, pairs);
             }
         }
         if (!holds) {
@@ -78,20 +78,34 @@ public final class UniformCost {
         }
     }
 
-    private static boolean measure(Job job, long rows, int pairs, List<EngineSession> sessions, AtomicInteger started) {
+    /** Stores the times of some pairs in new sessions, after one that is not counted. Returns the most extra jobs and stages. */
+    private static int runPairs(Job job, long rows, int from, int to, double[][] seconds) {
+        AtomicInteger started = new AtomicInteger();
+        int firstSide = Math.floorMod(from / PAIRS_PER_SESSION, 2);
+        int extra = 0;
+        try (EngineSession first = session(firstSide == 1, started);
+                EngineSession second = session(firstSide == 0, started)) {
+            for (int pair = from - 1; pair < to; pair++) {
+                int[] stages = new int[2];
+                for (int turn = 0; turn < 2; turn++) {
+                    int side = (pair + turn) & 1;
+                    started.set(0);
+                    long start = cpuNanos();
+                    job.action().run(side == firstSide ? first : second, rows);
+                    seconds[side][Math.max(0, Math.max(from, pair))] = (cpuNanos() - start) / 1e9;
+                    stages[side] = started.get();
+                }
+                extra = Math.max(extra, stages[1] - stages[0]);
+            }
+        }
+        return extra;
+    }
+
+    private static boolean measure(Job job, long rows, int pairs) {
         double[][] seconds = new double[2][pairs];
         int extra = 0;
-        for (int pair = -WARM_UP; pair < pairs; pair++) {
-            int[] stages = new int[2];
-            for (int turn = 0; turn < 2; turn++) {
-                int side = (pair + turn) & 1;
-                started.set(0);
-                long start = cpuNanos();
-                job.action().run(sessions.get(side), rows);
-                seconds[side][Math.max(0, pair)] = (cpuNanos() - start) / 1e9;
-                stages[side] = started.get();
-            }
-            extra = Math.max(extra, stages[1] - stages[0]);
+        for (int from = -WARM_UP; from < pairs; from += PAIRS_PER_SESSION) {
+            extra = Math.max(extra, runPairs(job, rows, from, Math.min(pairs, from + PAIRS_PER_SESSION), seconds));
         }
         double[] ratios = IntStream.range(0, pairs)
                 .mapToDouble(pair -> seconds[1][pair] / seconds[0][pair])

@@ -29,6 +29,9 @@ public final class StragglerDetector {
     /** So many remaining rows are worth a split before their cost is known. */
     private static final long MANY_ROWS = 1 << 16;
 
+    /** With two slots, only a task that has all of the input has twice the share of a slot. */
+    private static final double MOST_OF_INPUT = 0.75;
+
     /** Multiples of the settings: for a split while no slot is idle, for unknown remaining rows, and without other tasks. */
     private static final int WHILE_BUSY = 4;
 
@@ -110,10 +113,11 @@ public final class StragglerDetector {
         if (isStarted && now - windowNanos < Math.min(CHEAP_WINDOW_NANOS, CHEAP_ROW_NANOS * (rows - windowRows))) {
             return true;
         }
-        long cpuNow = cpuClock.getAsLong();
+        // A short task never reads the CPU clock: the first window counts in wall time, and one slow window is ignored.
+        long cpuNow = isStarted ? cpuClock.getAsLong() : -1;
         if (isStarted) {
             wall.add(now - windowNanos, rows - windowRows);
-            cpu.add(cpuNow - windowCpuNanos, rows - windowRows);
+            cpu.add(windowCpuNanos < 0 ? now - windowNanos : cpuNow - windowCpuNanos, rows - windowRows);
         }
         isStarted = true;
         windowNanos = now;
@@ -152,7 +156,7 @@ public final class StragglerDetector {
 
     /** Returns why the task is a straggler; empty if it is none. */
     public Optional<String> diagnose(boolean waits) {
-        if (inputShare * load.clusterSlots() >= 2) {
+        if (inputShare * load.clusterSlots() >= 2 || inputShare >= MOST_OF_INPUT) {
             return Optional.of("it has " + Math.round(100 * inputShare) + " % of the input of its stage");
         }
         long least = load.settings().minRemainingNanos();

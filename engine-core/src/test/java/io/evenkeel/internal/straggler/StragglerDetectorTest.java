@@ -74,7 +74,7 @@ class StragglerDetectorTest {
             wallNanos = 50 * row;
             news += detector.observe(row, -1) ? 1 : 0;
         }
-        assertThat(reads[0]).isEqualTo(2);
+        assertThat(reads[0]).isEqualTo(1);
         assertThat(news).isGreaterThan(10);
     }
 
@@ -91,6 +91,15 @@ class StragglerDetectorTest {
         assertThat(foundAt(ROWS, 0.125, false, row -> USUAL_NANOS, 0)).isEqualTo(-1);
         finishOthers();
         assertThat(foundAt(100 * ROWS, 0, false, row -> USUAL_NANOS, 0)).isEqualTo(1);
+    }
+
+    @Test
+    void mostOfTheInputIsLargeOnTwoSlots() {
+        ExecutorLoad two = new ExecutorLoad(load.settings(), 2);
+        assertThat(new StragglerDetector(two, history, 0, 0.8, () -> 0, () -> 0).diagnose(false))
+                .contains("it has 80 % of the input of its stage");
+        assertThat(new StragglerDetector(two, history, 0, 0.6, () -> 0, () -> 0).diagnose(false))
+                .isEmpty();
     }
 
     @Test

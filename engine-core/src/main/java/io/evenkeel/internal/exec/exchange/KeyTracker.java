@@ -37,6 +37,10 @@ public final class KeyTracker {
     private final ByteWriter encoded = new ByteWriter(0);
     private final Map<String, Codec<Object>> codecsOfLongKeys = new HashMap<>();
     private int[] rowBytes = {};
+
+    /** The length of all rows of the batch, or -1 if {@link #rowBytes} has them. */
+    private int commonBytes;
+
     private int[] selected = {};
 
     /** Creates a tracker whose sketch has a given resolution; 0 tracks nothing. */
@@ -72,8 +76,7 @@ public final class KeyTracker {
         if (counting == null) {
             return;
         }
-        if (rowBytes.length < pairs.size()) {
-            rowBytes = new int[pairs.size()];
+        if (selected.length < pairs.size()) {
             selected = new int[pairs.size()];
         }
         int count = select(counting, pairs, hashes, partitions, areKeysTogether);
@@ -90,27 +93,23 @@ public final class KeyTracker {
         }
     }
 
-    /** Returns the number of selected rows. If there are any, {@link #rowBytes} holds the lengths of the batch. */
+    /** Returns the number of selected rows. */
     private int select(KeySketcher counting, Batch pairs, long[] hashes, int[] partitions, boolean areKeysTogether) {
-        int length = pairs.commonLength();
-        if (length < 0 || !areKeysTogether) {
+        commonBytes = areKeysTogether ? pairs.commonLength() : -1;
+        if (commonBytes < 0) {
+            rowBytes = rowBytes.length < pairs.size() ? new int[pairs.size()] : rowBytes;
             pairs.lengths(rowBytes);
             return counting.select(hashes, rowBytes, partitions, pairs.size(), selected);
         }
-        if (maySkip && counting.skips(hashes, length, pairs.size())) {
-            return 0;
-        }
-        int count = counting.select(hashes, length, pairs.size(), selected);
-        if (count > 0) {
-            pairs.lengths(rowBytes);
-        }
-        return count;
+        return maySkip && counting.skips(hashes, commonBytes, pairs.size())
+                ? 0
+                : counting.select(hashes, commonBytes, pairs.size(), selected);
     }
 
     /** Counts selected rows up to and including the first whose key the sketch wants, and returns its index, or {@code to}. */
     private int compete(KeySketcher counting, long[] hashes, int from, int to) {
         for (int next = from; next < to; next++) {
-            if (counting.compete(hashes[selected[next]], rowBytes[selected[next]])) {
+            if (counting.compete(hashes[selected[next]], commonBytes < 0 ? rowBytes[selected[next]] : commonBytes)) {
                 return next;
             }
         }

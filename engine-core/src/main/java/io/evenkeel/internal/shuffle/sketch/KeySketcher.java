@@ -78,7 +78,14 @@ public final class KeySketcher {
 
     private final int k;
     private final int sampledFromBytes;
-    private final long[] sets;
+
+    /** The sets in which records have competed, which are few on uniform data. The first entry is unused. */
+    private long[] sets;
+
+    /** The offset of each set in {@link #sets}, or 0. */
+    private final int[] bases;
+
+    private int usedSets = 1;
 
     /** What went through each set, as a counter. */
     private final long[] totals;
@@ -87,7 +94,10 @@ public final class KeySketcher {
     private final byte[] standsOut;
 
     private final int mask;
-    private final @Nullable KeySample[] samples;
+
+    /** Four for each entry of {@link #sets}. */
+    private @Nullable KeySample[] samples;
+
     private final SkippedRecords skipped;
     private int last;
 
@@ -113,11 +123,12 @@ public final class KeySketcher {
         this.k = k;
         this.sampledFromBytes = sampledFromBytes;
         int count = k <= 4 ? 4 : Integer.highestOneBit(k - 1) << 1;
-        this.sets = new long[count << SET_BITS];
+        this.sets = new long[(1 + count / 4) << SET_BITS];
+        this.bases = new int[count];
         this.totals = new long[count];
         this.standsOut = new byte[count];
         this.mask = count - 1;
-        this.samples = new KeySample[count * WAYS];
+        this.samples = new KeySample[(1 + count / 4) * WAYS];
         this.skipped = new SkippedRecords(k, count);
     }
 
@@ -276,7 +287,7 @@ public final class KeySketcher {
     public boolean compete(long hash, int recordBytes) {
         competitors++;
         int set = setOf(hash, mask);
-        int base = set << SET_BITS;
+        int base = bases[set] != 0 ? bases[set] : addSet(set);
         long[] counters = sets;
         long one = ONE_RECORD + recordBytes;
         int way;
@@ -289,16 +300,25 @@ public final class KeySketcher {
         } else if (counters[base + 3] == hash) {
             way = 3;
         } else {
-            return contend(set, base, hash, recordBytes);
+            return contend(base, hash, recordBytes);
         }
         counters[base + COUNTERS + way] += one;
         long lives = counters[base + LIVES + way];
         counters[base + LIVES + way] = lives + weight(recordBytes);
-        last = set * WAYS + way;
+        last = (base >> SET_BITS) * WAYS + way;
         return lives >= 0;
     }
 
-    private boolean contend(int set, int base, long hash, int recordBytes) {
+    private int addSet(int set) {
+        if (usedSets << SET_BITS == sets.length) {
+            sets = Arrays.copyOf(sets, (1 + totals.length) << SET_BITS);
+            samples = Arrays.copyOf(samples, (1 + totals.length) * WAYS);
+        }
+        bases[set] = usedSets++ << SET_BITS;
+        return bases[set];
+    }
+
+    private boolean contend(int base, long hash, int recordBytes) {
         long[] counters = sets;
         int way = (int) competitors & (WAYS - 1);
         long weight = weight(recordBytes);
@@ -312,7 +332,7 @@ public final class KeySketcher {
         if ((competitors & (SIZED_EVERY - 1)) == 0) {
             byteShift = 63 - Long.numberOfLeadingZeros(bytes / records | 1);
         }
-        last = set * WAYS + way;
+        last = (base >> SET_BITS) * WAYS + way;
         return (recordBytes >= sampledFromBytes || weight > LARGE_WEIGHT) && taken != 0;
     }
 
@@ -350,9 +370,9 @@ public final class KeySketcher {
         long fewBytes = allBytes / k / 2;
         List<KeyEntry> entries = new ArrayList<>();
         for (int set = 0; set <= mask; set++) {
-            int base = set << SET_BITS;
+            int base = bases[set];
             long missed = totals[set];
-            for (int way = 0; way < WAYS; way++) {
+            for (int way = 0; way < WAYS && base != 0; way++) {
                 missed -= sets[base + COUNTERS + way];
             }
             untrackedRecords = Math.max(untrackedRecords, missed >>> BYTE_BITS);
@@ -361,7 +381,7 @@ public final class KeySketcher {
                 long least = sets[base + COUNTERS + way];
                 long most = least + missed;
                 if (least >>> BYTE_BITS > fewRecords || (least & BYTES) > fewBytes) {
-                    KeySample sample = sets[base + LIVES + way] < 0 ? samples[set * WAYS + way] : null;
+                    KeySample sample = sets[base + LIVES + way] < 0 ? samples[(base >> SET_BITS) * WAYS + way] : null;
                     entries.add(new KeyEntry(
                             sets[base + way],
                             least >>> BYTE_BITS,

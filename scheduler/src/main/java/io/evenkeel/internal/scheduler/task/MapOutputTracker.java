@@ -8,7 +8,10 @@ import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.scheduler.dag.ShuffleMapStage;
 import io.evenkeel.internal.shuffle.MapStatus;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -16,7 +19,7 @@ import java.util.TreeMap;
 /** Which map outputs exist, and where, for every shuffle that was not released. Confined to the scheduler's thread. */
 final class MapOutputTracker {
 
-    private final NavigableMap<ShuffleId, ShuffleOutputs> shuffles = new TreeMap<>();
+    private final Map<ShuffleId, ShuffleOutputs> shuffles = new LinkedHashMap<>();
     private final int firstStageAttempt;
 
     MapOutputTracker(int firstStageAttempt) {
@@ -84,6 +87,7 @@ final class MapOutputTracker {
                 readers.add(outputs);
             }
         }
+        readers.sort(Comparator.comparing(outputs -> outputs.producer().output()));
         return readers;
     }
 

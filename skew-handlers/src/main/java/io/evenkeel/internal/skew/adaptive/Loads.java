@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -67,13 +66,15 @@ final class Loads {
         this.keys = JoinKeys.of(site, volumes, statistics);
         this.produced = new double[site.reducers()];
         this.all = new double[site.reducers()];
+        double sum = 0;
         for (int reducer = 0; reducer < all.length; reducer++) {
             produced[reducer] = oneToOne(reducer) + keys.extraPairs(reducer);
             all[reducer] = Load.cost(read(reducer), bytes(reducer))
                     + produced[reducer]
                     + (inPlace.get(reducer) ? upstream : 0);
+            sum += all[reducer];
         }
-        this.total = Arrays.stream(all).sum();
+        this.total = sum;
         this.typical = Math.min(median(), MAX_ABOVE_MEAN * total / all.length);
     }
 
@@ -113,11 +114,13 @@ final class Loads {
     private double median() {
         boolean countsAll =
                 all.length == 2 || (site.operator() instanceof ReduceOperator.Sort sort && sort.isInParts());
-        double[] filled = Arrays.stream(all)
-                .filter(load -> load > 0 || countsAll)
-                .sorted()
-                .toArray();
-        return filled.length == 0 ? 0 : filled[(filled.length - 1) / 2];
+        double[] sorted = all.clone();
+        Arrays.sort(sorted);
+        int first = 0;
+        while (!countsAll && first < sorted.length && sorted[first] <= 0) {
+            first++;
+        }
+        return first == sorted.length ? 0 : sorted[(first + sorted.length - 1) / 2];
     }
 
     int inputs() {
@@ -260,11 +263,14 @@ final class Loads {
 
     /** Returns the hot reducers whose rows are in the shuffles, the hottest first. */
     List<Integer> hot() {
-        return IntStream.range(0, all.length)
-                .filter(reducer -> isShuffled(reducer) && isHot(reducer))
-                .boxed()
-                .sorted(Comparator.<Integer>comparingDouble(this::of).reversed())
-                .toList();
+        List<Integer> hot = new ArrayList<>();
+        for (int reducer = 0; reducer < all.length; reducer++) {
+            if (isShuffled(reducer) && isHot(reducer)) {
+                hot.add(reducer);
+            }
+        }
+        hot.sort((one, other) -> Double.compare(all[other], all[one]));
+        return hot;
     }
 
     /** Returns the hot reducers, or the only one if it is large. */
