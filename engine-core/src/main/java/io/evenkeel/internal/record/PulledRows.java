@@ -48,7 +48,7 @@ public final class PulledRows<T> implements Iterator<T> {
 
     /** Lets a checked exception through where none is declared. */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the caller says what the compiler is to believe
-    private static <E extends Exception> E unchecked(Exception e) throws E {
+    public static <E extends Exception> E unchecked(Exception e) throws E {
         throw (E) e;
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Makes slices of any rows by reading them. This is the fallback for input that is not {@link Divisible}. Confined to the
  * task's thread.
  */
-public final class RowSlicer implements SubtaskPool.Input {
+public final class RowSlicer implements SubtaskPool.Input<InputSlice> {
 
     private static final int MAX_DEPTH = 8;
 

@@ -19,11 +19,13 @@ final class SliceQueue<S> {
 
         final S slice;
         private final Deque<Output> outputs = new ArrayDeque<>();
+        private final long sliceBytes;
         private long bytes;
         private boolean hasEnded;
         private @Nullable Throwable failure;
 
-        private Entry(S slice) {
+        private Entry(S slice, long sliceBytes) {
+            this.sliceBytes = sliceBytes;
             this.slice = slice;
         }
     }
@@ -31,16 +33,29 @@ final class SliceQueue<S> {
     private record Output(Object value, long bytes) {}
 
     private final long maxBytes;
+    private final long maxTotalBytes;
+    private long totalBytes;
     private final Deque<Entry<S>> open = new ArrayDeque<>();
     private final Deque<Entry<S>> unclaimed = new ArrayDeque<>();
 
-    /** @param maxBytes a slice with so much buffered output takes no more */
-    SliceQueue(long maxBytes) {
+    /**
+     * @param maxBytes a slice with so much buffered output takes no more
+     * @param maxTotalBytes if all slices and their outputs have so much, only the first slice takes more
+     */
+    SliceQueue(long maxBytes, long maxTotalBytes) {
+        this.maxTotalBytes = maxTotalBytes;
         this.maxBytes = maxBytes;
     }
 
-    void add(S slice) {
-        Entry<S> entry = new Entry<>(slice);
+    /** Returns whether the total is used up. An empty queue is never full. */
+    boolean isFull() {
+        return totalBytes >= maxTotalBytes && !open.isEmpty();
+    }
+
+    /** Adds a slice that itself holds so many bytes. */
+    void add(S slice, long bytes) {
+        Entry<S> entry = new Entry<>(slice, bytes);
+        totalBytes += bytes;
         open.add(entry);
         unclaimed.add(entry);
     }
@@ -61,12 +76,14 @@ final class SliceQueue<S> {
     }
 
     /** Adds output of a claimed slice. Returns false, having added nothing, if its buffer is full. */
+    @SuppressWarnings("ReferenceEquality") // entries have no other identity
     boolean offer(Entry<S> entry, Object output, long bytes) {
-        if (entry.bytes >= maxBytes) {
+        if (entry.bytes >= maxBytes || (isFull() && entry != open.peek())) {
             return false;
         }
         entry.outputs.add(new Output(output, bytes));
         entry.bytes += bytes;
+        totalBytes += bytes;
         return true;
     }
 
@@ -83,6 +100,7 @@ final class SliceQueue<S> {
             Output output = first.outputs.poll();
             if (output != null) {
                 first.bytes -= output.bytes();
+                totalBytes -= output.bytes();
                 return output.value();
             } else if (!first.hasEnded) {
                 return null;
@@ -91,7 +109,7 @@ final class SliceQueue<S> {
             } else if (first.failure != null) {
                 throw first.failure instanceof Exception known ? known : new IllegalStateException(first.failure);
             }
-            open.remove();
+            totalBytes -= open.remove().sliceBytes;
         }
         return null;
     }

@@ -2,7 +2,6 @@ package io.evenkeel.internal.straggler;
 
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
-import io.evenkeel.internal.exec.operator.InputSlice;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
@@ -11,6 +10,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe: one lock. {@link #next} and {@link #close} belong to the task's thread, which must close the pool.
  */
-public final class SubtaskPool implements AutoCloseable {
+public final class SubtaskPool<S> implements AutoCloseable {
 
     /** How often a waiting task looks for idle slots and for its cancellation, and how long a thread waits for a slice. */
     private static final long PATIENCE_MILLIS = 10;
@@ -30,11 +30,11 @@ public final class SubtaskPool implements AutoCloseable {
 
     /** Detaches slices from the task's input. */
     @FunctionalInterface
-    public interface Input {
+    public interface Input<S> {
 
         /** Returns null after the last slice. */
         @Nullable
-        InputSlice next() throws Exception;
+        S next() throws Exception;
     }
 
     /** Takes the output of one slice. */
@@ -47,12 +47,12 @@ public final class SubtaskPool implements AutoCloseable {
 
     /** Processes slices, on one thread. */
     @FunctionalInterface
-    public interface Worker {
-        void run(InputSlice slice, Output output) throws Exception;
+    public interface Worker<S> {
+        void run(S slice, Output output) throws Exception;
     }
 
     /** Has another executor process slices. Used by one thread, which closes it. */
-    public interface RemoteWorker extends Worker, AutoCloseable {
+    public interface RemoteWorker<S> extends Worker<S>, AutoCloseable {
 
         /** Borrows the slot, and returns whether that has worked. */
         boolean open();
@@ -64,10 +64,20 @@ public final class SubtaskPool implements AutoCloseable {
         void close();
     }
 
+    /**
+     * What a pool may use. Each thread may hold one further output.
+     *
+     * @param sliceBytes the buffered output of each slice
+     * @param totalBytes all slices and their buffered output, which only the first slice may exceed
+     * @param bytesOf what a slice itself holds
+     */
+    public record Limits<S>(int threads, long sliceBytes, long totalBytes, ToLongFunction<S> bytesOf) {}
+
+    private final Limits<S> limits;
     private final ExecutorLoad load;
-    private final Input input;
-    private final Supplier<Worker> workers;
-    private final Supplier<@Nullable RemoteWorker> remoteWorkers;
+    private final Input<S> input;
+    private final Supplier<Worker<S>> workers;
+    private final Supplier<@Nullable RemoteWorker<S>> remoteWorkers;
     private final ThreadFactory threadFactory;
     private final Runnable checkCancelled;
 
@@ -77,7 +87,7 @@ public final class SubtaskPool implements AutoCloseable {
     private final Condition hasRoom = lock.newCondition();
 
     // guarded by the lock
-    private final SliceQueue<InputSlice> queue;
+    private final SliceQueue<S> queue;
     private int running;
     private int working;
 
@@ -91,41 +101,41 @@ public final class SubtaskPool implements AutoCloseable {
      * Creates a pool without threads.
      *
      * @param remoteWorkers returns null if no other executor can help now; must not wait
-     * @param maxBytes the buffered output of each slice
      */
     public SubtaskPool(
             ExecutorLoad load,
-            Input input,
-            Supplier<Worker> workers,
-            Supplier<@Nullable RemoteWorker> remoteWorkers,
+            Input<S> input,
+            Supplier<Worker<S>> workers,
+            Supplier<@Nullable RemoteWorker<S>> remoteWorkers,
             ThreadFactory threadFactory,
             Runnable checkCancelled,
-            long maxBytes) {
+            Limits<S> limits) {
+        this.limits = limits;
         this.load = load;
         this.input = input;
         this.workers = workers;
         this.remoteWorkers = remoteWorkers;
         this.threadFactory = threadFactory;
         this.checkCancelled = checkCancelled;
-        this.queue = new SliceQueue<>(maxBytes);
+        this.queue = new SliceQueue<>(limits.sliceBytes(), limits.totalBytes());
     }
 
     /** Returns the next output, or null after the last. Throws what a slice has thrown, after the output before it. */
     public @Nullable Object next() throws Exception {
-        InputSlice slice = null;
+        S slice = null;
         while (true) {
             checkCancelled.run();
             lock.lock();
             try {
                 if (slice != null) {
-                    queue.add(slice);
+                    queue.add(slice, limits.bytesOf().applyAsLong(slice));
                     hasSlice.signal();
                 }
                 addThreads();
                 if (!wantsSlice()) {
                     Object output = queue.poll();
+                    hasRoom.signalAll(); // even without an output, another slice may be the first now
                     if (output != null || (isExhausted && queue.size() == 0)) {
-                        hasRoom.signalAll();
                         return output;
                     } else if (!wantsSlice()) {
                         awaitOutput();
@@ -142,7 +152,10 @@ public final class SubtaskPool implements AutoCloseable {
     }
 
     private boolean wantsSlice() {
-        return !isExhausted && queue.unclaimed() <= 2 * running && queue.size() <= SLICES_PER_THREAD * running;
+        return !isExhausted
+                && !queue.isFull()
+                && queue.unclaimed() <= 2 * running
+                && queue.size() <= SLICES_PER_THREAD * running;
     }
 
     @SuppressWarnings("WaitNotInLoop") // the caller loops
@@ -156,13 +169,13 @@ public final class SubtaskPool implements AutoCloseable {
     }
 
     private void addThreads() {
-        while (queue.unclaimed() > running - working) {
+        while (queue.unclaimed() > running - working && running < limits.threads()) {
             if (running == 0) {
                 start(() -> work(workers, this::claimForOwnSlot), () -> {});
             } else if (load.tryBorrow()) {
                 start(() -> work(workers, () -> claim(load::tryYield, load::release)), load::release);
             } else {
-                RemoteWorker remote = remoteWorkers.get();
+                RemoteWorker<S> remote = remoteWorkers.get();
                 if (remote == null) {
                     return;
                 }
@@ -184,17 +197,17 @@ public final class SubtaskPool implements AutoCloseable {
         }
     }
 
-    private void workRemotely(RemoteWorker remote) {
+    private void workRemotely(RemoteWorker<S> remote) {
         try (remote) {
             boolean isOpen = remote.open();
             work(() -> remote, () -> claim(() -> !isOpen || remote.isSpent(), () -> {}));
         }
     }
 
-    private void work(Supplier<Worker> source, Supplier<SliceQueue.@Nullable Entry<InputSlice>> claims) {
-        Worker worker = null;
-        for (SliceQueue.Entry<InputSlice> entry = claims.get(); entry != null; entry = claims.get()) {
-            SliceQueue.Entry<InputSlice> claimed = entry;
+    private void work(Supplier<Worker<S>> source, Supplier<SliceQueue.@Nullable Entry<S>> claims) {
+        Worker<S> worker = null;
+        for (SliceQueue.Entry<S> entry = claims.get(); entry != null; entry = claims.get()) {
+            SliceQueue.Entry<S> claimed = entry;
             Throwable failure = null;
             try {
                 worker = worker == null ? source.get() : worker;
@@ -213,7 +226,7 @@ public final class SubtaskPool implements AutoCloseable {
         }
     }
 
-    private SliceQueue.@Nullable Entry<InputSlice> claimForOwnSlot() {
+    private SliceQueue.@Nullable Entry<S> claimForOwnSlot() {
         return claim(() -> false, null);
     }
 
@@ -223,12 +236,12 @@ public final class SubtaskPool implements AutoCloseable {
      * @param yields returns true if the slot is needed elsewhere, and has then released it
      * @param release releases a borrowed slot; null for the task's own, whose thread stays until the pool is closed
      */
-    private SliceQueue.@Nullable Entry<InputSlice> claim(BooleanSupplier yields, @Nullable Runnable release) {
+    private SliceQueue.@Nullable Entry<S> claim(BooleanSupplier yields, @Nullable Runnable release) {
         lock.lock();
         try {
             for (boolean isPatient = true; ; isPatient = awaitSlice()) {
                 boolean hasYielded = yields.getAsBoolean();
-                SliceQueue.Entry<InputSlice> entry = isClosed || hasYielded ? null : queue.claim();
+                SliceQueue.Entry<S> entry = isClosed || hasYielded ? null : queue.claim();
                 if (entry != null) {
                     working++;
                     hasOutput.signal(); // the task may detach another slice
@@ -257,7 +270,7 @@ public final class SubtaskPool implements AutoCloseable {
         }
     }
 
-    private void emit(SliceQueue.Entry<InputSlice> entry, Object output, long bytes) {
+    private void emit(SliceQueue.Entry<S> entry, Object output, long bytes) {
         lock.lock();
         try {
             for (checkOpen(); !queue.offer(entry, output, bytes); checkOpen()) {

@@ -2,6 +2,7 @@ package io.evenkeel.internal.task;
 
 import io.evenkeel.id.ShuffleId;
 import io.evenkeel.internal.exec.exchange.HotPart;
+import io.evenkeel.internal.exec.exchange.ReadAhead;
 import io.evenkeel.internal.exec.exchange.Redistribution;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.window.GroupSplit;
@@ -12,6 +13,7 @@ import io.evenkeel.internal.plan.adapt.Redirect;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.spill.SpillContext;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Opens a reduce operator on the share of the shuffled rows that its task is to read. Confined to the task's thread. */
 final class ReduceStepOpener {
@@ -27,18 +29,28 @@ final class ReduceStepOpener {
     }
 
     ReduceInputs inputs(Step step, TaskInput input) {
+        return inputs(step, input, null);
+    }
+
+    private ReduceInputs inputs(Step step, TaskInput input, @Nullable ReadAhead readAhead) {
         ReduceInputs inputs = new ReduceInputs(task, services.chunks(), spills, services.combineBytes());
         List<ShuffleId> shuffles = input.shuffles(step);
         for (int number = 0; number < shuffles.size(); number++) {
-            inputs.add(task.inputs(shuffles.get(number)), shuffles.get(number), input.share(number));
+            inputs.add(task.inputs(shuffles.get(number)), shuffles.get(number), input.share(number), readAhead);
         }
         return inputs;
     }
 
     Records<Object> open(ReduceOperator operator, Step step, TaskInput input) throws Exception {
-        ReduceInputs inputs = inputs(step, input);
         Redirect redirect = input.redirect();
         HotPart part = redirect == null ? null : redirect.part();
+        boolean hasSerialPart = operator instanceof ReduceOperator.Group
+                || operator instanceof ReduceOperator.Cogroup
+                || (operator instanceof ReduceOperator.Aggregate && (redirect == null || redirect.isolatesKeys()));
+        ReduceInputs inputs = inputs(
+                step,
+                input,
+                hasSerialPart ? new SubtaskReadAhead(task, services, spills.memory(), part != null) : null);
         if (redirect != null && part != null) {
             Redistribution redistribution = operator.redistribution().orElseThrow();
             if (!redirect.isolatesKeys()) {

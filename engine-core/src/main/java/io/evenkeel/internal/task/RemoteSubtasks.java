@@ -39,12 +39,12 @@ final class RemoteSubtasks {
     }
 
     /** Returns a worker for a slot that is probably idle, or null. */
-    SubtaskPool.@Nullable RemoteWorker reserve() {
+    SubtaskPool.@Nullable RemoteWorker<InputSlice> reserve() {
         ExecutorId executor = isPointless ? null : others.reserve();
         return executor == null ? null : new Worker(executor);
     }
 
-    private final class Worker implements SubtaskPool.RemoteWorker {
+    private final class Worker implements SubtaskPool.RemoteWorker<InputSlice> {
 
         private final ExecutorId executor;
         private RemoteSlots.@Nullable Slot slot;

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.task;
 
 import io.evenkeel.internal.exec.operator.Divisible;
+import io.evenkeel.internal.exec.operator.InputSlice;
 import io.evenkeel.internal.exec.operator.RowPacer;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
@@ -144,7 +145,7 @@ final class SplitPoint implements RowPacer.Check {
         boolean usesOthers = splitter.mayUseOthers() && (isCostly || (isPortable && proven.runsOutput()));
         // Undecoded pieces of a file cannot be sent, and decoding is a small part of the work on costly rows.
         boolean decodesHere = usesOthers && !isPortable && input.areUnshared();
-        SubtaskPool.Input slices = divisible != null && canDetach() && !decodesHere
+        SubtaskPool.Input<InputSlice> slices = divisible != null && canDetach() && !decodesHere
                 ? () -> divisible.detach(sliceRows.getAsLong(), sliceBytes)
                 : slicer;
         splitter.start(chain, proven, slices, usesOthers, reason, () -> {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * One thread of a split task. It runs a {@link SubtaskPlan} on slice after slice, with its own copy of the program, and
  * emits for each slice rows, shuffle batches or an answer, and then an {@link End}. Confined to its thread.
  */
-final class SubtaskRun implements SubtaskPool.Worker, TaskContext {
+final class SubtaskRun implements SubtaskPool.Worker<InputSlice>, TaskContext {
 
     private static final int CHUNK_ROWS = 1 << 8;
     private static final long CHUNK_BYTES = 1 << 15;

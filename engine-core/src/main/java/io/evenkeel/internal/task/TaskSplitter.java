@@ -5,6 +5,7 @@ import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.internal.codec.RecordLayout;
 import io.evenkeel.internal.exec.aggregate.MergeableAction;
 import io.evenkeel.internal.exec.operator.Divisible;
+import io.evenkeel.internal.exec.operator.InputSlice;
 import io.evenkeel.internal.exec.operator.Operator;
 import io.evenkeel.internal.exec.operator.PacedRows;
 import io.evenkeel.internal.exec.operator.PartitionAction;
@@ -53,7 +54,7 @@ final class TaskSplitter implements SubtaskRun.Parent, AutoCloseable {
     private static final long MIN_SLICE_BYTES = 1 << 16;
     private static final long MAX_SLICE_BYTES = 1 << 22;
 
-    private record Running(SplittableChain chain, SubtaskPool pool, Callable<?> afterwards) {}
+    private record Running(SplittableChain chain, SubtaskPool<InputSlice> pool, Callable<?> afterwards) {}
 
     private final TaskRun task;
     private final ExecutorServices services;
@@ -209,26 +210,36 @@ final class TaskSplitter implements SubtaskRun.Parent, AutoCloseable {
     void start(
             SplittableChain chain,
             SubtaskPlan plan,
-            SubtaskPool.Input input,
+            SubtaskPool.Input<InputSlice> input,
             boolean usesOthers,
             String why,
             Callable<?> afterwards) {
         RemoteSubtasks remote = usesOthers ? new RemoteSubtasks(this, services, opened.bytes(), plan) : null;
-        String name = Thread.currentThread().getName() + "-subtask";
-        ThreadFactory threads = work -> {
-            Thread thread = new Thread(work, name);
-            thread.setDaemon(true);
-            return thread;
-        };
-        SubtaskPool pool = new SubtaskPool(
+        SubtaskPool<InputSlice> pool = new SubtaskPool<>(
                 services.load(),
                 input,
                 () -> new SubtaskRun(this, services, plan),
                 () -> remote == null ? null : remote.reserve(),
-                threads,
+                subtaskThreads(),
                 task::checkCancelled,
-                sliceBytes());
+                new SubtaskPool.Limits<>(Integer.MAX_VALUE, sliceBytes(), Long.MAX_VALUE, slice -> 0));
         running = new Running(chain, pool, afterwards);
+        reason = reason.isEmpty() ? why : reason;
+    }
+
+    /** Returns a factory of threads that are named after the calling one. */
+    static ThreadFactory subtaskThreads() {
+        String name = Thread.currentThread().getName() + "-subtask";
+        return work -> {
+            Thread thread = new Thread(work, name);
+            thread.setDaemon(true);
+            return thread;
+        };
+    }
+
+    /** Records a subtask that has run outside of a split. */
+    void addSubtask(TaskSplit.Subtask report, String why) {
+        reports.add(report);
         reason = reason.isEmpty() ? why : reason;
     }
 

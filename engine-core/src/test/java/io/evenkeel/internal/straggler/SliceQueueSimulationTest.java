@@ -44,7 +44,7 @@ class SliceQueueSimulationTest {
     private static boolean simulate(Random random) {
         ExecutorLoad load = new ExecutorLoad(StragglerSettings.from(Configuration.empty()), SLOTS);
         load.start(new StageId(0));
-        SliceQueue<Slice> queue = new SliceQueue<>(1 + random.nextInt(4));
+        SliceQueue<Slice> queue = new SliceQueue<>(1 + random.nextInt(4), 1 + random.nextInt(30));
         List<Worker> workers = new ArrayList<>(List.of(new Worker(false)));
         int rows = 1 + random.nextInt(100);
         int firstFailure = rows;
@@ -58,7 +58,7 @@ class SliceQueueSimulationTest {
                 int to = Math.min(rows, detached + random.nextInt(9));
                 int failsAt = to > detached && random.nextInt(15) == 0 ? detached + random.nextInt(to - detached) : -1;
                 firstFailure = failsAt < 0 ? firstFailure : Math.min(firstFailure, failsAt);
-                queue.add(new Slice(detached, to, failsAt));
+                queue.add(new Slice(detached, to, failsAt), random.nextInt(3));
                 detached = to;
             } else if (action == 1 && load.tryBorrow()) {
                 workers.add(new Worker(true));

@@ -18,6 +18,8 @@ record SkewedData(int rows) implements Serializable {
         EVEN,
         /** 30 % on one key. */
         HOT,
+        /** 90 % on one key. */
+        DOMINANT,
         /** 30 % null. */
         NULLS,
         ZIPF,
@@ -62,6 +64,7 @@ record SkewedData(int rows) implements Serializable {
         return switch (table) {
             case EVEN -> even;
             case HOT -> hash % 100 < 30 ? 0 : even;
+            case DOMINANT -> hash % 100 < 90 ? 0 : even;
             case NULLS -> hash % 100 < 30 ? null : (Long) even;
             case ZIPF -> (long) Math.pow(keys(), (hash % 1_000_003) / 1_000_003.0) - 1;
             case WARM -> hash % 100 < 5 ? 0 : even;

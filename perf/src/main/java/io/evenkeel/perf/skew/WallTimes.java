@@ -21,15 +21,21 @@ record WallTimes(SkewedData data, Path directory, PrintStream out) {
     private static final int WARM_UP = 2;
 
     /** What the function does with a value, and on how many slots. */
-    private record Form(String name, int slots, SerializableFunction<Long, Long> work, List<String> shapes) {}
+    private record Form(String name, int slots, SerializableFunction<Object, Long> work, List<String> shapes) {
 
-    private static final Form TRIVIAL = new Form("trivial", 32, value -> value, SerialJobs.NAMES);
+        boolean hasText() {
+            return name.equals("text");
+        }
+    }
+
+    private static final Form TRIVIAL = new Form("trivial", 32, value -> (Long) value, SerialJobs.NAMES);
 
     private static final List<Form> FORMS = List.of(
-            new Form("waits", 32, WallTimes::await, SerialJobs.NAMES),
+            new Form("waits", 32, value -> await((Long) value), SerialJobs.NAMES),
             TRIVIAL,
-            new Form("computes", 2, WallTimes::compute, SerialJobs.NAMES),
-            new Form("parses", 2, value -> value, List.of("huge-gzip")));
+            new Form("computes", 2, value -> compute((Long) value), SerialJobs.NAMES),
+            new Form("text", 2, value -> (long) value.hashCode(), SerialJobs.NAMES.subList(0, 5)),
+            new Form("parses", 2, value -> (Long) value, List.of("huge-gzip")));
 
     private static Long compute(Long value) {
         long result = value;
@@ -75,7 +81,8 @@ record WallTimes(SkewedData data, Path directory, PrintStream out) {
             for (int turn = 0; turn < 2; turn++) {
                 int side = (pair + turn) & 1;
                 long start = System.nanoTime();
-                results[side] = new SerialJobs(sessions.get(side), data, directory, run.work(), pair).run(shape);
+                results[side] =
+                        new SerialJobs(sessions.get(side), data, directory, run.work(), run.hasText(), pair).run(shape);
                 millis[side][Math.max(0, pair)] = (System.nanoTime() - start) / 1e6;
             }
             isRight &= results[0] == results[1];

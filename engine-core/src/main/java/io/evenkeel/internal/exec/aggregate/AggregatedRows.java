@@ -32,7 +32,7 @@ public final class AggregatedRows implements Records<Object> {
         AggregationContext context = AggregationContext.of(inputs.context(), inputs.spills());
         HashAggregation aggregation = HashAggregation.spilling(HashAggregation.Step.FINAL, combiner, context);
         try {
-            try (BatchSource pairs = inputs.batches(0)) {
+            try (BatchSource pairs = inputs.batchesWithObjects(0)) {
                 aggregation.merge(pairs);
             }
             aggregation.finish();

@@ -199,12 +199,18 @@ public final class GroupTable {
      * @return the pairs whose keys did not fit, or null if there are none
      */
     public @Nullable Batch merge(Batch pairs, int maxGroups) throws Exception {
+        return merge(pairs, null, maxGroups);
+    }
+
+    /** Does the same, and may use and modify {@code objects}, which are the decoded states unless they are null. */
+    @Nullable
+    Batch merge(Batch pairs, @Nullable Object @Nullable [] objects, int maxGroups) throws Exception {
         Batch rest = pairs;
         while (size() < maxGroups) {
             int room = maxGroups - size();
             Batch first = rest.slice(0, Math.min(room, rest.size()));
             addKeys(first.keys());
-            mergeStates(first.values());
+            mergeStates(first.values(), rest == pairs ? objects : null);
             if (first == rest) {
                 return null;
             }
@@ -226,17 +232,17 @@ public final class GroupTable {
             groups[i] = groups[known[i]];
         }
         if (known.length > 0) {
-            mergeStates(pairs.values().picked(known, known.length));
+            mergeStates(pairs.values().picked(known, known.length), null);
         }
         return others.length == 0 ? null : pairs.picked(others, others.length);
     }
 
-    private void mergeStates(Batch partial) throws Exception {
+    private void mergeStates(Batch partial, @Nullable Object @Nullable [] objects) throws Exception {
         if (isStateType(partial.rowType()) && isColumnar()) {
             states.mergeAll(groups, partial);
             return;
         }
-        IntFunction<@Nullable Object> decoded = decoder.of(partial);
+        IntFunction<@Nullable Object> decoded = objects == null ? decoder.of(partial) : row -> objects[row];
         int[] encodedLengths = lengths(partial);
         for (int row = 0; row < partial.size(); row++) {
             int group = groups[row];

@@ -2,6 +2,7 @@ package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.exec.exchange.ReadAhead;
 import io.evenkeel.internal.memory.MemoryConsumer;
 import io.evenkeel.internal.memory.MemoryLease;
 import io.evenkeel.internal.vector.Batch;
@@ -170,7 +171,8 @@ final class HashAggregation implements MemoryConsumer, Closeable {
             if (maxGroups > 0) {
                 makeRoom(pairs.size(), table.maxGrowth(pairs));
             }
-            Batch deferred = table.merge(pairs, maxGroups);
+            Batch deferred = table.merge(
+                    pairs, input instanceof ReadAhead.Source ahead ? ahead.valueObjects() : null, maxGroups);
             if (deferred != null) {
                 spilled.add(deferred);
             }

@@ -8,6 +8,7 @@ import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.shuffle.MapStatus;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
+import io.evenkeel.internal.shuffle.read.ChunkReader;
 import io.evenkeel.internal.shuffle.read.ChunkSource;
 import io.evenkeel.internal.spill.SpillContext;
 import io.evenkeel.internal.vector.BatchSource;
@@ -16,9 +17,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The inputs of a reduce-side operator as batches of pairs. An input is a share of a shuffle, or co-partitioned rows that the
@@ -30,7 +33,25 @@ public final class ReduceInputs {
     /** Keeps the arrays of in-memory structures within Java's limits. */
     private static final long MAX_HELD_BYTES = 1L << 30;
 
-    private record Input(Supplier<BatchSource> batches, Set<RecordLayout> layouts, LongSupplier bytes) {}
+    /**
+     * An input.
+     *
+     * @param hot null unless it is read ahead
+     */
+    private record Input(
+            Supplier<BatchSource> batches,
+            Set<RecordLayout> layouts,
+            LongSupplier bytes,
+            @Nullable Hot hot) {}
+
+    /** The two halves of {@link Input#batches}. Any thread may call the decoder. */
+    private record Hot(ReadAhead readAhead, Supplier<ChunkReader> chunks, Function<ChunkReader, BatchSource> decoder) {
+
+        Hot then(RowType pairs, UnaryOperator<BatchSource> filter) {
+            return new Hot(
+                    readAhead, chunks, decoder.andThen(batches -> filter.apply(new WidenedSource(batches, pairs))));
+        }
+    }
 
     private final TaskContext context;
     private final ChunkSource shuffles;
@@ -48,13 +69,33 @@ public final class ReduceInputs {
 
     /** Adds a share of a shuffle. */
     public void add(List<MapStatus> statuses, ShuffleId shuffle, ShufflePartitionSpec share) {
+        add(statuses, shuffle, share, null);
+    }
+
+    /** Adds a share of a shuffle, which is read ahead if it is hot and {@code readAhead} is not null. */
+    public void add(
+            List<MapStatus> statuses, ShuffleId shuffle, ShufflePartitionSpec share, @Nullable ReadAhead readAhead) {
         Set<RecordLayout> layouts = new LinkedHashSet<>();
         statuses.forEach(status -> layouts.addAll(status.layouts()));
-        inputs.add(new Input(
-                () -> new ShuffleSource(
-                        shuffles.open(shuffle, share, statuses, context.counters(), spills.memory()), context),
-                layouts,
-                () -> bytes(statuses, share)));
+        Supplier<ChunkReader> chunks =
+                () -> shuffles.open(shuffle, share, statuses, context.counters(), spills.memory());
+        Function<ChunkReader, BatchSource> decoder = reader -> new ShuffleSource(reader, context);
+        Hot hot = readAhead != null
+                        && share.isWhole()
+                        && readAhead.applies(bytes(statuses, share), meanBytes(statuses, share))
+                ? new Hot(readAhead, chunks, decoder)
+                : null;
+        inputs.add(new Input(() -> decoder.apply(chunks.get()), layouts, () -> bytes(statuses, share), hot));
+    }
+
+    /** Returns the size that a share would have if all reducers were equal. */
+    private static long meanBytes(List<MapStatus> statuses, ShufflePartitionSpec share) {
+        double bytes = 0;
+        for (MapStatus status : statuses) {
+            int reducers = status.sizes().reducers();
+            bytes += (double) status.sizes().bytes(0, reducers) / reducers;
+        }
+        return (long) (bytes * (share.end() - share.first()));
     }
 
     private static long bytes(List<MapStatus> statuses, ShufflePartitionSpec share) {
@@ -86,7 +127,7 @@ public final class ReduceInputs {
             rows.forEachRemaining(output);
             output.finish();
         }
-        inputs.add(new Input(() -> buffer, buffer.layouts(), buffer::bytes));
+        inputs.add(new Input(() -> buffer, buffer.layouts(), buffer::bytes, null));
     }
 
     /** Returns a view of one input, whose key type does not depend on the others. */
@@ -96,13 +137,20 @@ public final class ReduceInputs {
         return view;
     }
 
-    /** Returns a view whose inputs have the same types, and the rows that a filter lets through. Their size is unknown, so 0. */
+    /**
+     * Returns a view whose inputs have the same types, and the rows that a filter lets through. Their size is unknown, so 0. Any
+     * thread may apply the filter to a part of an input.
+     */
     public ReduceInputs filtered(UnaryOperator<BatchSource> filter) {
         ReduceInputs view = new ReduceInputs(context, shuffles, spills, operatorBytes);
         for (int number = 0; number < inputs.size(); number++) {
             int input = number;
+            Hot hot = inputs.get(input).hot();
             view.inputs.add(new Input(
-                    () -> filter.apply(batches(input)), inputs.get(input).layouts(), () -> 0));
+                    () -> filter.apply(batches(input)),
+                    inputs.get(input).layouts(),
+                    () -> 0,
+                    hot == null ? null : hot.then(pairType(input), filter)));
         }
         return view;
     }
@@ -129,7 +177,24 @@ public final class ReduceInputs {
 
     /** Opens an input as batches of a type that accepts all its pairs. The caller closes it. */
     public BatchSource batches(int input, RowType pairs) {
-        return new WidenedSource(batchesAsWritten(input), pairs);
+        return batches(input, pairs, false);
+    }
+
+    /** Works like {@link #batches(int)}. If the result is a {@link ReadAhead.Source}, it may also have the values as objects. */
+    public BatchSource batchesWithObjects(int input) {
+        return batches(input, pairType(input), true);
+    }
+
+    private BatchSource batches(int input, RowType pairs, boolean wantsObjects) {
+        Hot hot = inputs.get(input).hot();
+        return hot == null
+                ? new WidenedSource(batchesAsWritten(input), pairs)
+                : hot.readAhead()
+                        .open(
+                                hot.chunks(),
+                                hot.then(pairs, UnaryOperator.identity()).decoder(),
+                                pairs,
+                                wantsObjects);
     }
 
     /** Opens all rows of an input, for an operator that allows the row type to change between batches. The caller closes it. */

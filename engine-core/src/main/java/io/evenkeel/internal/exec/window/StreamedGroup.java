@@ -3,6 +3,7 @@ package io.evenkeel.internal.exec.window;
 import io.evenkeel.error.Cleanup;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.KeyOrder;
+import io.evenkeel.internal.exec.exchange.ReadAhead;
 import io.evenkeel.internal.exec.exchange.ReduceInputs;
 import io.evenkeel.internal.exec.project.RowDecoder;
 import io.evenkeel.internal.record.Detachable;
@@ -123,6 +124,9 @@ final class StreamedGroup implements Records<Object> {
 
         private @Nullable Batch peekedBatch;
 
+        /** The fetch behind the last result of {@link #batches}, unless the values are buffered. */
+        private @Nullable BatchSource latest;
+
         Values(int side) {
             this.side = side;
             this.decoder = new RowDecoder(inputs.pairType(side).parts().get(1));
@@ -136,7 +140,9 @@ final class StreamedGroup implements Records<Object> {
         }
 
         private BatchSource fetch() {
-            BatchSource pairs = inputs.batches(side);
+            boolean isForFunction = grouping.order() == null && fetches < MAX_FETCHES;
+            BatchSource pairs = isForFunction ? inputs.batchesWithObjects(side) : inputs.batches(side);
+            latest = pairs;
             resources.add(pairs);
             fetches++;
             return pairs;
@@ -206,6 +212,7 @@ final class StreamedGroup implements Records<Object> {
         public Iterator<@Nullable Object> iterator() {
             return new Iterator<>() {
                 private @Nullable BatchSource source;
+                private ReadAhead.@Nullable Source ahead;
                 private IntFunction<@Nullable Object> decoded = row -> null;
                 private int position;
                 private int size;
@@ -222,10 +229,14 @@ final class StreamedGroup implements Records<Object> {
                 private boolean nextBatch() {
                     throwFailure();
                     try {
-                        source = source == null ? batches() : source;
+                        if (source == null) {
+                            source = batches();
+                            ahead = buffered == null && latest instanceof ReadAhead.Source fetch ? fetch : null;
+                        }
                         Batch values = source.next();
                         if (values != null) {
-                            decoded = decoder.of(values);
+                            @Nullable Object[] objects = ahead == null ? null : ahead.valueObjects();
+                            decoded = objects == null ? decoder.of(values) : row -> objects[row];
                             position = 0;
                             size = values.size();
                         }

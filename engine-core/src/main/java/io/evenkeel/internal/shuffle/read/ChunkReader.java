@@ -1,6 +1,7 @@
 package io.evenkeel.internal.shuffle.read;
 
 import io.evenkeel.error.FetchFailedException;
+import io.evenkeel.stats.TaskCounters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,23 @@ public interface ChunkReader extends AutoCloseable {
     Chunk next();
 
     /**
-     * The failure for a chunk whose records turn out not to be what its count says, for whoever decodes them.
+     * Returns the next chunks as a reader that another thread may use, or null after the last. A caller uses either this or
+     * {@link #next}. By default the chunks are fetched and counted now.
+     *
+     * @param bytes about how many they should have; the same in each call
+     * @param counters where the returned reader counts what it fetches itself
+     */
+    default @Nullable ChunkReader detach(long bytes, TaskCounters counters) {
+        return CopiedChunks.of(this, bytes);
+    }
+
+    /** Returns how many bytes a detached reader held when it was created. */
+    default long fetchedBytes() {
+        return 0;
+    }
+
+    /**
+     * The failure for a chunk whose records turn out not to be what its count says, for whoever decodes them. Thread-safe.
      *
      * @param damaged the chunk that {@link #next} gave last
      * @param problem what is wrong

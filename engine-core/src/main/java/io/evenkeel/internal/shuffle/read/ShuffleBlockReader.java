@@ -35,6 +35,9 @@ public final class ShuffleBlockReader implements ChunkReader {
 
     private static final int KEPT_BUFFER_BYTES = 1 << 20;
 
+    /** Each part of a map's output reads its row of the index again. */
+    private static final int MAX_PARTS_OF_MAP = 64;
+
     private final ShufflePartitionSpec share;
     private final List<MapStatus> statuses;
     private final MapOutputAccess access;
@@ -46,6 +49,12 @@ public final class ShuffleBlockReader implements ChunkReader {
     private byte[] compressed = new byte[0];
     private byte[] raw = new byte[0];
     private int next;
+    private final int end;
+
+    /** Each map's chunks are divided into so many parts, of which this reader reads or next detaches one. */
+    private final int parts;
+
+    private int part;
     private RowRange @Nullable [] ranges;
     private @Nullable MapOutputChunks current;
     private int piece;
@@ -80,7 +89,48 @@ public final class ShuffleBlockReader implements ChunkReader {
         this.settings = settings;
         this.counters = counters;
         this.smallestBuffer = Math.toIntExact(Math.min(settings.chunkSize().bytes(), KEPT_BUFFER_BYTES));
+        this.end = statuses.size();
+        this.parts = 1;
         checkOrder(shuffle, this.statuses);
+    }
+
+    /** Creates a reader that starts where another one is. */
+    private ShuffleBlockReader(ShuffleBlockReader whole, int end, int parts, TaskCounters counters) {
+        this.share = whole.share;
+        this.statuses = whole.statuses;
+        this.access = whole.access;
+        this.indexes = whole.indexes;
+        this.settings = whole.settings;
+        this.counters = counters;
+        this.smallestBuffer = 0;
+        this.next = whole.next;
+        this.end = end;
+        this.part = whole.part;
+        this.parts = parts;
+    }
+
+    /** Detaches some small map outputs, or a part of a large one, without reading anything. */
+    @Override
+    public @Nullable ChunkReader detach(long bytes, TaskCounters ofSlice) {
+        if (next == end) {
+            return null;
+        }
+        long size = bytesOf(next);
+        int partsOfMap = (int) Math.max(1, Math.min(MAX_PARTS_OF_MAP, size / bytes));
+        int after = next + 1;
+        while (after < end && size + bytesOf(after) <= bytes) {
+            size += bytesOf(after++);
+        }
+        ChunkReader slice = new ShuffleBlockReader(this, after, partsOfMap, ofSlice);
+        if (++part == partsOfMap) {
+            part = 0;
+            next = after;
+        }
+        return slice;
+    }
+
+    private long bytesOf(int map) {
+        return statuses.get(map).sizes().bytes(share.first(), share.end());
     }
 
     private static void checkOrder(ShuffleId shuffle, List<MapStatus> statuses) {
@@ -102,7 +152,7 @@ public final class ShuffleBlockReader implements ChunkReader {
         if (closed) {
             throw new IllegalStateException("the reader is closed");
         }
-        while (next < statuses.size()) {
+        while (next < end) {
             MapStatus status = statuses.get(next);
             RowRange range = range(next);
             if (!range.isEmpty() && holdsAny(status)) {
@@ -206,7 +256,8 @@ public final class ShuffleBlockReader implements ChunkReader {
             }
             current = opened;
         }
-        if (piece == opened.pieces()) {
+        piece = Math.max(piece, (int) ((long) opened.pieces() * part / parts));
+        if (piece == (long) opened.pieces() * (part + 1) / parts) {
             return Optional.empty();
         }
         MapOutputChunks.ChunkRead wanted = opened.piece(piece);

@@ -23,6 +23,7 @@ import io.evenkeel.internal.storage.LocalBlockFiles;
 import io.evenkeel.stats.TaskCounters;
 import io.evenkeel.testing.Scale;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -70,6 +71,41 @@ final class ShuffleBlockReaderTest {
                     .isEqualTo(statuses.stream()
                             .mapToLong(status -> status.sizes().bytes(2))
                             .sum());
+        }
+    }
+
+    @Test
+    void detachedSlicesHaveEachChunkOnceAndInOrder() throws IOException {
+        try (ShuffleBench bench = bench(Compression.LZ4)) {
+            List<MapStatus> statuses = write(bench, 6);
+            List<String> whole = new ArrayList<>();
+            describe(bench.reader(2, statuses, counters), whole);
+            for (long bytes = 1; bytes < 1 << 18; bytes *= 3) {
+                for (boolean copies : new boolean[] {false, true}) {
+                    List<ChunkReader> slices = new ArrayList<>();
+                    try (ChunkReader reader = bench.reader(2, statuses, counters)) {
+                        ChunkReader slice;
+                        while ((slice = copies ? CopiedChunks.of(reader, bytes) : reader.detach(bytes, counters))
+                                != null) {
+                            slices.add(slice);
+                        }
+                    }
+                    List<String> sliced = new ArrayList<>();
+                    slices.forEach(slice -> describe(slice, sliced));
+                    assertThat(sliced).isEqualTo(whole);
+                    assertThat(bytes > 1 || slices.size() > statuses.size()).isTrue();
+                }
+            }
+        }
+    }
+
+    private static void describe(ChunkReader reader, List<String> into) {
+        try (reader) {
+            for (Chunk chunk = reader.next(); chunk != null; chunk = reader.next()) {
+                into.add(chunk.map() + " "
+                        + ByteBuffer.wrap(chunk.bytes(), chunk.offset(), chunk.length())
+                                .hashCode());
+            }
         }
     }
 

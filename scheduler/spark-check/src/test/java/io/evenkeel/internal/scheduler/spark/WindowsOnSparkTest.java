@@ -12,9 +12,12 @@ import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
+import io.evenkeel.event.EngineEvent;
 import io.evenkeel.function.SerializableFunction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.apache.spark.SparkConf;
 import org.apache.spark.api.java.JavaSparkContext;
@@ -34,10 +37,17 @@ final class WindowsOnSparkTest {
     }
 
     @Test
-    void hotKeysAreSplit() {
+    void hotKeysAreSplit() throws InterruptedException {
+        CountDownLatch isReadAhead = new CountDownLatch(1);
         try (JavaSparkContext context = TestSpark.context(new SparkConf(false).setMaster("local[8]"));
                 EngineSession session = TestSpark.withEagerSkewRules(TestSpark.sessionOn(context))
                         .config("evenkeel.default.parallelism", "8")
+                        .listener(event -> {
+                            if (event instanceof EngineEvent.PlanAdapted adapted
+                                    && adapted.reason().contains("read it ahead")) {
+                                isReadAhead.countDown();
+                            }
+                        })
                         .build()) {
             Dataset<Long> rows = session.range(0, HOT + 200);
             SerializableFunction<Long, Long> key = row -> row < HOT ? -1 : row;
@@ -70,6 +80,16 @@ final class WindowsOnSparkTest {
                                     .mapToObj(WindowsOnSparkTest::rowAt)
                                     .toList());
             assertThat(groups.explain()).contains("  hot groups: ");
+
+            SerializableFunction<Long, String> wide = row -> (row + " ").repeat(50);
+            List<String> values = new ArrayList<>();
+            for (long row = 0; row < HOT; row++) {
+                values.add((row + " ").repeat(50));
+            }
+            assertThat(rows.keyBy(key).mapValues(wide).groupByKey().collectAsMap())
+                    .hasSize(201)
+                    .containsEntry(-1L, values);
+            assertThat(isReadAhead.await(1, TimeUnit.MINUTES)).isTrue();
         }
     }
 }
