@@ -7,6 +7,7 @@ import io.evenkeel.internal.record.RowText;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
+import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -23,40 +24,53 @@ record ComparableTypes(String site, Schema other, boolean byName) implements Ser
 
     @Override
     public boolean test(Row row) {
-        checkColumns(row, other, byName);
+        checkColumns(row, other, byName, false);
         return true;
     }
 
-    private void checkColumns(Row row, Schema schema, boolean byName) {
+    private void checkColumns(Row row, Schema schema, boolean byName, boolean isUntyped) {
         for (int i = 0; i < row.schema().size(); i++) {
             String name = row.schema().column(i).name();
-            if ((!byName || schema.has(name)) && !row.schema().column(i).type().equals(ColumnType.ANY)) {
+            if (!byName || schema.has(name)) {
                 check(
                         name,
                         row.get(i),
-                        byName ? schema.typeOf(name) : schema.column(i).type());
+                        byName ? schema.typeOf(name) : schema.column(i).type(),
+                        isUntyped || row.schema().column(i).type().equals(ColumnType.ANY));
             }
         }
     }
 
-    private void check(String column, @Nullable Object value, ColumnType type) {
+    private void check(String column, @Nullable Object value, ColumnType type, boolean isUntyped) {
         Class<?> wanted = type.javaClass();
         if (value == null || wanted == String.class) {
             return;
         } else if (wanted == Row.class && value instanceof Row row) {
-            checkColumns(row, type.fields().orElseThrow(), true);
+            checkColumns(row, type.fields().orElseThrow(), true, isUntyped);
         } else if (wanted == List.class && value instanceof List<?> list) {
-            list.forEach(element -> check(column, element, type.arguments().get(0)));
+            list.forEach(element -> check(column, element, type.arguments().get(0), isUntyped));
         } else if (wanted == Map.class && value instanceof Map<?, ?> map) {
-            map.keySet().forEach(key -> check(column, key, type.arguments().get(0)));
+            map.keySet().forEach(key -> check(column, key, type.arguments().get(0), isUntyped));
             map.values()
-                    .forEach(mapped -> check(column, mapped, type.arguments().get(1)));
-        } else if (!TypeEquality.SET_COLUMNS.mayBeEqual(wanted, value.getClass())) {
+                    .forEach(mapped -> check(column, mapped, type.arguments().get(1), isUntyped));
+        } else if (isUntyped
+                ? isUntypedForm(value, wanted)
+                : !TypeEquality.SET_COLUMNS.mayBeEqual(wanted, value.getClass())) {
             throw new EngineException(
                     ErrorCode.INVALID_ARGUMENT,
                     site + ": column '" + column + "' has the value " + RowText.of(value) + " ("
                             + value.getClass().getSimpleName() + "), but the type " + type
                             + " in the other dataset; read or convert both as the same type");
         }
+    }
+
+    /**
+     * Returns whether a value of an {@code ANY} column may be the same JSON as a value of the wanted class, which it does
+     * not equal. Other values of such a column may have any class.
+     */
+    private static boolean isUntypedForm(Object value, Class<?> wanted) {
+        return value instanceof Map
+                ? wanted == Row.class
+                : value instanceof String && Temporal.class.isAssignableFrom(wanted);
     }
 }

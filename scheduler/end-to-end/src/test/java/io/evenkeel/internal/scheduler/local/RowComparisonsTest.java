@@ -113,6 +113,18 @@ class RowComparisonsTest extends SchemaRowsFixture {
     }
 
     @Test
+    void setOperationsFailOnObjectsAndDatesThatOnlyOneInputHasTyped() throws IOException {
+        for (String value : List.of("{'a':1}", "[{'a':1}]", "'2026-01-05'")) {
+            Dataset<Row> typed = json("{'p':" + value + "}");
+            Dataset<Row> mixed = json("{'p':" + value + "}\n{'p':false}");
+
+            assertThatThrownBy(() -> mixed.subtract(typed).count()).hasMessageContaining("both as the same type");
+            assertThatThrownBy(() -> typed.intersection(mixed).count()).hasMessageContaining("both as the same type");
+        }
+        assertSetOperations("{'p':[1]}", "{'p':[1]}\n{'p':[{'a':1},'text']}\n{'p':{'a':1}}", true);
+    }
+
+    @Test
     void setOperationsCompareNumbersByValueWhereTheirClassesOrScalesDiffer() throws IOException {
         String digits = "0.12345678901234567890123";
         assertSetOperations("{'x':0.5}", "{'x':0.5}\n{'x':" + digits + "}", true);
