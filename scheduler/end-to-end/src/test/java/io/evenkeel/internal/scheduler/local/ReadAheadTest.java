@@ -29,6 +29,7 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,7 +59,7 @@ final class ReadAheadTest {
 
     private static TestCluster start(ByteSize heap, int forcedRows) {
         return TestCluster.of(
-                new ExecutorSize(1, 8, heap),
+                new ExecutorSize(1, 16, heap),
                 READS,
                 directory,
                 "evenkeel.default.parallelism",
@@ -83,7 +84,7 @@ final class ReadAheadTest {
 
     @BeforeEach
     void reset() {
-        READS.before = () -> {};
+        READS.before = file -> {};
         cluster.forgetEvents();
     }
 
@@ -191,7 +192,7 @@ final class ReadAheadTest {
     private static long failedTasks(int faults, IOException fault) throws Exception {
         List<Pair<Long, Object>> pairs = pairs(0, ROWS, 100);
         AtomicInteger left = new AtomicInteger(faults);
-        READS.before = () -> {
+        READS.before = file -> {
             if (left.getAndDecrement() > 0) {
                 throw fault;
             }
@@ -215,8 +216,9 @@ final class ReadAheadTest {
     @Test
     void aLostBlockIsComputedAgain() throws Exception {
         List<Pair<Long, Object>> pairs = pairs(0, ROWS, 100);
-        READS.before = () -> {
-            if (cluster.events(EngineEvent.StageStarted.class).count() <= 2) {
+        AtomicReference<Path> lost = new AtomicReference<>();
+        READS.before = file -> {
+            if (lost.compareAndSet(null, file) || file.equals(lost.get())) {
                 throw new EOFException("the file is cut");
             }
         };
@@ -241,7 +243,7 @@ final class ReadAheadTest {
     void cancellingEndsASubtaskThatWaitsForItsFetch() throws Exception {
         CountDownLatch isWaiting = new CountDownLatch(1);
         CountDownLatch isInterrupted = new CountDownLatch(1);
-        READS.before = () -> {
+        READS.before = file -> {
             isWaiting.countDown();
             try {
                 new CountDownLatch(1).await();
@@ -256,15 +258,17 @@ final class ReadAheadTest {
         isInterrupted.await();
     }
 
-    /** Local files that call a hook before each read of a subtask. Thread-safe. */
+    /** Local files that call a hook before a subtask reads a block. Thread-safe. */
     private static final class SubtaskReads implements BlockFiles {
 
         interface Hook {
-            void run() throws IOException;
+            void run(Path file) throws IOException;
         }
 
+        private static final int MAX_INDEX_BYTES = 4_096;
+
         private final BlockFiles real = new LocalBlockFiles();
-        volatile Hook before = () -> {};
+        volatile Hook before = file -> {};
 
         @Override
         public ReadableFile open(Path path) throws IOException {
@@ -277,8 +281,8 @@ final class ReadAheadTest {
 
                 @Override
                 public void readFully(long position, byte[] target, int offset, int length) throws IOException {
-                    if (Thread.currentThread().getName().endsWith("-subtask")) {
-                        before.run();
+                    if (length > MAX_INDEX_BYTES && Thread.currentThread().getName().endsWith("-subtask")) {
+                        before.run(path);
                     }
                     file.readFully(position, target, offset, length);
                 }
