@@ -141,7 +141,9 @@ final class ReadAheadTest {
                         .collect(Collectors.toMap(Pair::key, Pair::value))
                         .equals(expected))
                 .isTrue();
-        assertThat(hasReadAhead(on)).isEqualTo(isAhead);
+        // With little memory map tasks write many states for a key, and these are merged in splits instead.
+        boolean isInSplits = !on.equals(cluster) && plan.explain().contains("two-stage: partition");
+        assertThat(hasReadAhead(on)).isEqualTo(isAhead && !isInSplits);
     }
 
     private static void checkOperators(TestCluster on, long seed, int rows) throws Exception {
@@ -281,7 +283,8 @@ final class ReadAheadTest {
 
                 @Override
                 public void readFully(long position, byte[] target, int offset, int length) throws IOException {
-                    if (length > MAX_INDEX_BYTES && Thread.currentThread().getName().endsWith("-subtask")) {
+                    if (length > MAX_INDEX_BYTES
+                            && Thread.currentThread().getName().endsWith("-subtask")) {
                         before.run(path);
                     }
                     file.readFully(position, target, offset, length);
