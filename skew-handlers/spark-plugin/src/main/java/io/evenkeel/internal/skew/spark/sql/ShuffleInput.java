@@ -32,6 +32,8 @@ final class ShuffleInput {
     private final ShuffleExchangeExec exchange;
     private final List<Expression> keys;
     private final long[] compressedBytes;
+    private final double totalBytes;
+    private final double totalRows;
     private @Nullable Determinism determinism;
 
     /** Declines unless the node reads a shuffle by hash or by range that Spark's own exchange has written. */
@@ -42,6 +44,11 @@ final class ShuffleInput {
         Declined.unless(stage.isMaterialized() && stage.mapStats().isDefined(), "an input is empty");
         this.exchange = (ShuffleExchangeExec) stage.shuffle();
         this.compressedBytes = stage.mapStats().get().bytesByPartitionId();
+        // Spark's metrics count a mapper again each time that it runs again, but the sizes of the blocks do not.
+        double writtenBytes = exchange.longMetric("shuffleBytesWritten").value();
+        double current = Math.min(1, Arrays.stream(compressedBytes).sum() / Math.max(1, writtenBytes));
+        this.totalBytes = current * exchange.runtimeStatistics().sizeInBytes().doubleValue();
+        this.totalRows = current * exchange.runtimeStatistics().rowCount().get().doubleValue();
         Partitioning partitioning = stage.outputPartitioning();
         if (partitioning instanceof HashPartitioning) {
             this.keys = Reflection.list(partitioning, "expressions", Expression.class);
@@ -116,11 +123,11 @@ final class ShuffleInput {
     }
 
     double totalBytes() {
-        return exchange.runtimeStatistics().sizeInBytes().doubleValue();
+        return totalBytes;
     }
 
     double totalRows() {
-        return Math.max(1, exchange.runtimeStatistics().rowCount().get().doubleValue());
+        return Math.max(1, totalRows);
     }
 
     /** Returns the compressed size of each mapper's block for a reducer, plus one so that none is zero. */

@@ -23,7 +23,7 @@ final class Suspects {
     /** Deviations from the median, in robust standard deviations, that hashing does not produce by chance. */
     private static final double CLEAR_OUTLIER = 6;
 
-    /** Enough on one side of a join if the other side is a clear outlier. */
+    /** Enough on one side of a join if the other side is a clear outlier, or if both together are. */
     private static final double WEAK_OUTLIER = 2.5;
 
     /** How much better than others the rows of a hot key may compress: in general, and if they are only the key. */
@@ -66,6 +66,7 @@ final class Suspects {
         Arrays.fill(multipliedRows, 1);
         int[] outliers = new int[work.length];
         boolean[] isClear = new boolean[work.length];
+        double[] deviations = new double[work.length];
         double total = 0;
         double joinedWidth = 0;
         for (int i = 0; i < bytes.length; i++) {
@@ -91,6 +92,7 @@ final class Suspects {
                 isClear[reducer] |= excess > CLEAR_OUTLIER * deviation;
                 if (excess > WEAK_OUTLIER * deviation) {
                     outliers[reducer]++;
+                    deviations[reducer] += excess / deviation;
                     multipliedRows[reducer] *= Math.max(1, HIDDEN * excess / width);
                 }
             }
@@ -100,7 +102,9 @@ final class Suspects {
         boolean mayMultiply = region.operators(Operator.JOIN).stream()
                 .anyMatch(join -> !new Join((BaseJoinExec) join).onlyTestsExistence());
         for (int reducer = 0; reducer < work.length; reducer++) {
-            if (mayMultiply && isClear[reducer] && outliers[reducer] > 1) {
+            // The sum of n independent deviations has a standard deviation of the root of n (Stouffer's method).
+            boolean isClearTogether = deviations[reducer] > CLEAR_OUTLIER * Math.sqrt(outliers[reducer]);
+            if (mayMultiply && outliers[reducer] > 1 && (isClear[reducer] || isClearTogether)) {
                 work[reducer] += multipliedRows[reducer] * joinedWidth;
             }
         }
