@@ -18,6 +18,7 @@ import org.apache.spark.sql.execution.SparkPlan;
 import org.apache.spark.sql.execution.adaptive.AdaptiveSparkPlanExec;
 import org.apache.spark.sql.execution.adaptive.QueryStageExec;
 import org.apache.spark.sql.execution.adaptive.ShuffleQueryStageExec;
+import org.apache.spark.sql.execution.aggregate.BaseAggregateExec;
 import org.apache.spark.sql.execution.columnar.InMemoryTableScanExec;
 import org.apache.spark.sql.execution.exchange.ReusedExchangeExec;
 import org.apache.spark.sql.execution.exchange.ShuffleExchangeExec;
@@ -85,6 +86,23 @@ enum Determinism {
                         || EXACT_OPERATORS.contains(node.getClass().getSimpleName());
         };
         return isExact ? EXACT : ORDER_DEPENDENT;
+    }
+
+    /** Returns whether an operator, given exact input, can change no more than the last bits of floating-point values. */
+    static boolean differsAtMostByRounding(SparkPlan node) {
+        return ofOperator(node) == EXACT
+                || (node instanceof BaseAggregateExec aggregate
+                        && Aggregates.calls(aggregate).stream()
+                                .map(call -> (Expression) call.aggregateFunction())
+                                .allMatch(function -> isExact(function) || isRounded(function)));
+    }
+
+    private static boolean isRounded(Expression function) {
+        return Expressions.isFloatingPoint(function.dataType())
+                && (function instanceof Sum
+                        || function instanceof Average
+                        || function instanceof Min
+                        || function instanceof Max);
     }
 
     private static boolean isIndeterminate(SparkPlan node) {

@@ -104,7 +104,7 @@ final class HotBranch {
                         Plans.requiredDistribution((SparkPlan) aggregate).get(0).createPartitioning(partitions));
         return perPartition(
                 isComplete ? Aggregates.finalStep(aggregate) : (SparkPlan) aggregate,
-                HotRows.mixed(shuffled, partitions, partial.isExact()));
+                partial.shuffled(shuffled, partitions));
     }
 
     /** Keeps the rows of each partition's key and stripe. */

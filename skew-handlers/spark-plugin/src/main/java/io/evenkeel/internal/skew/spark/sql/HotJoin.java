@@ -70,7 +70,14 @@ final class HotJoin {
     }
 
     private HotRows reproducible(HotRows side, boolean isLeft) {
-        return isReproducible(side, isLeft) ? side : side.gathered();
+        if (isReproducible(side, isLeft)) {
+            return side;
+        }
+        // If the stored rows are lost, some tasks have read one version of them, and the others will read the next.
+        Declined.unless(
+                Plans.nodes(join.side(isLeft)).allMatch(Determinism::differsAtMostByRounding),
+                "a side of the join may differ when it is computed again");
+        return side.gathered();
     }
 
     private static HotRows mixed(HotRows side) {

@@ -53,6 +53,11 @@ record HotRows(SparkPlan plan, List<Integer> keys, boolean isExact, List<SortOrd
     }
 
     HotRows gathered() {
-        return mixed(Plans.gathered(plan), 1, isExact);
+        return shuffled(Plans.gathered(plan), 1);
+    }
+
+    /** Returns these rows after an exchange whose partitioning does not depend on their inexact values. */
+    HotRows shuffled(SparkPlan exchange, int partitions) {
+        return mixed(isExact ? exchange : Plans.acceptingAnyVersion(exchange), partitions, isExact);
     }
 }

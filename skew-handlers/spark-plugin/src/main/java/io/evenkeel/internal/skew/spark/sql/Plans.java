@@ -22,9 +22,13 @@ import org.apache.spark.sql.execution.RDDScanExec;
 import org.apache.spark.sql.execution.SortExec;
 import org.apache.spark.sql.execution.SparkPlan;
 import org.apache.spark.sql.execution.exchange.ShuffleExchangeExec;
+import org.apache.spark.sql.internal.SQLConf;
 
 /** Reads and builds Spark's physical plans. Stateless. */
 final class Plans {
+
+    private static final String RETRY_ON_CHECKSUM_MISMATCH =
+            "spark.sql.shuffle.orderIndependentChecksum.enableFullRetryOnMismatch";
 
     private Plans() {}
 
@@ -109,6 +113,19 @@ final class Plans {
     /** Returns all rows in one partition. */
     static SparkPlan gathered(SparkPlan rows) {
         return shuffled(rows, SinglePartition$.MODULE$);
+    }
+
+    /**
+     * Returns the rows of an exchange whose mappers may write other values when they run again, such as partial sums of
+     * doubles, and of which every version is right. Spark from 4.1 on can compare checksums of the versions, and then
+     * fails the job if a task of the final stage has already finished.
+     */
+    static SparkPlan acceptingAnyVersion(SparkPlan exchange) {
+        SparkPlan child = child(exchange);
+        SparkPlan alone = withChildren(exchange, List.of(scanLike(child, execute(child))));
+        SQLConf conf = SQLConf.get().clone();
+        conf.setConfString(RETRY_ON_CHECKSUM_MISMATCH, "false");
+        return scanLike(exchange, SQLConf.withExistingConf(conf, alone::execute));
     }
 
     static SparkPlan project(SparkPlan rows, List<? extends Expression> columns) {

@@ -122,6 +122,8 @@ class SkewExtensionTest {
                 "may rely on its partitioning | select /*+ repartition(k) */ k, id, rank() over (partition by k order by t) from hot",
                 "in a fixed order | select k, id, sum(v / 3) over (partition by k order by id) from hot",
                 "may differ | " + RUNNING_SUM + "(select k, id, first(t) t, first(v) v from hot group by k, id)",
+                "a side of the join may differ | select a.id, b.n from hot a join (select k, rank() over"
+                        + " (partition by k order by t) n from warm) b on a.k = b.k",
                 "tie in the window | select id, rank() over (partition by k order by k + 1) from hot"
             })
     void aGuardKeepsSparksPlanAndSaysWhy(String reason, String query) {
@@ -152,6 +154,8 @@ class SkewExtensionTest {
                 "select a.k, b.k, a.t from (select k, t % 2 t from hot) a full join (select k, t % 3 t from warm) b"
                         + " on a.k = b.k and a.t > b.t",
                 "select * from nulls a full join dim b on a.k <=> b.k",
+                "select a.id, b.s from hot a join (select k, sum(v / 4) s from warm group by k) b on a.k = b.k",
+                "select a.k, sum(a.v / 4 + b.v) from hot a join dim b on a.k = b.k group by a.k",
                 "select * from (select *, if(k = 0, null, id) j from hot) a full join dim b on a.k = b.k and a.j = b.id",
                 "select a.id, b.id from (select id, if(k = 0, if(id % 2 = 0, double('NaN'), -double('NaN')), k) k"
                         + " from hot) a full join (select id, if(k = 0, double('NaN'), k) k from dim) b on a.k = b.k",
