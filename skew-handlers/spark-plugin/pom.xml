@@ -50,6 +50,13 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- A Java port of dsdgen. -->
+    <dependency>
+      <groupId>io.trino.tpcds</groupId>
+      <artifactId>tpcds</artifactId>
+      <version>1.4</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -170,6 +177,7 @@
               <excludes>
                 <exclude>**/SkewedJobTest.java</exclude>
                 <exclude>**/SparkVersionsTest.java</exclude>
+                <exclude>**/Extension*Test.java</exclude>
               </excludes>
             </configuration>
           </execution>
@@ -183,6 +191,7 @@
               <includes>
                 <include>**/SkewedJobTest.java</include>
                 <include>**/SparkVersionsTest.java</include>
+                <include>**/Extension*Test.java</include>
               </includes>
             </configuration>
           </execution>

@@ -6,7 +6,9 @@ import io.evenkeel.spark.SkewExtension;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.logging.log4j.Level;
 import org.apache.logging.log4j.LogManager;
@@ -14,6 +16,7 @@ import org.apache.logging.log4j.core.LogEvent;
 import org.apache.logging.log4j.core.appender.AbstractAppender;
 import org.apache.logging.log4j.core.config.Configurator;
 import org.apache.logging.log4j.core.config.Property;
+import org.apache.spark.scheduler.LiveListenerBus;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.SparkSession;
@@ -44,6 +47,13 @@ final class TwoSessions {
             return rows.stream().sorted().toList();
         }
 
+        /** Asserts that the rows are the expected ones in some order, and that the extension did not fail. */
+        void assertSameRows(Result expected, String query) {
+            String description = query + " logged " + log;
+            assertThat(log).as(description).noneMatch(line -> line.contains("unexpected"));
+            assertThat(sortedRows()).as(description).isEqualTo(expected.sortedRows());
+        }
+
         List<String> rewrites() {
             return log.stream()
                     .filter(line -> line.startsWith("Evenkeel split "))
@@ -64,17 +74,24 @@ final class TwoSessions {
                 .config("spark.buffer.pageSize", "64k")
                 .config("spark.shuffle.sort.bypassMergeThreshold", "1")
                 .config("spark.broadcast.compress", "false")
+                .config("spark.broadcast.checksum", "false")
+                .config("spark.shuffle.checksum.enabled", "false")
                 .config("spark.sql.ui.explainMode", "simple")
                 .config("spark.sql.maxPlanStringLength", "0")
                 .config("spark.sql.warehouse.dir", "target/spark-warehouse")
                 .getOrCreate();
+        plain.sparkContext().setLogLevel("ERROR");
         SparkSession.clearActiveSession();
         SparkSession.clearDefaultSession();
         extended = SparkSession.builder().withExtensions(new SkewExtension()).getOrCreate();
         DEFAULTS.forEach(extended.conf()::set);
         DEFAULTS.forEach(plain.conf()::set);
         plain.conf().set("spark.sql.adaptive.enabled", "false");
+        plain.conf().set("spark.sql.constraintPropagation.enabled", "false");
         plain.conf().set("spark.sql.shuffle.partitions", "1");
+        // The listeners that collect the status for Spark's UI cost time, and no test reads it.
+        LiveListenerBus bus = plain.sparkContext().listenerBus();
+        List.copyOf(bus.listeners()).forEach(bus::removeListener);
         captureLog();
         table("even", 400, 3, "id");
         table("hot", 400, 3, "if(h < 65, 0, h)");
@@ -108,8 +125,17 @@ final class TwoSessions {
         String query = "select bigint(" + key + ") k, id, nullif(pmod(hash(id, 1), 40), 7) t,"
                 + " nullif(bigint(pmod(hash(id, 2), 50)) - 10, 3) v from (select id, pmod(hash(id, " + rows
                 + "), 100) h from range(0, " + rows + ", 1, " + partitions + "))";
-        plain.sql(query).createOrReplaceTempView(name);
-        extended.sql(query).createOrReplaceTempView(name);
+        define(name, session -> session.sql(query));
+    }
+
+    /** Defines a table in both sessions. */
+    void define(String name, Function<SparkSession, Dataset<Row>> rows) {
+        rows.apply(plain).createOrReplaceTempView(name);
+        rows.apply(extended).createOrReplaceTempView(name);
+    }
+
+    SparkSession plain() {
+        return plain;
     }
 
     SparkSession extended() {
@@ -117,7 +143,11 @@ final class TwoSessions {
     }
 
     Result expected(String query) {
-        return run(plain, Map.of(), () -> rows(plain.sql(query)));
+        return expected(() -> rows(plain.sql(query)));
+    }
+
+    Result expected(Supplier<List<String>> action) {
+        return run(plain, Map.of(), action);
     }
 
     Result actual(String query, Map<String, String> settings) {
@@ -131,16 +161,31 @@ final class TwoSessions {
     /** Asserts that a query has the same rows with and without the extension, which must not have failed. */
     Result compare(String query, Map<String, String> settings) {
         Result actual = actual(query, settings);
-        String description = query + " with " + settings + " logged " + actual.log();
-        assertThat(actual.log()).as(description).noneMatch(line -> line.contains("unexpected"));
-        assertThat(actual.sortedRows())
-                .as(description)
-                .isEqualTo(expected(query).sortedRows());
+        actual.assertSameRows(expected(query), query + " with " + settings);
         return actual;
     }
 
     static List<String> rows(Dataset<Row> query) {
         return query.collectAsList().stream().map(row -> row.mkString("|")).toList();
+    }
+
+    /**
+     * Returns the rows of a query without reporting it to Spark's SQL listeners, for which Spark would render the plan
+     * after each stage. The tasks then get the session's settings only from here.
+     */
+    static List<String> unreportedRows(SparkSession session, String query) {
+        Properties before = session.sparkContext().getLocalProperties();
+        Properties settings = new Properties();
+        session.conf().getAll().foreach(setting -> settings.put(setting._1(), setting._2()));
+        session.sparkContext().setLocalProperties(settings);
+        try {
+            return Arrays.stream(
+                            session.sql(query).queryExecution().executedPlan().executeCollectPublic())
+                    .map(row -> row.mkString("|"))
+                    .toList();
+        } finally {
+            session.sparkContext().setLocalProperties(before);
+        }
     }
 
     private Result run(SparkSession session, Map<String, String> settings, Supplier<List<String>> action) {
