@@ -153,8 +153,9 @@ class StoredRowsPromisesTest {
 
     private static Path write(Path directory, int partition, List<Object> rows, RecordedTask task) throws Exception {
         Path attempts = Files.createDirectories(directory.resolve(OutputDirectory.ATTEMPTS));
-        new CheckpointOutput(new LocalTarget(directory.toUri(), OutputFiles.ofTheOwner()))
+        WrittenPart part = new CheckpointOutput(new LocalTarget(directory.toUri(), OutputFiles.ofTheOwner()))
                 .run(new IteratorRecords<>(rows.iterator()), task);
+        Files.move(attempts.resolve(part.pending().get(0).ticket()), directory.resolve(part.fileName()));
         Files.delete(attempts);
         Path complete = directory.resolve(OutputDirectory.SUCCESS);
         if (!Files.exists(complete)) {

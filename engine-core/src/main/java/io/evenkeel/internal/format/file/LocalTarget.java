@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A directory of the local disk. An attempt writes into one of its own, and its file takes its place by a rename; so does the
- * whole directory if there are directories in it, which {@link OutputDirectory#commit} spreads. Immutable.
+ * A directory of the local disk. An attempt writes only under names of its own, and the driver takes the files of the
+ * attempts that it has accepted. So an attempt that was taken for lost cannot replace the files of its retry. Immutable.
  *
  * @param directory holds one for the attempts
  * @param files how files are made
@@ -29,6 +29,17 @@ public record LocalTarget(URI directory, OutputFiles files) implements OutputTar
                 output.resolve(OutputDirectory.ATTEMPTS)
                         .resolve(context.attempt().fileToken()),
                 files);
+    }
+
+    /**
+     * Moves the file of an accepted attempt to its place, or the attempt's whole directory if the task wrote partition
+     * directories, which {@link OutputDirectory#commit} spreads. Does nothing if it is missing.
+     */
+    static void accept(Path output, String name, PendingFile pending) throws IOException {
+        Path written = output.resolve(OutputDirectory.ATTEMPTS).resolve(pending.ticket());
+        if (Files.exists(written)) {
+            Files.move(written, output.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        }
     }
 
     /** The directory of an attempt. */
@@ -57,25 +68,22 @@ public record LocalTarget(URI directory, OutputFiles files) implements OutputTar
         }
 
         /**
-         * Replaces what a lost attempt has published. Every change to the output is a rename into or out of the directory of
-         * the attempts, so none succeeds after the job has discarded that directory.
+         * Returns one entry, whose ticket names a file or directory in the directory of the attempts. A single file moves up
+         * to there, because the driver may run as another user, who cannot change the attempt's own directory.
          */
         @Override
         public List<PendingFile> publish(String name) throws IOException {
             Path file = own.resolve(name);
-            Path published = output.resolve(name);
+            Path written = own;
             if (Files.exists(file)) {
-                Files.move(file, published, StandardCopyOption.ATOMIC_MOVE);
+                written = own.resolveSibling(own.getFileName() + ".file");
+                Files.move(file, written, StandardCopyOption.ATOMIC_MOVE);
                 Files.delete(own);
             } else {
                 createDirectories(own);
-                if (Files.exists(published)) {
-                    Path replaced = own.resolveSibling(own.getFileName() + ".replaced");
-                    Files.move(published, replaced, StandardCopyOption.ATOMIC_MOVE);
-                }
-                Files.move(own, published, StandardCopyOption.ATOMIC_MOVE);
             }
-            return List.of();
+            String ticket = String.valueOf(written.getFileName());
+            return List.of(new PendingFile(output.resolve(name).toUri(), OutputDirectory.bytesOf(written), ticket));
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.storage.store.FilePath;
 import io.evenkeel.internal.storage.store.LocalPath;
+import io.evenkeel.internal.storage.store.PendingFile;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
@@ -153,8 +154,14 @@ public final class OutputDirectory implements JobOutput {
     @Override
     public void commit(Collection<WrittenPart> parts, int partitions, List<String> runs) {
         try {
-            staging.discardAttempts(); // first, so that no attempt changes what is checked
-            requireComplete(parts, partitions);
+            WrittenPart.requireAll(parts, partitions, location());
+            for (WrittenPart part : parts) {
+                for (PendingFile pending : part.pending()) {
+                    LocalTarget.accept(workingPath(), part.fileName(), pending);
+                }
+            }
+            staging.discardAttempts();
+            requireComplete(parts);
             for (WrittenPart part : parts) {
                 spread(workingPath().resolve(part.fileName()));
             }
@@ -212,8 +219,7 @@ public final class OutputDirectory implements JobOutput {
         return Files.exists(output.resolve(JobOutput.markOf(run)));
     }
 
-    private void requireComplete(Collection<WrittenPart> parts, int partitions) throws IOException {
-        WrittenPart.requireAll(parts, partitions, location());
+    private void requireComplete(Collection<WrittenPart> parts) throws IOException {
         for (WrittenPart part : parts) {
             Path file = workingPath().resolve(part.fileName());
             if (bytesOf(file) != part.bytes()) {
@@ -225,7 +231,7 @@ public final class OutputDirectory implements JobOutput {
     }
 
     /** How long a file is, or all files in a directory; -1 if there is neither. */
-    private static long bytesOf(Path part) throws IOException {
+    static long bytesOf(Path part) throws IOException {
         long bytes = Files.exists(part) ? 0 : -1;
         for (Path file : filesIn(part)) {
             bytes += Files.size(file);

@@ -16,7 +16,7 @@ import java.util.List;
  * @param fileName its name in the output directory
  * @param records how many rows it holds
  * @param bytes how long it is
- * @param pending the files that the driver has to publish; none on the local disk
+ * @param pending the files that the driver has to publish
  * @param partitionTypes the types of the values in its partition directories
  */
 public record WrittenPart(

@@ -10,13 +10,15 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,9 +47,9 @@ class LateAttemptsTest {
             try (OutputStream file = accepted.create("day=0/" + name)) {
                 file.write('a');
             }
-            accepted.publish(name);
+            WrittenPart part = new WrittenPart(new PartitionIndex(0), name, 1, 1, accepted.publish(name));
             CompletableFuture<Void> attempt = start(open(output, 0), late);
-            output.commit(List.of(new WrittenPart(new PartitionIndex(0), name, 1, 1)), 1);
+            output.commit(List.of(part), 1);
             attempt.join();
             try (Stream<Path> all = Files.walk(output.path())) {
                 assertThat(all.map(path -> output.path().relativize(path).toString()))
@@ -82,7 +84,7 @@ class LateAttemptsTest {
         try (OutputStream file = accepted.create(directory + name)) {
             file.write('a');
         }
-        accepted.publish(name);
+        WrittenPart part = new WrittenPart(new PartitionIndex(0), name, 1, 1, accepted.publish(name));
         AtomicInteger refusals = new AtomicInteger();
         List<WrittenPart> parts = new AbstractList<>() {
             @Override
@@ -91,7 +93,7 @@ class LateAttemptsTest {
                     assertThatIOException().isThrownBy(() -> late.publish(name));
                     refusals.incrementAndGet();
                 }
-                return new WrittenPart(new PartitionIndex(0), name, 1, 1);
+                return part;
             }
 
             @Override
@@ -106,19 +108,27 @@ class LateAttemptsTest {
         assertThat(output.path().resolve(directory + name)).hasContent("a");
     }
 
-    @Test
-    void aRetryReplacesTheFilesThatALostAttemptHasPublished() throws IOException {
+    /** Recomputed input can give the retry other rows, in files of the same size. */
+    @ParameterizedTest
+    @CsvSource({"'', 0", "'', 1", "day=, 0", "day=, 1"})
+    void onlyTheAcceptedAttemptCountsWhicheverPublishesLast(String column, int accepted) throws IOException {
         OutputDirectory output = prepare(0);
         String name = WrittenPart.fileName(new PartitionIndex(0));
+        IntFunction<String> path = attempt -> column.isEmpty() ? name : column + attempt + "/" + name;
+        List<WrittenPart> parts = new ArrayList<>();
         for (int attempt = 0; attempt < 2; attempt++) {
             AttemptOutput files = open(output, attempt);
-            files.create("day=" + attempt + "/" + name).close();
-            files.publish(name);
+            try (OutputStream file = files.create(path.apply(attempt))) {
+                file.write('0' + attempt);
+            }
+            parts.add(new WrittenPart(new PartitionIndex(0), name, 1, 1, files.publish(name)));
         }
 
-        output.commit(List.of(new WrittenPart(new PartitionIndex(0), name, 0, 0)), 1);
+        output.commit(List.of(parts.get(accepted)), 1);
 
-        assertThat(output.path().toFile().list()).containsExactlyInAnyOrder("_SUCCESS", "day=1");
+        assertThat(output.path().resolve(path.apply(accepted))).hasContent(String.valueOf(accepted));
+        assertThat(output.path().toFile().list())
+                .containsExactlyInAnyOrder("_SUCCESS", column.isEmpty() ? name : column + accepted);
     }
 
     private OutputDirectory prepare(int round) {

@@ -262,8 +262,11 @@ class PackedSplitsTest {
             OutputDirectory output = OutputDirectory.prepare(
                     directory.resolve("out-" + compression).toString(), false, List.of());
             TextFormat<String> format = new TextFormat<>(StandardCharsets.UTF_8.name(), Malformed.REFUSE);
-            output.writer(format, compression).run(new IteratorRecords<>(rows.iterator()), new RecordedTask(0, 0));
-            Path part = output.workingPath().resolve("part-00000" + format.suffix() + compression.suffix());
+            output.commit(
+                    List.of(output.writer(format, compression)
+                            .run(new IteratorRecords<>(rows.iterator()), new RecordedTask(0, 0))),
+                    1);
+            Path part = output.path().resolve("part-00000" + format.suffix() + compression.suffix());
             FilePiece file = listed(part);
             long middle = file.size() / 2;
             List<String> first = lines(file.part(0, middle));

@@ -142,9 +142,10 @@ class TextOutputTest {
     void anAttemptThatIsNotChosenLeavesNothing() throws Exception {
         OutputDirectory directory = prepare(false);
         WrittenPart chosen = write(directory, 0, "chosen");
+        List<String> before = written(directory);
         RecordedTask late = new RecordedTask(0, 1).denyCommit();
         assertFails(() -> writer(directory).run(new ListedRows(List.of("late")), late), ErrorCode.COMMIT_DENIED);
-        assertThat(written(directory)).containsExactly("_temporary", "part-00000");
+        assertThat(written(directory)).isEqualTo(before);
         directory.commit(List.of(chosen), 1);
         assertThat(output().resolve("part-00000")).hasContent("chosen");
     }
@@ -334,7 +335,8 @@ class TextOutputTest {
         WrittenPart part = write(directory, 0, "row");
         assertFails(() -> directory.commit(List.of(part), 2), ErrorCode.INTERNAL, "1 partitions");
         assertFails(() -> directory.commit(List.of(part, part), 2), ErrorCode.INTERNAL, "by 2 tasks");
-        Files.writeString(directory.workingPath().resolve("part-00000"), "");
+        Path attempt = Path.of(OutputDirectory.ATTEMPTS, part.pending().get(0).ticket());
+        Files.writeString(directory.workingPath().resolve(attempt), "");
         assertFails(() -> directory.commit(List.of(part), 1), ErrorCode.CORRUPT_DATA, "part-00000");
         assertThat(output().resolve("_SUCCESS")).doesNotExist();
         directory.abort(new IllegalStateException());
