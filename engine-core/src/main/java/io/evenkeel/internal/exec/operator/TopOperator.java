@@ -1,13 +1,10 @@
 package io.evenkeel.internal.exec.operator;
 
-import io.evenkeel.internal.codec.ValueCopier;
-import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.internal.record.IteratorRecords;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.operator.TaskContext;
 import io.evenkeel.record.Pair;
 import java.util.Comparator;
-import java.util.PriorityQueue;
 
 /**
  * Selects the pairs with the smallest keys of a partition, and returns them sorted. Of equal keys the earlier ones are
@@ -17,8 +14,6 @@ import java.util.PriorityQueue;
  */
 public record TopOperator(int count, Comparator<Object> order)
         implements Operator<Pair<Object, Object>, Pair<Object, Object>> {
-
-    private record Entry(Pair<Object, Object> pair, long position) {}
 
     @Override
     public String name() {
@@ -36,26 +31,17 @@ public record TopOperator(int count, Comparator<Object> order)
     }
 
     @Override
-    @SuppressWarnings({"unchecked", "NullAway"}) // a detached pair is a pair
+    public boolean acceptsBatches() {
+        return true;
+    }
+
+    @Override
     public Records<Pair<Object, Object>> open(Records<Pair<Object, Object>> input, TaskContext context)
             throws Exception {
-        Comparator<Entry> ranking =
-                Comparator.comparing((Entry entry) -> entry.pair().key(), order).thenComparingLong(Entry::position);
-        PriorityQueue<Entry> best = new PriorityQueue<>(ranking.reversed());
-        long[] position = {0};
+        TopRows best = new TopRows(count, order);
         if (count > 0) {
-            input.forEachRemaining(pair -> {
-                if (best.size() == count) {
-                    if (order.compare(pair.key(), best.element().pair().key()) >= 0) {
-                        return true;
-                    }
-                    best.remove();
-                }
-                return best.add(
-                        new Entry(ValueCopier.copy((Pair<Object, Object>) DetachedRows.detach(pair)), position[0]++));
-            });
+            input.forEachRemaining(best);
         }
-        return new IteratorRecords<>(
-                best.stream().sorted(ranking).map(Entry::pair).toList().iterator(), input::close);
+        return new IteratorRecords<>(best.sorted().iterator(), input::close);
     }
 }

@@ -1,0 +1,28 @@
+package io.evenkeel.internal.exec.project;
+
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.record.Pair;
+import java.util.Optional;
+
+/**
+ * Evaluates a batch of key-value pairs without creating the pairs. Confined to the task's thread.
+ *
+ * @param filter selects among at most {@link Batch#MAX_ROWS} rows at a time
+ */
+public record PairProjection(RowFilter filter, RowProjection key, RowProjection value) {
+
+    @SuppressWarnings("NullAway") // keys may be null
+    private static final SerializableFunction<Object, Object> KEY = pair -> ((Pair<?, ?>) pair).key();
+
+    @SuppressWarnings("NullAway") // values may be null
+    private static final SerializableFunction<Object, Object> VALUE = pair -> ((Pair<?, ?>) pair).value();
+
+    /** Returns the projection for rows like these; empty if they have to be passed on one at a time. */
+    public static Optional<PairProjection> of(ColumnRows pairs) {
+        return RowProjection.of(pairs, KEY)
+                .flatMap(key -> RowProjection.of(pairs, VALUE)
+                        .flatMap(value -> RowFilter.of(pairs, Batch.MAX_ROWS)
+                                .map(filter -> new PairProjection(filter, key, value))));
+    }
+}
