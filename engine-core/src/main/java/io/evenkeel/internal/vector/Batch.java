@@ -342,7 +342,7 @@ public final class Batch {
 
     /**
      * Prepares the rows to be read by several threads, which may only {@link #pick} from them. Each dictionary entry then has
-     * one object, which all readers share even if it is mutable. Equal immutable values get one entry, and other values one per row.
+     * one object, which all readers share even if it is mutable. Immutable values that repeat get one entry, and mutable values one per row.
      *
      * @return the memory that the rows take, including an estimate for these objects
      */
@@ -353,9 +353,7 @@ public final class Batch {
             if (leaf.part().isImmutable()
                     && !column.isConstant()
                     && column.dictionary().size() > 1) {
-                DistinctValues distinct = new DistinctValues(leaf.part().ownCodec());
-                System.arraycopy(distinct.ids(column, size, true).words(size), 0, column.open(size), 0, size);
-                column.use(distinct.dictionary());
+                deduplicate(column, leaf.part().ownCodec());
             } else if (!leaf.part().isImmutable() && column.dictionary().size() > 1) {
                 column.separateEntries(size);
             }
@@ -365,6 +363,19 @@ public final class Batch {
             bytes += (column.isConstant() ? 0 : (long) Long.BYTES * size) + values.bytes() + values.objectBytes();
         }
         return bytes;
+    }
+
+    /** Gives equal values one entry, unless the first rows show that there are hardly any. */
+    private void deduplicate(Vector column, Codec<Object> codec) {
+        DistinctValues distinct = new DistinctValues(codec);
+        if (size > MAX_ROWS && column.dictionary().size() <= size + 1) {
+            distinct.ids(column, MAX_ROWS, true);
+            if (distinct.dictionary().size() > MAX_ROWS - MAX_ROWS / 100) {
+                return;
+            }
+        }
+        System.arraycopy(distinct.ids(column, size, true).words(size), 0, column.open(size), 0, size);
+        column.use(distinct.dictionary());
     }
 
     /** Returns the memory that the rows take, without unused capacity or shared dictionaries. */

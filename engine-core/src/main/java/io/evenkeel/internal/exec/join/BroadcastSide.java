@@ -7,6 +7,8 @@ import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.exec.broadcast.BuiltOnExecutor;
 import io.evenkeel.internal.exec.exchange.WidenedSource;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.PairProjection;
 import io.evenkeel.internal.hash.GroupByHash;
 import io.evenkeel.internal.plan.JoinType;
 import io.evenkeel.internal.vector.Batch;
@@ -23,7 +25,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The build side of a broadcast join in transit. Tasks serialise their rows with a {@link Writer}, the driver concatenates the blocks
+ * The build side of a broadcast join in transit. A {@link BroadcastCollector} serialises each partition, the driver concatenates the blocks
  * without decoding them, and each executor builds one {@link BroadcastTable}. Immutable.
  */
 public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltOnExecutor {
@@ -33,19 +35,19 @@ public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltO
     public record Block(String keyCodec, String valueCodec, byte[] bytes) {}
 
     /** Serialises the rows of one partition. Confined to the task's thread. */
-    public static final class Writer {
+    static final class Writer {
         private final JoinType type;
         private final PairBatchBuilder builder;
         private final BatchSerde serde = new BatchSerde();
         private final List<Block> blocks = new ArrayList<>();
 
-        public Writer(JoinType type, CodecRegistry codecs) {
+        Writer(JoinType type, CodecRegistry codecs) {
             this.type = type;
             this.builder = new PairBatchBuilder(BatchBuilder.ofKeys(codecs), BatchBuilder.ofValues(codecs));
         }
 
         /** Copies a row, unless its key can match nothing. A semi or anti join ignores the value. */
-        public void add(@Nullable Object key, @Nullable Object value) {
+        void add(@Nullable Object key, @Nullable Object value) {
             if (key != null || type.matchesNull()) {
                 builder.add(key, type.givesPairs() ? value : false);
                 if (builder.isFull()) {
@@ -54,23 +56,50 @@ public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltO
             }
         }
 
-        /** Returns the blocks of all rows. */
-        public List<Block> finish() {
-            if (builder.size() > 0) {
-                flush();
+        /**
+         * Copies the selected rows of a batch if they fit the row type that earlier rows have established.
+         *
+         * @return their serialised size, or -1 if nothing was added
+         */
+        int tryAdd(ColumnRows rows, PairProjection columns, int[] positions, int count) {
+            if (!builder.hasRowType()) {
+                return -1;
             }
+            Batch pairs = new Batch(builder.rowType());
+            pairs.blank();
+            pairs.size(count);
+            boolean fits = (type.matchesNull() || !pairs.keys().codec().accepts(null))
+                    && columns.key().project(rows, positions, count, pairs.keys())
+                    && (!type.givesPairs() || columns.value().project(rows, positions, count, pairs.values()))
+                    && count <= pairs.rowsAtATime();
+            if (!fits) {
+                return -1;
+            }
+            flush();
+            return serialize(pairs);
+        }
+
+        /** Returns the blocks of all rows. */
+        List<Block> finish() {
+            flush();
             return blocks;
         }
 
         private void flush() {
-            Batch pairs = builder.build();
+            if (builder.size() > 0) {
+                serialize(builder.build());
+                builder.clear();
+            }
+        }
+
+        private int serialize(Batch pairs) {
             int[] positions = new int[pairs.size()];
             GroupByHash.ascend(0, positions.length, positions);
             ByteWriter out = new ByteWriter(0);
             serde.serialize(pairs, positions, 0, positions.length, out);
             blocks.add(new Block(
                     pairs.keys().codec().descriptor(), pairs.values().codec().descriptor(), out.toByteArray()));
-            builder.clear();
+            return out.position();
         }
     }
 

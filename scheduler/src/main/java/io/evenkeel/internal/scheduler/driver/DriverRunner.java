@@ -359,7 +359,12 @@ public abstract class DriverRunner implements PlanRunner {
 
     @Override
     public void broadcast(BroadcastId id, @Nullable Object value) {
-        broadcasts.add(id, BroadcastValue.of(value, codecs, BroadcastSettings.from(configuration)));
+        broadcasts.add(id, BroadcastValue.of(value, codecs, settingsFor(value, BroadcastSettings.from(configuration))));
+    }
+
+    /** Returns how a broadcast value is encoded for the executors of this runner. */
+    protected BroadcastSettings settingsFor(@Nullable Object value, BroadcastSettings configured) {
+        return configured;
     }
 
     @Override

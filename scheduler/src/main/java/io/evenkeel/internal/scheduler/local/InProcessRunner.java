@@ -4,6 +4,8 @@ import io.evenkeel.config.Configuration;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.internal.cache.BlockStore;
 import io.evenkeel.internal.event.EventBus;
+import io.evenkeel.internal.exec.broadcast.BroadcastSettings;
+import io.evenkeel.internal.exec.broadcast.BuiltOnExecutor;
 import io.evenkeel.internal.exec.broadcast.ExecutorBroadcasts;
 import io.evenkeel.internal.plan.adapt.AdaptiveRules;
 import io.evenkeel.internal.scheduler.driver.DriverRunner;
@@ -69,6 +71,14 @@ public final class InProcessRunner extends DriverRunner {
                 addExecutor();
             }
         });
+    }
+
+    /** Nothing is transferred, so compression only saves memory, and the build side of a join is limited anyway. */
+    @Override
+    protected BroadcastSettings settingsFor(@Nullable Object value, BroadcastSettings configured) {
+        return value instanceof BuiltOnExecutor
+                ? new BroadcastSettings(configured.blockSize(), false, configured.maxSize())
+                : configured;
     }
 
     /** Starts one more executor. */

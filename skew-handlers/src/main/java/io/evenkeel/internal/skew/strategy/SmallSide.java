@@ -4,12 +4,10 @@ import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.error.EngineException;
 import io.evenkeel.error.ErrorCode;
 import io.evenkeel.internal.dataset.SkewRewriting;
+import io.evenkeel.internal.exec.join.BroadcastCollector;
 import io.evenkeel.internal.exec.join.BroadcastSide;
 import io.evenkeel.internal.exec.operator.PartitionAction;
-import io.evenkeel.internal.memory.ObjectSizes;
-import io.evenkeel.internal.memory.RowSizes;
 import io.evenkeel.internal.plan.JoinType;
-import io.evenkeel.internal.record.DetachedRows;
 import io.evenkeel.record.Pair;
 import java.util.List;
 import java.util.Map;
@@ -17,16 +15,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 
 /** Fetches a side of a join to the driver, if it is small. Stateless. */
 final class SmallSide {
 
     /** The tasks of a JVM together may collect rows that would fill this fraction of its heap as objects. */
     private static final int HEAP_PER_GATHERED_BYTE = 6;
-
-    /** What the hash table is assumed to take per row. */
-    private static final int TABLE_BYTES_PER_ROW = 20;
 
     private SmallSide() {}
 
@@ -77,33 +71,15 @@ final class SmallSide {
         return (rows, context) -> {
             long heapLimit = Math.min(driverLimit, heapLimit());
             long taskLimit = Math.min(limit, heapLimit / tasks);
-            RowSizes sizes = new RowSizes(new ObjectSizes());
-            BroadcastSide.Writer writer = new BroadcastSide.Writer(type, context.codecs());
-            long[] count = {0};
-            rows.forEachRemaining(row -> {
-                if (row.key() == null && !type.matchesNull()) {
-                    return true;
-                }
-                @Nullable Object value = type.givesPairs() ? DetachedRows.detach(row.value()) : null;
-                sizes.add(row.key());
-                sizes.add(value);
-                if (bytes(sizes, ++count[0]) > taskLimit) {
-                    return false;
-                }
-                writer.add(row.key(), value);
-                return true;
-            });
-            return bytes(sizes, count[0]) <= taskLimit
-                    ? new Gathered(false, bytes(sizes, count[0]), Math.min(limit, heapLimit), writer.finish())
+            BroadcastCollector side = new BroadcastCollector(type, context.codecs(), taskLimit);
+            rows.forEachRemaining(side);
+            return side.bytes() <= taskLimit
+                    ? new Gathered(false, side.bytes(), Math.min(limit, heapLimit), side.finish())
                     : new Gathered(true, 0, 0, List.of());
         };
     }
 
     private static long heapLimit() {
         return Runtime.getRuntime().maxMemory() / HEAP_PER_GATHERED_BYTE;
-    }
-
-    private static long bytes(RowSizes sizes, long rows) {
-        return sizes.bytes() + TABLE_BYTES_PER_ROW * rows;
     }
 }
