@@ -7,7 +7,6 @@ import io.evenkeel.internal.record.RowText;
 import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
-import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param other the schema of the other input
  * @param byName false if the top-level columns are matched by position
+ * @param isConverted whether the rows become {@link ComparedRows} afterwards
  */
-record ComparableTypes(String site, Schema other, boolean byName) implements SerializablePredicate<Row> {
+record ComparableTypes(String site, Schema other, boolean byName, boolean isConverted)
+        implements SerializablePredicate<Row> {
 
     @Override
     public boolean test(Row row) {
@@ -68,9 +69,17 @@ record ComparableTypes(String site, Schema other, boolean byName) implements Ser
      * Returns whether a value of an {@code ANY} column may be the same JSON as a value of the wanted class, which it does
      * not equal. Other values of such a column may have any class.
      */
-    private static boolean isUntypedForm(Object value, Class<?> wanted) {
-        return value instanceof Map
-                ? wanted == Row.class
-                : value instanceof String && Temporal.class.isAssignableFrom(wanted);
+    private boolean isUntypedForm(Object value, Class<?> wanted) {
+        if (value instanceof String) {
+            return wanted == Character.class ? !isConverted : isJsonString(wanted);
+        }
+        return value instanceof Map && wanted == Row.class;
+    }
+
+    private static boolean isJsonString(Class<?> type) {
+        return type != Object.class
+                && type != Boolean.class
+                && !Number.class.isAssignableFrom(type)
+                && TypeEquality.containerOf(type).isEmpty();
     }
 }

@@ -67,14 +67,13 @@ final class SetOperands {
         Dataset<?> lefts = first;
         Dataset<?> rights = second;
         if (left.size() == 1 && right.size() == 1) {
-            lefts = checked(first, right.get(0), byName, site);
-            rights = checked(second, left.get(0), byName, site);
+            lefts = checked(first, new ComparableTypes(site.toString(), right.get(0), byName, false), site);
+            rights = checked(second, new ComparableTypes(site.toString(), left.get(0), byName, true), site);
         }
         return List.of(lefts.node, rights.pipe(site, new FlatMapOperator<>(new ComparedRows(left, byName))));
     }
 
-    private static Dataset<?> checked(Dataset<?> rows, Schema other, boolean byName, CallSite site) {
-        ComparableTypes check = new ComparableTypes(site.toString(), other, byName);
+    private static Dataset<?> checked(Dataset<?> rows, ComparableTypes check, CallSite site) {
         return new Dataset<>(rows.session, rows.pipe(site, new FilterOperator<Row>(check)));
     }
 

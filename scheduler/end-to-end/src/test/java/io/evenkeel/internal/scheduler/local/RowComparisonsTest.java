@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** How set operations and joins match the columns of rows with a schema. */
@@ -122,6 +123,23 @@ class RowComparisonsTest extends SchemaRowsFixture {
             assertThatThrownBy(() -> typed.intersection(mixed).count()).hasMessageContaining("both as the same type");
         }
         assertSetOperations("{'p':[1]}", "{'p':[1]}\n{'p':[{'a':1},'text']}\n{'p':{'a':1}}", true);
+    }
+
+    @Test
+    void setOperationsNeverMissUntypedStringsThatTheOtherInputHasTyped() throws IOException {
+        for (Object value : List.of('x', new UUID(1, 2))) {
+            Dataset<Row> typed =
+                    session.of(List.of(List.of(value))).toRows(Schema.of().with("p", ColumnType.of(value.getClass())));
+            Dataset<Row> mixed = json("{'p':'" + value + "'}\n{'p':false}");
+
+            assertThatThrownBy(() -> mixed.subtract(typed).count()).hasMessageContaining("both as the same type");
+            if (value instanceof Character) {
+                assertThat(typed.intersection(mixed).count()).isOne();
+            } else {
+                assertThatThrownBy(() -> typed.intersection(mixed).count())
+                        .hasMessageContaining("both as the same type");
+            }
+        }
     }
 
     @Test
