@@ -51,11 +51,11 @@ final class RowJoinKeys {
         throw JoinKeyCasts.mismatch(site.toString(), one.toString(), other.toString());
     }
 
-    /** The type is unknown if the input is, or the function reads further columns, which may decide the key's class. */
+    /** The type is unknown if the input is, or if a branch or a further column may decide the key's class. */
     private static JoinKeyType exampleKey(Dataset<?> rows, SerializableFunction<?, ?> function) {
         Schema schema = SchemaLineage.of(rows.node).orElse(null);
         Analysis analysis = FunctionReads.of(function);
-        if (!analysis.isPure()) {
+        if (!analysis.isPure() || analysis.branches()) {
             return JoinKeyType.UNKNOWN;
         }
         PartsRead read = analysis.read(PartsRead.ALL);

@@ -25,6 +25,7 @@ final class Findings {
     private PartsRead read = PartsRead.NOTHING;
     private @Nullable String impurity;
     private boolean mayThrow;
+    private boolean branches;
     private boolean hashesElements;
     private boolean storesUnstableHash;
 
@@ -72,7 +73,7 @@ final class Findings {
             impure(UNSTABLE_HASH);
         }
         selectedFrom.forEach(row -> read(row, isPure() ? storedNames : PartsRead.ALL));
-        return new Analysis(read, result, impurity, mayThrow);
+        return new Analysis(read, result, impurity, mayThrow, branches);
     }
 
     /** Records that the whole content of a value matters. */
@@ -101,6 +102,10 @@ final class Findings {
 
     void mayThrow() {
         mayThrow = true;
+    }
+
+    void branches() {
+        branches = true;
     }
 
     /** Records that the elements of a local array are hashed. Elements are not tracked, so any stored value may be one. */

@@ -7,6 +7,7 @@ import io.evenkeel.internal.lambda.Value.Special;
 import io.evenkeel.internal.lambda.Value.Unconstructed;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -121,6 +122,10 @@ final class MethodInterpreter extends Interpreter<Value> {
     }
 
     private void mergePaths(MethodNode code) throws AnalyzerException {
+        if (!code.tryCatchBlocks.isEmpty()
+                || Arrays.stream(code.instructions.toArray()).anyMatch(MethodInterpreter::isJump)) {
+            findings.branches();
+        }
         new Analyzer<>(this) {
             @Override
             protected Frame<Value> newFrame(int locals, int stack) {
@@ -132,6 +137,12 @@ final class MethodInterpreter extends Interpreter<Value> {
                 return new ConstructingFrame(frame.getLocals(), frame.getMaxStackSize()).init(frame);
             }
         }.analyze(Type.getInternalName(owner), code);
+    }
+
+    private static boolean isJump(AbstractInsnNode next) {
+        return next.getType() == AbstractInsnNode.JUMP_INSN
+                || next.getType() == AbstractInsnNode.TABLESWITCH_INSN
+                || next.getType() == AbstractInsnNode.LOOKUPSWITCH_INSN;
     }
 
     private void follow(PredicatePath path, MethodNode code) throws AnalyzerException {

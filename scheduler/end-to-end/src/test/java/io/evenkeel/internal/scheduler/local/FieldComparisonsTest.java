@@ -258,6 +258,36 @@ final class FieldComparisonsTest {
     }
 
     @Test
+    void theClassOrLengthOfAKeyMayDependOnTheValues() {
+        Dataset<Narrow> some = session.of(List.of(new Narrow(1, null), new Narrow(2, null), new Narrow(3, "c")));
+        Dataset<Row> rows = wide().toRows();
+
+        assertTwoMatch(some.semiJoin(
+                wide(),
+                l -> l.name() == null ? List.of(l.id(), "a") : List.of(l.name(), l.id()),
+                r -> List.of(r.id(), r.name().substring(1) + "a")));
+        assertTwoMatch(rows.semiJoin(rows, l -> l.getLong("id") == 1 ? "one" : l.get("id"), r -> r.get("id")));
+        assertTwoMatch(rows.semiJoin(rows.limit(2), l -> numberOrText(l.getString("name")), r -> r.get("name")));
+    }
+
+    private static Object numberOrText(String text) {
+        try {
+            return Long.parseLong(text);
+        } catch (NumberFormatException e) {
+            return text;
+        }
+    }
+
+    @Test
+    void aKeyFunctionWithBranchesIsCheckedIfAllGiveOneClass() {
+        Dataset<Row> rows = wide().toRows();
+
+        assertThatThrownBy(() -> rows.semiJoin(rows, l -> l.isNull("name") ? "" : l.getString("name"), r -> r.get("id"))
+                        .count())
+                .hasMessageContaining("the left key is a String and the right key a Long");
+    }
+
+    @Test
     void aKeyFunctionMayRejectValuesThatDoNotOccur() {
         Dataset<Row> rows = wide().toRows();
 
