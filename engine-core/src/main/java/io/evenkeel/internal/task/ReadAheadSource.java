@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * subtasks fetch, decompress and decode them, and the task takes their batches in order. A failure reaches the task after the batches
  * before it. The task counts the shuffled rows that it receives; the subtasks report only their time.
  *
+ * <p>A thread needs several copies of a chunk to decode it. A subtask therefore stops at a large chunk, and the task reads the rest of
+ * that slice itself.
+ *
  * <p>Confined to the task's thread, except for {@link Decoding}.
  */
 final class ReadAheadSource implements ReadAhead.Source {
@@ -38,6 +41,9 @@ final class ReadAheadSource implements ReadAhead.Source {
     /** One thread consumes what they decode. */
     private static final int MAX_THREADS = 8;
 
+    /** Subtasks decode chunks of this size however little memory there is. */
+    private static final long SMALL_CHUNK_BYTES = 256 << 10;
+
     private static final TaskMetrics NOTHING = new TaskCounters().snapshot(0);
 
     private record Slice(ChunkReader chunks, TaskCounters counters) {}
@@ -46,9 +52,14 @@ final class ReadAheadSource implements ReadAhead.Source {
      * A batch of a slice, or null at its end.
      *
      * @param read what the slice has read so far
+     * @param ended the slice, at its end
      */
     @SuppressWarnings("ArrayRecordComponent") // handed over once
-    private record Decoded(@Nullable Batch pairs, @Nullable Object @Nullable [] values, TaskMetrics read) {}
+    private record Decoded(
+            @Nullable Batch pairs,
+            @Nullable Object @Nullable [] values,
+            TaskMetrics read,
+            @Nullable Slice ended) {}
 
     private final SubtaskReadAhead owner;
     private final ChunkReader chunks;
@@ -90,7 +101,11 @@ final class ReadAheadSource implements ReadAhead.Source {
             boolean unused = memory.growWithin(Math.min(MAX_BUFFER_BYTES, operatorBytes / 4), operatorBytes);
         }
         while (!isClosed) {
-            Batch pairs = pool == null ? own.next() : take(pool);
+            Batch pairs = own.next();
+            if (pairs == null && pool != null) {
+                closeOwn();
+                pairs = take(pool);
+            }
             if (pairs != null) {
                 return pairs;
             } else if (pool != null || !startNext()) {
@@ -102,7 +117,7 @@ final class ReadAheadSource implements ReadAhead.Source {
 
     /** Starts the subtasks if there is memory and a slot for them, and otherwise the next slice. Returns false after the last. */
     private boolean startNext() throws IOException {
-        own.close();
+        closeOwn();
         if (memory.bytes() > 0 && owner.mayStart()) {
             pool = new SubtaskPool<>(
                     owner.services().load(),
@@ -118,20 +133,27 @@ final class ReadAheadSource implements ReadAhead.Source {
                             slice -> slice.chunks().fetchedBytes()));
             return true;
         }
-        ChunkReader slice = chunks.detach(owner.sliceBytes(), owner.task().counters());
+        ChunkReader slice =
+                chunks.detach(owner.sliceBytes(), Long.MAX_VALUE, owner.task().counters());
         if (slice != null) {
             own = decoder.apply(slice);
         }
         return slice != null;
     }
 
+    private void closeOwn() throws IOException {
+        own.close();
+        own = () -> null;
+    }
+
     private @Nullable Slice detach() {
         TaskCounters counters = new TaskCounters();
-        ChunkReader slice = chunks.detach(owner.sliceBytes(), counters);
+        long maxChunkBytes = Math.max(SMALL_CHUNK_BYTES, memory.bytes() / MAX_THREADS);
+        ChunkReader slice = chunks.detach(owner.sliceBytes(), maxChunkBytes, counters);
         return slice == null ? null : new Slice(slice, counters);
     }
 
-    private @Nullable Batch take(SubtaskPool<Slice> subtasks) {
+    private @Nullable Batch take(SubtaskPool<Slice> subtasks) throws IOException {
         while (true) {
             long start = System.nanoTime();
             Decoded next;
@@ -144,7 +166,8 @@ final class ReadAheadSource implements ReadAhead.Source {
                 return null;
             }
             count(next.read(), System.nanoTime() - start);
-            if (next.pairs() != null) {
+            Slice ended = next.ended();
+            if (ended == null) {
                 values = next.values();
                 return next.pairs();
             }
@@ -155,6 +178,15 @@ final class ReadAheadSource implements ReadAhead.Source {
                     .addSubtask(
                             new TaskSplit.Subtask(owner.services().executor(), time, RowCounts.NONE, Map.of()),
                             "its partition is hot, so idle slots read it ahead");
+            ChunkReader rest = ended.chunks().rest(owner.task().counters());
+            if (rest != null) {
+                closeOwn();
+                own = decoder.apply(rest);
+                Batch first = own.next();
+                if (first != null) {
+                    return first;
+                }
+            }
         }
     }
 
@@ -206,10 +238,10 @@ final class ReadAheadSource implements ReadAhead.Source {
                     for (int column = 0; column < pairs.columns(); column++) {
                         bytes += pairs.column(column).dictionary().bytes();
                     }
-                    output.emit(new Decoded(pairs, created, slice.counters().snapshot(0)), bytes);
+                    output.emit(new Decoded(pairs, created, slice.counters().snapshot(0), null), bytes);
                 }
             }
-            output.emit(new Decoded(null, null, slice.counters().snapshot(meter.times())), 0);
+            output.emit(new Decoded(null, null, slice.counters().snapshot(meter.times()), slice), 0);
         }
 
         /** Returns null for rows that hold only numbers, which the task creates faster than it could take them over. */

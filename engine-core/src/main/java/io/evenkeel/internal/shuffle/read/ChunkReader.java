@@ -23,10 +23,19 @@ public interface ChunkReader extends AutoCloseable {
      * {@link #next}. By default the chunks are fetched and counted now.
      *
      * @param bytes about how many they should have; the same in each call
+     * @param maxChunkBytes the returned reader ends before a chunk that is larger when decompressed; see {@link #rest}
      * @param counters where the returned reader counts what it fetches itself
      */
-    default @Nullable ChunkReader detach(long bytes, TaskCounters counters) {
-        return CopiedChunks.of(this, bytes);
+    default @Nullable ChunkReader detach(long bytes, long maxChunkBytes, TaskCounters counters) {
+        return CopiedChunks.of(this, bytes, maxChunkBytes);
+    }
+
+    /**
+     * Returns the remaining chunks of a detached reader that has ended before a large one, or null if it has returned all. The
+     * reader may be closed. The result has no limit, and needs closing only once it has been used.
+     */
+    default @Nullable ChunkReader rest(TaskCounters counters) {
+        return null;
     }
 
     /** Returns how many bytes a detached reader held when it was created. */

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.shuffle.read;
 
 import io.evenkeel.error.FetchFailedException;
+import io.evenkeel.stats.TaskCounters;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -10,16 +11,19 @@ import org.jspecify.annotations.Nullable;
 final class CopiedChunks implements ChunkReader {
 
     private final ChunkReader origin;
-    private final Deque<Chunk> chunks = new ArrayDeque<>();
+    private final Deque<Chunk> chunks;
+    private final long maxChunkBytes;
     private long bytes;
 
-    private CopiedChunks(ChunkReader origin) {
+    private CopiedChunks(ChunkReader origin, Deque<Chunk> chunks, long maxChunkBytes) {
         this.origin = origin;
+        this.chunks = chunks;
+        this.maxChunkBytes = maxChunkBytes;
     }
 
     /** Returns the next chunks of a reader, until they have so many bytes, or null if it has no more. */
-    static @Nullable ChunkReader of(ChunkReader origin, long minBytes) {
-        CopiedChunks copied = new CopiedChunks(origin);
+    static @Nullable ChunkReader of(ChunkReader origin, long minBytes, long maxChunkBytes) {
+        CopiedChunks copied = new CopiedChunks(origin, new ArrayDeque<>(), maxChunkBytes);
         for (Chunk chunk = origin.next(); chunk != null; chunk = copied.bytes < minBytes ? origin.next() : null) {
             byte[] copy = Arrays.copyOfRange(chunk.bytes(), chunk.offset(), chunk.offset() + chunk.length());
             copied.chunks.add(new Chunk(
@@ -31,7 +35,13 @@ final class CopiedChunks implements ChunkReader {
 
     @Override
     public @Nullable Chunk next() {
-        return chunks.poll();
+        Chunk first = chunks.peek();
+        return first == null || first.length() > maxChunkBytes ? null : chunks.remove();
+    }
+
+    @Override
+    public @Nullable ChunkReader rest(TaskCounters counters) {
+        return chunks.isEmpty() ? null : new CopiedChunks(origin, chunks, Long.MAX_VALUE);
     }
 
     @Override
@@ -46,6 +56,6 @@ final class CopiedChunks implements ChunkReader {
 
     @Override
     public void close() {
-        chunks.clear();
+        // The remaining chunks belong to rest().
     }
 }

@@ -55,6 +55,8 @@ public final class ShuffleBlockReader implements ChunkReader {
     private final int parts;
 
     private int part;
+    private final long maxChunkBytes;
+    private boolean isAtLargeChunk;
     private RowRange @Nullable [] ranges;
     private @Nullable MapOutputChunks current;
     private int piece;
@@ -91,11 +93,13 @@ public final class ShuffleBlockReader implements ChunkReader {
         this.smallestBuffer = Math.toIntExact(Math.min(settings.chunkSize().bytes(), KEPT_BUFFER_BYTES));
         this.end = statuses.size();
         this.parts = 1;
+        this.maxChunkBytes = Long.MAX_VALUE;
         checkOrder(shuffle, this.statuses);
     }
 
     /** Creates a reader that starts where another one is. */
-    private ShuffleBlockReader(ShuffleBlockReader whole, int end, int parts, TaskCounters counters) {
+    private ShuffleBlockReader(
+            ShuffleBlockReader whole, int end, int parts, long maxChunkBytes, TaskCounters counters) {
         this.share = whole.share;
         this.statuses = whole.statuses;
         this.access = whole.access;
@@ -107,11 +111,13 @@ public final class ShuffleBlockReader implements ChunkReader {
         this.end = end;
         this.part = whole.part;
         this.parts = parts;
+        this.piece = whole.piece;
+        this.maxChunkBytes = maxChunkBytes;
     }
 
     /** Detaches some small map outputs, or a part of a large one, without reading anything. */
     @Override
-    public @Nullable ChunkReader detach(long bytes, TaskCounters ofSlice) {
+    public @Nullable ChunkReader detach(long bytes, long maxChunkBytesOfSlice, TaskCounters ofSlice) {
         if (next == end) {
             return null;
         }
@@ -121,12 +127,17 @@ public final class ShuffleBlockReader implements ChunkReader {
         while (after < end && size + bytesOf(after) <= bytes) {
             size += bytesOf(after++);
         }
-        ChunkReader slice = new ShuffleBlockReader(this, after, partsOfMap, ofSlice);
+        ChunkReader slice = new ShuffleBlockReader(this, after, partsOfMap, maxChunkBytesOfSlice, ofSlice);
         if (++part == partsOfMap) {
             part = 0;
             next = after;
         }
         return slice;
+    }
+
+    @Override
+    public @Nullable ChunkReader rest(TaskCounters ofRest) {
+        return isAtLargeChunk ? new ShuffleBlockReader(this, end, parts, Long.MAX_VALUE, ofRest) : null;
     }
 
     private long bytesOf(int map) {
@@ -157,8 +168,8 @@ public final class ShuffleBlockReader implements ChunkReader {
             RowRange range = range(next);
             if (!range.isEmpty() && holdsAny(status)) {
                 Optional<Chunk> read = checked(status, files -> read(status, range, files));
-                if (read.isPresent()) {
-                    return read.get();
+                if (read.isPresent() || isAtLargeChunk) {
+                    return read.orElse(null);
                 }
             }
             closeShare();
@@ -262,6 +273,10 @@ public final class ShuffleBlockReader implements ChunkReader {
         }
         MapOutputChunks.ChunkRead wanted = opened.piece(piece);
         ChunkEntry entry = wanted.entry();
+        if (entry.rawLength() > maxChunkBytes) {
+            isAtLargeChunk = true;
+            return Optional.empty();
+        }
         compressed = sized(compressed, entry.length());
         long asks = System.nanoTime();
         opened.read(wanted, compressed);

@@ -85,7 +85,9 @@ final class ShuffleBlockReaderTest {
                     List<ChunkReader> slices = new ArrayList<>();
                     try (ChunkReader reader = bench.reader(2, statuses, counters)) {
                         ChunkReader slice;
-                        while ((slice = copies ? CopiedChunks.of(reader, bytes) : reader.detach(bytes, counters))
+                        while ((slice = copies
+                                        ? CopiedChunks.of(reader, bytes, Long.MAX_VALUE)
+                                        : reader.detach(bytes, Long.MAX_VALUE, counters))
                                 != null) {
                             slices.add(slice);
                         }
@@ -94,6 +96,45 @@ final class ShuffleBlockReaderTest {
                     slices.forEach(slice -> describe(slice, sliced));
                     assertThat(sliced).isEqualTo(whole);
                     assertThat(bytes > 1 || slices.size() > statuses.size()).isTrue();
+                }
+            }
+        }
+    }
+
+    @Test
+    void theRestOfASliceBeginsAtItsFirstLargeChunk() throws IOException {
+        try (ShuffleBench bench = bench(Compression.LZ4)) {
+            List<MapStatus> statuses = write(bench, 6);
+            List<String> whole = new ArrayList<>();
+            describe(bench.reader(2, statuses, counters), whole);
+            int largest = 0;
+            try (ChunkReader reader = bench.reader(2, statuses, counters)) {
+                for (Chunk chunk = reader.next(); chunk != null; chunk = reader.next()) {
+                    largest = Math.max(largest, chunk.length());
+                }
+            }
+            for (long bytes = 1; bytes < 1 << 18; bytes *= 7) {
+                for (int limit : new int[] {0, largest - 1, largest}) {
+                    for (boolean copies : new boolean[] {false, true}) {
+                        List<String> sliced = new ArrayList<>();
+                        boolean hasRest = false;
+                        try (ChunkReader reader = bench.reader(2, statuses, counters)) {
+                            ChunkReader slice;
+                            while ((slice = copies
+                                            ? CopiedChunks.of(reader, bytes, limit)
+                                            : reader.detach(bytes, limit, counters))
+                                    != null) {
+                                describe(slice, sliced);
+                                ChunkReader rest = slice.rest(counters);
+                                if (rest != null) {
+                                    hasRest = true;
+                                    describe(rest, sliced);
+                                }
+                            }
+                        }
+                        assertThat(sliced).isEqualTo(whole);
+                        assertThat(hasRest).isEqualTo(limit < largest);
+                    }
                 }
             }
         }

@@ -85,6 +85,7 @@ final class ReadAheadTest {
     @BeforeEach
     void reset() {
         READS.before = file -> {};
+        READS.longest.set(0);
         cluster.forgetEvents();
     }
 
@@ -190,6 +191,20 @@ final class ReadAheadTest {
                 false);
     }
 
+    @Test
+    void theTaskReadsLargeRowsItself() throws Exception {
+        List<Pair<Long, Object>> pairs = pairs(0, ROWS, 100);
+        for (int row : List.of(0, 2_000, 2_001, ROWS - 1)) {
+            pairs.set(row, Pair.of(0L, Integer.toString(row % 10).repeat(3 << 20)));
+        }
+        check(cluster, keyed(cluster, pairs).groupByKey().mapValues(ReadAheadTest::list), byKey(pairs), true);
+        assertThat(READS.longest.get()).isBetween(1, 2 << 20);
+        assertThat(cluster.events(EngineEvent.TaskEnded.class)
+                        .mapToLong(ended -> ended.metrics().shuffleRecordsRead())
+                        .filter(rows -> rows > 0))
+                .containsOnly((long) ROWS);
+    }
+
     /** Fails so many reads of subtasks, and returns how many tasks have failed. */
     private static long failedTasks(int faults, IOException fault) throws Exception {
         List<Pair<Long, Object>> pairs = pairs(0, ROWS, 100);
@@ -270,6 +285,7 @@ final class ReadAheadTest {
         private static final int MAX_INDEX_BYTES = 4_096;
 
         private final BlockFiles real = new LocalBlockFiles();
+        final AtomicInteger longest = new AtomicInteger();
         volatile Hook before = file -> {};
 
         @Override
@@ -285,6 +301,7 @@ final class ReadAheadTest {
                 public void readFully(long position, byte[] target, int offset, int length) throws IOException {
                     if (length > MAX_INDEX_BYTES
                             && Thread.currentThread().getName().endsWith("-subtask")) {
+                        longest.accumulateAndGet(length, Math::max);
                         before.run(path);
                     }
                     file.readFully(position, target, offset, length);
