@@ -32,6 +32,7 @@ record WallTimes(SkewedData data, Path directory, PrintStream out) {
 
     private static final List<Form> FORMS = List.of(
             new Form("waits", 32, value -> await((Long) value), SerialJobs.NAMES),
+            new Form("waits", 4, value -> await((Long) value), SerialJobs.NAMES),
             TRIVIAL,
             new Form("computes", 2, value -> compute((Long) value), SerialJobs.NAMES),
             new Form("text", 2, value -> (long) value.hashCode(), SerialJobs.NAMES.subList(0, 5)),
