@@ -2,8 +2,10 @@ package io.evenkeel.internal.skew.spark.sql;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import org.apache.spark.rdd.RDD;
 import org.apache.spark.sql.catalyst.InternalRow;
 import org.apache.spark.sql.catalyst.expressions.Expression;
@@ -17,11 +19,17 @@ import org.apache.spark.sql.execution.aggregate.BaseAggregateExec;
 import org.apache.spark.sql.execution.joins.BaseJoinExec;
 import org.apache.spark.sql.execution.window.WindowExec;
 
-/** Builds the operators of a region for some hot keys of one shape, whose rows are read in slices. Immutable. */
+/**
+ * Builds the operators of a region for some hot keys of one shape, whose rows are read in slices. Confined to the
+ * planning thread.
+ */
 final class HotBranch {
 
     private final Region region;
     private final List<HotKey> keys;
+
+    /** The operators built so far whose first streamed child returns exact rows. */
+    private final Set<SparkPlan> withExactInput = Collections.newSetFromMap(new IdentityHashMap<>());
 
     HotBranch(Region region, List<HotKey> keys) {
         this.region = region;
@@ -39,6 +47,9 @@ final class HotBranch {
         }
         List<SparkPlan> children = Operator.streamedChildren(node);
         HotRows rows = build(children.get(0));
+        if (rows.isExact()) {
+            withExactInput.add(node);
+        }
         if (operator == Operator.JOIN) {
             return new HotJoin(
                             new Join((BaseJoinExec) node), region, keys.get(0).shape())
@@ -95,7 +106,11 @@ final class HotBranch {
         boolean isComplete = Aggregates.isComplete(aggregate) && !Aggregates.followsPartial(aggregate);
         Declined.unless(isComplete || Aggregates.followsPartial(aggregate), "the aggregation has no partial step");
         HotRows partial = isComplete ? perPartition(Aggregates.partialStep(aggregate), rows) : rows;
-        int partitions = region.isFinerThanKey((SparkPlan) aggregate, "groupingExpressions") ? rows.partitions() : 1;
+        // A group with an inexact value could move to another task when it is computed again, and be lost or doubled.
+        SparkPlan grouping = isComplete ? (SparkPlan) aggregate : Plans.withoutSort(Plans.child((SparkPlan) aggregate));
+        boolean spreadsGroups = withExactInput.contains(grouping)
+                && region.isFinerThanKey((SparkPlan) aggregate, "groupingExpressions");
+        int partitions = spreadsGroups ? rows.partitions() : 1;
         // A step that merges groups for a distinct aggregate can require fewer columns than it groups by.
         SparkPlan shuffled = isComplete
                 ? Plans.hashed(partial.plan(), Aggregates.groupingAttributes(aggregate), partitions)

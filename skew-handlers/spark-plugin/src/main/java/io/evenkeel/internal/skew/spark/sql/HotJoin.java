@@ -160,6 +160,9 @@ final class HotJoin {
     private HotRows flagged(
             boolean isLeft, HotRows side, SparkPlan own, SparkPlan other, List<Integer> partitions, boolean isExact) {
         Declined.unless(side.isExact(), "the outer side of the join may differ when it is computed again");
+        // Other tasks find the pairs of an outer join. If they read other rows, a row is in both parts or in neither.
+        Declined.unless(
+                isExact || join.onlyTestsExistence(), "a side of the join may differ when it is computed again");
         JoinType type = join.node().joinType();
         Attribute exists = Expressions.attribute(DataTypes.BooleanType);
         SparkPlan perTask = sortMergeJoin(new ExistenceJoin(exists), isLeft, own, other);
