@@ -18,6 +18,7 @@ class ExtensionSpeedTest {
     void skewedQueriesTakeLessWallTimeOn64Slots(@TempDir Path directory) throws Exception {
         InstalledSpark.Run run = run("wall", Integer.getInteger("evenkeel.test.rounds", 2), directory, "local[64]");
 
+        assertThat(run.log()).contains("split SortMergeJoin FullOuter", "LeftOuter + ", "split Window");
         assertThat(run.lines())
                 .isNotEmpty()
                 .allSatisfy(line -> assertThat(field(line, 2)).isLessThan(0.75 * field(line, 1)));

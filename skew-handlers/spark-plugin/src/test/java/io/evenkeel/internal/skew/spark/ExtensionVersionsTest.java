@@ -62,10 +62,10 @@ class ExtensionVersionsTest {
         assertThat(lines).hasSize(103);
         assertThat(lines.stream().filter(line -> !line.endsWith(" 0")))
                 .as("rewritten queries")
-                .hasSizeGreaterThanOrEqualTo(50);
+                .hasSizeGreaterThanOrEqualTo(80);
         assertThat(lines.stream().filter(line -> !line.endsWith(" 0") && !line.contains(" 0 ")))
                 .as("rewritten queries that return rows")
-                .hasSizeGreaterThanOrEqualTo(40);
+                .hasSizeGreaterThanOrEqualTo(73);
     }
 
     /** The programs add the extension to one of their two sessions themselves. */

@@ -22,7 +22,7 @@ public final class TimedQueries {
                             + " from dim b left join hot a on a.k = b.k group by b.k, a.k)",
             "window",
                     "select sum(wait(id, n)), max(text) from (select *, bigint(row_number() over (partition by k"
-                            + " order by id)) n from hot)"));
+                            + " order by text, id)) n from hot)"));
 
     private static final List<String> BALANCED = List.of(
             "select sum(hash(a.id, b.id)) from even a full join dim b on a.k = b.k",

@@ -75,6 +75,10 @@ final class RandomQuery {
         sometimes(4, "spark.sql.adaptive.skewJoin.skewedPartitionThresholdInBytes", "1k");
         sometimes(4, "spark.sql.shuffle.partitions", "12");
         sometimes(4, "spark.sql.execution.replaceHashWithSortAgg", "true");
+        if (text.contains(" filter (")) {
+            // With this setting, Spark 3.5 itself drops the filter when it merges the steps of an aggregation.
+            settings.remove("spark.sql.execution.replaceHashWithSortAgg");
+        }
         sometimes(6, "spark.evenkeel.skew.cores", "16");
         sometimes(2, "spark.sql.ansi.enabled", String.valueOf(random.nextBoolean()));
     }
