@@ -123,14 +123,14 @@ final class RemoteSubtasksTest {
 
         void check() throws Exception {
             RemoteSubtasks remote = new RemoteSubtasks(this, own, program, PLAN);
-            List<SubtaskPool.RemoteWorker> workers = new ArrayList<>();
+            List<SubtaskPool.RemoteWorker<InputSlice>> workers = new ArrayList<>();
             long next = 0;
             try {
                 for (long end; next < 40; next = end) {
                     end = next + 1 + random.nextInt(6);
                     borrowAnother(remote, workers);
                     int index = random.nextInt(workers.size() + 1);
-                    SubtaskPool.Worker worker =
+                    SubtaskPool.Worker<InputSlice> worker =
                             index < workers.size() ? workers.get(index) : new SubtaskRun(this, own, PLAN);
                     worker.run(InputSlice.of(LongStream.range(next, end).boxed().toList()), this::take);
                     if (index < workers.size() && workers.get(index).isSpent()) {
@@ -158,8 +158,8 @@ final class RemoteSubtasksTest {
                     .isEqualTo(SLOTS - tasks.getOrDefault(id, 0)));
         }
 
-        private void borrowAnother(RemoteSubtasks remote, List<SubtaskPool.RemoteWorker> workers) {
-            SubtaskPool.RemoteWorker worker = remote.reserve();
+        private void borrowAnother(RemoteSubtasks remote, List<SubtaskPool.RemoteWorker<InputSlice>> workers) {
+            SubtaskPool.RemoteWorker<InputSlice> worker = remote.reserve();
             if (worker != null && worker.open()) {
                 workers.add(worker);
             } else if (worker != null) {
