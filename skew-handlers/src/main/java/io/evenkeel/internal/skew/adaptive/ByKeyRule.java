@@ -108,7 +108,8 @@ record ByKeyRule(AdaptiveSettings settings) {
                 ? List.of()
                 : shuffles.stream().map(statistics::volume).toList();
         for (HotPartition partition : isolated) {
-            LaneTasks tasks = new LaneTasks(site, partition, shuffles, volumes, level, settings);
+            LaneTasks tasks = new LaneTasks(
+                    site, partition, shuffles, volumes, loads.levelOf(partition.reducer(), level), settings);
             groups.put(partition.reducer(), tasks.group());
             String keys = partition.parts() == 1 ? "a hot key" : partition.parts() + " hot keys";
             String change = "partition " + partition.reducer() + " is split into " + tasks.keyTasks + " tasks for "

@@ -67,10 +67,10 @@ final class CoalesceRule {
         while (next < groups.size()) {
             int end = next + 1;
             if (groups.get(next).isPlain()) {
-                double load = loads.of(groups.get(next).first());
+                double load = loads.relative(groups.get(next).first());
                 long size = loads.bytes(groups.get(next).first());
                 while (end < groups.size() && groups.get(end).isPlain()) {
-                    load += loads.of(groups.get(end).first());
+                    load += loads.relative(groups.get(end).first());
                     size += loads.bytes(groups.get(end).first());
                     if (load > most || size > mostBytes) {
                         break;

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.skew.adaptive;
 
 import io.evenkeel.internal.codec.StructuralHash;
+import io.evenkeel.internal.plan.JoinMatch;
 import io.evenkeel.internal.plan.ReduceOperator;
 import io.evenkeel.internal.plan.adapt.HotPartition;
 import io.evenkeel.internal.plan.adapt.ReadSite;
@@ -88,11 +89,12 @@ final class JoinKeys {
 
     private JoinKeys() {}
 
-    /** Returns the keys of a site; none unless it is a join that returns pairs. */
+    /** Returns the keys of a site; none unless it is a join whose work may grow with the pairs of a key. */
     static JoinKeys of(ReadSite site, List<ShuffleVolume> volumes, RuntimeStatistics statistics) {
         JoinKeys keys = new JoinKeys();
         if (site.operator() instanceof ReduceOperator.AnyJoin join
-                && join.type().givesPairs()) {
+                && join.type().givesPairs()
+                && !visitsOneRow(join)) {
             long[] untracked = volumes.stream()
                     .mapToLong(volume -> volume.keys().untrackedRecords())
                     .toArray();
@@ -106,6 +108,18 @@ final class JoinKeys {
                     .add(key));
         }
         return keys;
+    }
+
+    private static boolean visitsOneRow(ReduceOperator.AnyJoin join) {
+        return join instanceof ReduceOperator.ConditionalJoin conditional
+                && conditional.match().kind() == JoinMatch.Kind.AS_OF
+                && conditional.match().predicate() == null;
+    }
+
+    /** Returns whether a join searches an index of each key, so that it may visit anything from none to all of its pairs. */
+    static boolean maySkipPairs(ReduceOperator operator) {
+        return operator instanceof ReduceOperator.ConditionalJoin join
+                && join.match().kind() != JoinMatch.Kind.PREDICATE;
     }
 
     private void add(int side, ShuffleVolume volume, long[] untracked) {

@@ -46,6 +46,11 @@ final class Loads {
     private final JoinKeys keys;
     private final double[] produced;
     private final double[] all;
+
+    /** The loads without the pairs that the join may skip, and their sum. */
+    private final double[] certain;
+
+    private final double certainTotal;
     private final double typical;
     private final double total;
 
@@ -66,15 +71,20 @@ final class Loads {
         this.keys = JoinKeys.of(site, volumes, statistics);
         this.produced = new double[site.reducers()];
         this.all = new double[site.reducers()];
+        this.certain = new double[site.reducers()];
+        boolean maySkipPairs = JoinKeys.maySkipPairs(site.operator());
         double sum = 0;
+        double certainSum = 0;
         for (int reducer = 0; reducer < all.length; reducer++) {
             produced[reducer] = oneToOne(reducer) + keys.extraPairs(reducer);
-            all[reducer] = Load.cost(read(reducer), bytes(reducer))
-                    + produced[reducer]
-                    + (inPlace.get(reducer) ? upstream : 0);
+            double input = Load.cost(read(reducer), bytes(reducer)) + (inPlace.get(reducer) ? upstream : 0);
+            all[reducer] = input + produced[reducer];
+            certain[reducer] = maySkipPairs ? input + oneToOne(reducer) : all[reducer];
             sum += all[reducer];
+            certainSum += certain[reducer];
         }
         this.total = sum;
+        this.certainTotal = certainSum;
         this.typical = Math.min(median(), MAX_ABOVE_MEAN * total / all.length);
     }
 
@@ -228,6 +238,19 @@ final class Loads {
         return all[reducer];
     }
 
+    /**
+     * Returns the load of a reducer for comparisons with the total or a level. If the join may skip pairs, the total is only an upper
+     * bound, beside which most reducers would seem negligible. Each then has the larger of its shares with and without these pairs.
+     */
+    double relative(int reducer) {
+        return certainTotal < total ? Math.max(all[reducer], certain[reducer] / certainTotal * total) : all[reducer];
+    }
+
+    /** Returns the level to which a reducer with rows is split so that its {@link #relative} load reaches a common one. */
+    double levelOf(int reducer, double common) {
+        return common * (all[reducer] / relative(reducer));
+    }
+
     double typical() {
         return typical;
     }
@@ -258,7 +281,7 @@ final class Loads {
 
     /** Returns whether a reducer has more than this multiple of the work that each slot has on average. */
     boolean exceedsSlot(int reducer, double multiple) {
-        return all[reducer] > multiple * total / slots;
+        return relative(reducer) > multiple * total / slots;
     }
 
     /** Returns the hot reducers whose rows are in the shuffles, the hottest first. */

@@ -73,8 +73,7 @@ record RedistributionRule(AdaptiveSettings settings, Redistribution redistributi
         if (!(isAggregate ? settings.twoStage() : settings.byKey())) {
             return List.of();
         }
-        List<Integer> hot = loads.hotOrOnly().stream()
-                .filter(reducer -> loads.exceedsSlot(reducer, redistribution.minSlotShares()))
+        List<Integer> hot = worthRounds(site, loads).stream()
                 .filter(reducer -> isAggregate
                         || new IsolateRule(settings).keys(site, loads, reducer).isEmpty())
                 .toList();
@@ -112,6 +111,32 @@ record RedistributionRule(AdaptiveSettings settings, Redistribution redistributi
         }
         selected.sort(Comparator.comparingInt(HotPartition::reducer));
         return selected;
+    }
+
+    /**
+     * Returns the hot reducers for which the rounds pay, the hottest first. Above {@link Redistribution#minSlotShares} they pay even
+     * if they process all rows of the stage. A window has no serial part, so smaller reducers gain too if they are few: all slots
+     * share the added work.
+     */
+    private List<Integer> worthRounds(ReadSite site, Loads loads) {
+        List<Integer> hot = loads.hotOrOnly();
+        double cost = redistribution.minSlotShares();
+        int count = (int)
+                hot.stream().filter(reducer -> loads.exceedsSlot(reducer, cost)).count();
+        if (site.operator() instanceof ReduceOperator.Window && count < hot.size()) {
+            double shortest = loads.of(hot.get(count)) / Cut.WORTHWHILE;
+            double added = 0;
+            for (int next = count; next < hot.size(); next++) {
+                added += cost * loads.of(hot.get(next)) / loads.slots();
+                double largestWhole = next + 1 < hot.size() ? loads.of(hot.get(next + 1)) : loads.typical();
+                double time = added + Math.max(largestWhole, loads.total() / loads.slots());
+                if (time < shortest) {
+                    shortest = time;
+                    count = next + 1;
+                }
+            }
+        }
+        return hot.subList(0, count);
     }
 
     /** Returns why merging in parts would not reduce a partition of an aggregation, if so. */

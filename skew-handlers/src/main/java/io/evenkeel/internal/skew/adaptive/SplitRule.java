@@ -44,6 +44,7 @@ record SplitRule(AdaptiveSettings settings) {
                             areEqual ? List.of() : spans));
             String change = "partition " + reducer + " is read in " + cut;
             outcomes.add(new RuleOutcome(cut.isGrid() ? "grid" : rule, true, change, loads.describe(reducer)));
+            largeWholeSide(site, loads, reducer).ifPresent(outcomes::add);
         });
         List<Integer> whole = hot.stream()
                 .filter(reducer -> !cuts.containsKey(reducer) && (cuts.isEmpty() || loads.exceedsSlot(reducer, 1)))
@@ -55,6 +56,23 @@ record SplitRule(AdaptiveSettings settings) {
         return groups;
     }
 
+    /** Reports a side that each split of a join with a condition reads whole, if that alone exceeds the work of a slot. */
+    private static Optional<RuleOutcome> largeWholeSide(ReadSite site, Loads loads, int reducer) {
+        if (!(site.operator() instanceof ReduceOperator.ConditionalJoin join)) {
+            return Optional.empty();
+        }
+        Load load = loads.load(reducer);
+        return IntStream.range(0, 2)
+                .filter(side -> !site.mayBeSplit(side, reducer) && load.input(side) > loads.total() / loads.slots())
+                .mapToObj(side -> new RuleOutcome(
+                        "split",
+                        false,
+                        "each split of partition " + reducer + " reads all " + load.rows()[side] + " records of the "
+                                + (side == 0 ? "left" : "right") + " side",
+                        restriction(site).orElse("'" + join.describe() + "' may not be split on that side")))
+                .findFirst();
+    }
+
     /** Splits all reducers to one level, which is raised until little enough is read again. */
     private Map<Integer, Cut> cuts(ReadSite site, Loads loads, List<Integer> hot, double first) {
         Map<Integer, Load> hotLoads = new TreeMap<>();
@@ -63,7 +81,8 @@ record SplitRule(AdaptiveSettings settings) {
         for (int tries = 0; tries < TRIES; tries++) {
             double level = first * Math.pow(STEP, tries);
             Map<Integer, Cut> cuts = new TreeMap<>();
-            hotLoads.forEach((reducer, load) -> Cut.of(load, input -> site.mayBeSplit(input, reducer), level, settings)
+            hotLoads.forEach((reducer, load) -> Cut.of(
+                            load, input -> site.mayBeSplit(input, reducer), loads.levelOf(reducer, level), settings)
                     .ifPresent(cut -> cuts.put(reducer, cut)));
             if (cuts.values().stream().mapToDouble(Cut::again).sum() <= most) {
                 return cuts;
@@ -108,7 +127,11 @@ record SplitRule(AdaptiveSettings settings) {
     }
 
     private String whyWhole(ReadSite site, Loads loads, int reducer, double level) {
-        if (Cut.of(loads.load(reducer), input -> site.mayBeSplit(input, reducer), level, settings)
+        if (Cut.of(
+                        loads.load(reducer),
+                        input -> site.mayBeSplit(input, reducer),
+                        loads.levelOf(reducer, level),
+                        settings)
                 .isPresent()) {
             return String.format(
                     Locale.ROOT,

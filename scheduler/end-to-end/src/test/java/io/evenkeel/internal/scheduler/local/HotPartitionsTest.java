@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.Dataset;
+import io.evenkeel.dataset.JoinCondition;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.dataset.WindowFunctions;
 import io.evenkeel.event.EngineEvent;
@@ -14,6 +15,7 @@ import io.evenkeel.testing.MemoryDirectory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
@@ -220,12 +222,69 @@ final class HotPartitionsTest {
     void aWindowThatIsNotWorthSplittingSaysSo() {
         Dataset<Long> counts = cluster.session()
                 .range(0, ROWS)
-                .window(n -> n % 4 == 0 ? 0 : n % KEYS)
+                .window(n -> n % 100 < 22 ? 0 : n % KEYS)
                 .select(WindowFunctions.overPartition(Aggregators.count()), (row, count) -> count);
         assertThat(counts.collect()).hasSize(ROWS);
         assertThat(cluster.events(EngineEvent.SkewRemains.class))
                 .singleElement()
                 .matches(event -> event.reason().contains("more work than it saves"));
+    }
+
+    @Test
+    void aSingleModeratelyHotWindowIsSplit() {
+        Dataset<Long> counts = cluster.session()
+                .range(0, ROWS)
+                .window(n -> n % 4 == 0 ? 0 : n % KEYS)
+                .select(WindowFunctions.overPartition(Aggregators.count()), (row, count) -> count);
+        assertThat(counts.countByValue()).isEqualTo(Map.of(ROWS / 4L, ROWS / 4L, (long) ROWS / KEYS, 3L * ROWS / 4));
+        assertThat(rules()).contains("ranges");
+        assertBalanced();
+    }
+
+    /** Keys 0 and 1 each have a third of the rows. */
+    private static long keyOf(long time) {
+        return time % 3 < 2 ? time % 3 : 2 + time % (KEYS - 2);
+    }
+
+    /** Joins each row with a version of its key. Key 0 gets a new version after each period, and the others have only one. */
+    private void checkVersions(long period, JoinCondition<Long, Pair<Long, Long>> condition) {
+        Dataset<Pair<Long, Long>> versions = cluster.session()
+                .range(1, KEYS + ROWS / period)
+                .map(n -> n < KEYS ? Pair.of(n, 0L) : Pair.of(0L, (n - KEYS) * period));
+        Dataset<Long> ages = cluster.session()
+                .range(0, ROWS)
+                .join(
+                        versions,
+                        HotPartitionsTest::keyOf,
+                        Pair::key,
+                        condition,
+                        (time, version) -> time - version.value());
+        assertThat(ages.reduce(Long::sum))
+                .contains(LongStream.range(0, ROWS)
+                        .map(time -> keyOf(time) == 0 ? time % period : time)
+                        .sum());
+    }
+
+    @Test
+    void pairsThatAJoinSkipsDoNotHideTheOtherPartitions() {
+        JoinCondition<Long, Pair<Long, Long>> latest = JoinCondition.asOf(time -> time, Pair::value);
+        checkVersions(100, latest);
+        assertBalanced();
+        checkVersions(100, latest.and((time, version) -> time >= 0));
+        assertBalanced();
+        checkVersions(
+                100,
+                JoinCondition.within(
+                        time -> time, Pair::value, version -> version.value() + (version.key() == 0 ? 100 : ROWS)));
+        assertBalanced();
+    }
+
+    @Test
+    void aLargeRightSideOfAnAsOfJoinIsReported() {
+        checkVersions(2, JoinCondition.asOf(time -> time, Pair::value));
+        assertThat(cluster.events(EngineEvent.SkewRemains.class))
+                .singleElement()
+                .matches(event -> event.reason().contains("as-of"));
     }
 
     @Test
