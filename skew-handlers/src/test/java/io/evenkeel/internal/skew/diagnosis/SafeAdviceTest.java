@@ -78,6 +78,21 @@ class SafeAdviceTest {
                                 : "");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        sum(v#2)          | RangeFrame, unboundedpreceding$() | true
+        collect_list(v#2) | RangeFrame, unboundedpreceding$() | false
+        sum(v#2)          | RowFrame, -3                      | false
+        sum(v#2)          | RangeFrame, INTERVAL '-7' DAY     | false
+        """)
+    void theExtensionIsAdvisedOnlyIfItCoversEachFunctionOfAWindow(String function, String frame, boolean isAdvised) {
+        String call = "%s windowspecdefinition(k#1, t#3 ASC NULLS FIRST, specifiedwindowframe(%s, currentrow$()))";
+        String operator = "Window [" + call.formatted("rank(t#3)", "RowFrame, unboundedpreceding$()") + " AS r#8, "
+                + call.formatted(function, frame) + " AS s#9L], [k#1, j#4], [t#3 ASC NULLS FIRST]";
+
+        assertThat(!remedy(operator, false).extensionFlags().isEmpty()).isEqualTo(isAdvised);
+    }
+
     @Test
     void theWindowWarningCoversMovingFrames() {
         Remedy remedy = remedy(

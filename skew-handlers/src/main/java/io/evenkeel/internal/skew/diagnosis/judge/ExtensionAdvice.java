@@ -14,7 +14,12 @@ final class ExtensionAdvice {
     private static final Pattern SUPPORTED_SPARK = Pattern.compile("(3\\.[45]|4\\.[0-3])\\..*");
     private static final Pattern SUPPORTED_FUNCTION = Pattern.compile(
             "(row_number|rank|dense_rank|percent_rank|cume_dist|ntile|lag|lead|count|sum|min|max|avg)\\(.*");
-    private static final Pattern MOVING_FRAME = Pattern.compile("\\d+ (PRECEDING|FOLLOWING)|BETWEEN CURRENT ROW");
+    private static final Pattern MOVING_FRAME =
+            Pattern.compile("\\d+ (PRECEDING|FOLLOWING)|BETWEEN CURRENT ROW|yourBound");
+
+    /** The name of a window function's column, and the comma before the next function. */
+    private static final Pattern COLUMN_NAME =
+            Pattern.compile("(?<=\\) AS ).*?#\\d+L?, (?=.* windowspecdefinition\\()");
 
     private final ApplicationLog application;
 
@@ -41,7 +46,10 @@ final class ExtensionAdvice {
         return switch (plan.kind()) {
             case JOIN, FULL_OUTER_JOIN -> plan.operator().matches("(SortMerge|ShuffledHash)Join.*");
             case SORT -> true;
-            case WINDOW -> covers(WindowText.of(plan.detail()));
+            case WINDOW ->
+                COLUMN_NAME
+                        .splitAsStream(plan.detail().replaceFirst("^Window \\[", ""))
+                        .allMatch(function -> covers(WindowText.of("Window [" + function)));
             case GROUP_BY_KEY, AGGREGATION, REPARTITION, EXPLODE, SCAN, OTHER -> false;
         };
     }
