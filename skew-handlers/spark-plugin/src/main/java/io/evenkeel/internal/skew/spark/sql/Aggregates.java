@@ -36,7 +36,10 @@ final class Aggregates {
 
     /** Returns whether a partial aggregation in the same stage reduces the input. */
     static boolean followsPartial(BaseAggregateExec aggregate) {
-        return Plans.withoutSort(Plans.child((SparkPlan) aggregate)) instanceof BaseAggregateExec;
+        SparkPlan child = Plans.withoutSort(Plans.child((SparkPlan) aggregate));
+        // A complete aggregation can directly follow the final step of another one.
+        return child instanceof BaseAggregateExec
+                && (Operator.of(child) == Operator.ROW_WISE || !isComplete(aggregate));
     }
 
     /** Returns whether an aggregation reads plain rows, because Spark merged its partial and final step. */

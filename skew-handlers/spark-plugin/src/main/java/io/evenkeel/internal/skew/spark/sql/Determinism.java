@@ -13,7 +13,6 @@ import org.apache.spark.sql.catalyst.expressions.aggregate.Count;
 import org.apache.spark.sql.catalyst.expressions.aggregate.Max;
 import org.apache.spark.sql.catalyst.expressions.aggregate.Min;
 import org.apache.spark.sql.catalyst.expressions.aggregate.Sum;
-import org.apache.spark.sql.catalyst.trees.TreeNodeTag;
 import org.apache.spark.sql.execution.SparkPlan;
 import org.apache.spark.sql.execution.adaptive.AdaptiveSparkPlanExec;
 import org.apache.spark.sql.execution.adaptive.QueryStageExec;
@@ -31,9 +30,6 @@ enum Determinism {
     ORDER_DEPENDENT,
     /** It returns the same rows, bit for bit, though in any order. */
     EXACT;
-
-    /** On the scan that replaces a region, the level of that region. */
-    static final TreeNodeTag<Determinism> OF_REPLACED = new TreeNodeTag<>("evenkeel.determinism");
 
     private static final Set<String> EXACT_OPERATORS = Set.of(
             "ShuffleExchangeExec",
@@ -72,9 +68,6 @@ enum Determinism {
         if (!expressions.stream().allMatch(Expression::deterministic) || isIndeterminate(node)) {
             return RANDOM;
         }
-        if (node.getTagValue(OF_REPLACED).isDefined()) {
-            return node.getTagValue(OF_REPLACED).get();
-        }
         boolean isExact = switch (Operator.of(node)) {
             case INPUT, JOIN, GLOBAL_SORT -> true;
             case ROW_WISE, AGGREGATE ->
@@ -83,6 +76,7 @@ enum Determinism {
             case WINDOW, GROUP_LIMIT -> false;
             case UNKNOWN ->
                 Plans.children(node).isEmpty()
+                        || node instanceof SplitExec
                         || EXACT_OPERATORS.contains(node.getClass().getSimpleName());
         };
         return isExact ? EXACT : ORDER_DEPENDENT;

@@ -50,7 +50,8 @@ final class KeyCensus {
             inputOfSlice.addAll(Collections.nCopies(own.size(), i));
             keysBySlice.addAll(Collections.nCopies(own.size(), input.boundKeys()));
         }
-        List<SliceCounter.Counts> counts = Partitions.summarize(Partitions.union(reads), new SliceCounter(keysBySlice));
+        List<SliceCounter.Counts> counts =
+                Partitions.summarize(new WithSessionSettings(Partitions.union(reads)), new SliceCounter(keysBySlice));
         for (int i = 0; i < slices.size(); i++) {
             counted.computeIfAbsent(new Block(inputOfSlice.get(i), slices.get(i).reducer()), block -> new ArrayList<>())
                     .add(new Counted(slices.get(i), counts.get(i)));

@@ -15,6 +15,7 @@ import org.apache.spark.sql.catalyst.expressions.Literal;
 import org.apache.spark.sql.catalyst.expressions.UnsafeProjection;
 import org.apache.spark.sql.catalyst.expressions.UnsafeRow;
 import org.apache.spark.sql.execution.SparkPlan;
+import org.apache.spark.sql.execution.aggregate.BaseAggregateExec;
 import org.apache.spark.sql.types.DataTypes;
 
 /**
@@ -41,6 +42,19 @@ final class KeyedRewrite {
             }));
         }
         return Plans.unionLike(region.root(), copies);
+    }
+
+    /** Returns whether building may run jobs, as it does for windows and collection sizes over split rows. */
+    static boolean runsJobs(Region region, SplitPlan plan) {
+        return region.keyedOperators().stream()
+                .filter(node -> Operator.of(node) == Operator.WINDOW
+                        || (node instanceof BaseAggregateExec aggregate
+                                && CollectionSizes.appliesTo(aggregate, region)))
+                .flatMap(Plans::nodes)
+                .map(region::indexOf)
+                .anyMatch(input -> input >= 0
+                        && plan.keys().stream()
+                                .anyMatch(key -> key.shape().isSplit().get(input)));
     }
 
     private static SparkPlan remainder(ShuffleInput input, int index, KeyCensus census, SplitPlan plan) {

@@ -103,7 +103,9 @@ final class Plans {
     }
 
     static SparkPlan shuffled(SparkPlan rows, Partitioning partitioning) {
-        return Reflection.create(ShuffleExchangeExec.class, partitioning, withoutSort(rows));
+        // The new stage gets the session's settings from execute.
+        SparkPlan unsorted = withoutSort(rows);
+        return Reflection.create(ShuffleExchangeExec.class, partitioning, scanLike(unsorted, execute(unsorted)));
     }
 
     static SparkPlan hashed(SparkPlan rows, List<? extends Expression> keys, int partitions) {
@@ -121,11 +123,9 @@ final class Plans {
      * fails the job if a task of the final stage has already finished.
      */
     static SparkPlan acceptingAnyVersion(SparkPlan exchange) {
-        SparkPlan child = child(exchange);
-        SparkPlan alone = withChildren(exchange, List.of(scanLike(child, execute(child))));
         SQLConf conf = SQLConf.get().clone();
         conf.setConfString(RETRY_ON_CHECKSUM_MISMATCH, "false");
-        return scanLike(exchange, SQLConf.withExistingConf(conf, alone::execute));
+        return scanLike(exchange, SQLConf.withExistingConf(conf, exchange::execute));
     }
 
     static SparkPlan project(SparkPlan rows, List<? extends Expression> columns) {
@@ -159,6 +159,7 @@ final class Plans {
 
     /** Returns the RDD of a plan, with whole-stage code generation if the session has it. */
     static RDD<InternalRow> execute(SparkPlan plan) {
-        return Reflection.create(CollapseCodegenStages.class).apply(plan).execute();
+        return new WithSessionSettings(
+                Reflection.create(CollapseCodegenStages.class).apply(plan).execute());
     }
 }

@@ -16,6 +16,7 @@ import org.apache.spark.sql.catalyst.trees.TreeNodeTag;
 import org.apache.spark.sql.execution.CoalesceExec;
 import org.apache.spark.sql.execution.CollectLimitExec;
 import org.apache.spark.sql.execution.LocalLimitExec;
+import org.apache.spark.sql.execution.SampleExec;
 import org.apache.spark.sql.execution.SparkPlan;
 import org.apache.spark.sql.execution.UnionExec;
 import org.apache.spark.sql.execution.adaptive.ShuffleQueryStageExec;
@@ -116,6 +117,10 @@ final class StageRewriter extends Rule<SparkPlan> {
             Declined.unless(
                     !isObservable || RepartitionMarks.noneFollows(region.inputs()),
                     "the program may rely on its partitioning");
+            Declined.unless(
+                    !RepartitionMarks.sampleFollows(region.inputs())
+                            && Plans.nodes(stage).noneMatch(SampleExec.class::isInstance),
+                    "a sample depends on its partitioning");
             Declined.unless(Determinism.of(stage) != Determinism.RANDOM, "the stage or its input is not deterministic");
             Optional<RDD<InternalRow>> rows = decideOnce(region, suspects, settings);
             if (rows.isEmpty()) {
@@ -123,8 +128,7 @@ final class StageRewriter extends Rule<SparkPlan> {
             }
             SparkPlan scan =
                     Plans.scan(rows.get(), Plans.output(root), Plans.ordering(root), "Evenkeel split " + region.name());
-            scan.setTagValue(Determinism.OF_REPLACED, Determinism.of(root));
-            return scan;
+            return new SplitExec(scan, root);
         } catch (Declined reason) {
             if (isSuspect || readsUnevenShuffle(root, settings)) {
                 RewriteLog.declined(root, reason);
@@ -160,14 +164,15 @@ final class StageRewriter extends Rule<SparkPlan> {
                 .toList();
         KeyCensus census = new KeyCensus(region, suspects, settings);
         SplitPlan plan = new SplitPlanner(region, census, isSplittable, settings).plan(suspects);
-        Optional<RDD<InternalRow>> rows = settings.dryRun()
+        // Building can still decline, so a dry run builds too, unless that would evaluate the query's own expressions.
+        Optional<RDD<InternalRow>> rows = settings.dryRun() && KeyedRewrite.runsJobs(region, plan)
                 ? Optional.empty()
                 : Optional.of(
                         region.isSort()
                                 ? SortRewrite.build(region, census, plan)
                                 : KeyedRewrite.build(region, census, plan));
         RewriteLog.rewritten(region, plan, settings, context);
-        return rows;
+        return settings.dryRun() ? Optional.empty() : rows;
     }
 
     private static boolean isSplittable(Region region, ShuffleInput input, ExtensionSettings settings) {

@@ -9,9 +9,12 @@ import java.util.stream.IntStream;
 import org.apache.spark.MapOutputTrackerMaster;
 import org.apache.spark.SparkEnv;
 import org.apache.spark.api.java.JavaRDD;
+import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.api.java.UDF1;
+import org.apache.spark.sql.execution.SparkPlan;
+import org.apache.spark.sql.execution.aggregate.BaseAggregateExec;
 import org.apache.spark.sql.types.DataTypes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -59,6 +62,17 @@ class PartialRecomputationTest {
 
         assertThat(outerIds(actual)).isEqualTo(expected);
         assertThat(actual.log()).anyMatch(line -> line.contains("a side of the join may differ"));
+    }
+
+    /** Spark 4.3 plans this with {@code bypassPartialAggregation}. */
+    @Test
+    void aFinalAggregationIsNotThePartialStepOfTheNext() {
+        Dataset<Row> query = sessions.plain().sql("select distinct k from hot");
+        SparkPlan lower = query.queryExecution().sparkPlan();
+        SparkPlan upper = Plans.withChildren(lower, List.of(lower));
+
+        assertThat(Aggregates.followsPartial((BaseAggregateExec) lower)).isTrue();
+        assertThat(Aggregates.followsPartial((BaseAggregateExec) upper)).isFalse();
     }
 
     private static List<String> outerIds(TwoSessions.Result result) {

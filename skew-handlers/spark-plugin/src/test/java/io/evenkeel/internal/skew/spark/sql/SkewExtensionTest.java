@@ -22,6 +22,7 @@ import org.apache.spark.sql.execution.SparkPlan;
 import org.apache.spark.sql.execution.adaptive.AdaptiveSparkPlanExec;
 import org.apache.spark.sql.execution.adaptive.QueryStageExec;
 import org.apache.spark.sql.execution.joins.SortMergeJoinExec;
+import org.apache.spark.sql.functions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +60,69 @@ class SkewExtensionTest {
                 .startsWith("Evenkeel would split SortMergeJoin FullOuter: key " + Words.hash("0"));
         SparkPlan plan = ((AdaptiveSparkPlanExec) query.queryExecution().executedPlan()).executedPlan();
         assertThat(Plans.nodes(plan instanceof QueryStageExec stage ? stage.plan() : plan))
-                .anyMatch(SortMergeJoinExec.class::isInstance);
+                .anyMatch(SortMergeJoinExec.class::isInstance)
+                .noneMatch(SplitExec.class::isInstance);
+    }
+
+    @Test
+    @Tag("slow")
+    void aDryRunDoesNotPromiseAJoinThatCannotBeBuilt() {
+        String query = "select a.id, b.n from hot a join (select k, rank() over (partition by k order by t) n"
+                + " from warm) b on a.k = b.k";
+
+        assertThat(sessions.compare(query, Map.of("spark.evenkeel.skew.dryRun", "true"))
+                        .log())
+                .singleElement()
+                .asString()
+                .contains("keeps Spark's plan", "a side of the join may differ");
+    }
+
+    @Test
+    void metricsThatAreObservedBeforeARewrittenStageAreReported() {
+        Dataset<Row> query = sessions.extended()
+                .table("hot")
+                .observe("input", functions.expr("count(*)"))
+                .join(sessions.extended().table("dim"), "k", "full");
+
+        assertThat(sessions.actual(Map.of(), () -> TwoSessions.rows(query)).rewrites())
+                .hasSize(1);
+        assertThat(query.queryExecution().observedMetrics().apply("input").getLong(0))
+                .isEqualTo(400);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = {RUNNING_SUM + "hot", "select /*+ repartition(3) */ * from (" + RUNNING_SUM + "hot)"})
+    void aRandomSplitHasEachRowOnce(String query) {
+        // As with large tables, the bounds of a range partitioning come from a small part of the rows.
+        TwoSessions.Result result = sessions.actual(
+                Map.of("spark.sql.execution.rangeExchange.sampleSizePerPartition", "2"),
+                () -> sessions.extended().sql(query).randomSplitAsList(new double[] {0.5, 0.5}, 1).stream()
+                        .flatMap(part -> TwoSessions.rows(part).stream())
+                        .toList());
+
+        result.assertSameRows(sessions.expected(query), query);
+        assertThat(result.log()).hasSize(2).allMatch(line -> line.contains("a sample depends on its partitioning"));
+    }
+
+    @Test
+    @Tag("slow")
+    void theSettingsOfTheSessionApplyToAnActionOnTheRdd() {
+        String query = "select a.k, sum(%s) from hot a join dim b on a.k = b.k group by a.k";
+
+        TwoSessions.Result result = sessions.actual(
+                Map.of("spark.sql.mapKeyDedupPolicy", "LAST_WIN"),
+                () -> sessions
+                        .extended()
+                        .sql(query.formatted("map_values(map(a.k, b.id, b.k, a.id))[0]"))
+                        .javaRDD()
+                        .collect()
+                        .stream()
+                        .map(row -> row.mkString("|"))
+                        .toList());
+
+        result.assertSameRows(sessions.expected(query.formatted("a.id")), query);
+        assertThat(result.rewrites()).hasSize(1);
     }
 
     @Test
