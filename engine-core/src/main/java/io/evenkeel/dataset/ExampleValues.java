@@ -2,48 +2,59 @@ package io.evenkeel.dataset;
 
 import io.evenkeel.internal.codec.RecordShape;
 import io.evenkeel.internal.lambda.PartsRead;
-import java.lang.invoke.MethodType;
+import io.evenkeel.internal.record.ScalarType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Example inputs for a pure function, whose result shows which classes it returns. Stateless. */
 final class ExampleValues {
 
-    private static final Map<Class<?>, Object> SCALARS = Stream.<Object>of(
-                    "1",
-                    '1',
-                    true,
-                    (byte) 1,
-                    (short) 1,
-                    1,
-                    1L,
-                    1f,
-                    1d,
-                    BigInteger.ONE,
-                    BigDecimal.ONE,
-                    LocalDate.EPOCH,
-                    LocalTime.NOON,
-                    LocalDate.EPOCH.atStartOfDay(),
-                    Instant.EPOCH,
-                    new UUID(0, 0))
-            .collect(Collectors.toUnmodifiableMap(Object::getClass, value -> value));
-
     private ExampleValues() {}
 
     /** Returns a single value of a class; null if there is no example of it. */
     static @Nullable Object scalar(Class<?> type) {
-        return type.isEnum() && type.getEnumConstants().length > 0
-                ? type.getEnumConstants()[0]
-                : SCALARS.get(MethodType.methodType(type).wrap().returnType());
+        return ScalarType.of(type).map(scalar -> example(scalar, type)).orElse(null);
+    }
+
+    private static @Nullable Object example(ScalarType scalar, Class<?> type) {
+        return switch (scalar) {
+            case BOOLEAN -> true;
+            case BYTE -> (byte) 1;
+            case SHORT -> (short) 1;
+            case INT -> 1;
+            case LONG -> 1L;
+            case FLOAT -> 1f;
+            case DOUBLE -> 1d;
+            case BIG_INTEGER -> BigInteger.ONE;
+            case BIG_DECIMAL -> BigDecimal.ONE;
+            case CHARACTER -> '1';
+            case STRING -> "1";
+            case ENUM -> type.getEnumConstants().length > 0 ? type.getEnumConstants()[0] : null;
+            case BYTES -> new byte[] {'1'};
+            case UUID -> new UUID(0, 0);
+            case LOCAL_DATE -> LocalDate.EPOCH;
+            case LOCAL_TIME -> LocalTime.NOON;
+            case LOCAL_DATE_TIME -> LocalDate.EPOCH.atStartOfDay();
+            case INSTANT -> Instant.EPOCH;
+            case OFFSET_DATE_TIME -> Instant.EPOCH.atOffset(ZoneOffset.UTC);
+            case ZONED_DATE_TIME -> Instant.EPOCH.atZone(ZoneOffset.UTC);
+            case OFFSET_TIME -> LocalTime.NOON.atOffset(ZoneOffset.UTC);
+            case YEAR -> Year.of(1970);
+            case YEAR_MONTH -> YearMonth.of(1970, 1);
+            case MONTH_DAY -> MonthDay.of(1, 1);
+            case DURATION -> Duration.ofSeconds(1);
+        };
     }
 
     /** Returns a single value, or a record with the components that are read. No user-written constructor runs. */

@@ -1,8 +1,12 @@
 package io.evenkeel.dataset;
 
 import io.evenkeel.internal.lambda.FieldType;
+import io.evenkeel.internal.record.ScalarType;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +21,7 @@ enum TypeEquality {
     DECLARED_KEYS,
     /** The classes of actual join keys, where a user's classes may also be the alternatives of one interface. */
     ACTUAL_KEYS,
-    /** Columns and list elements in join keys, where all numbers are compared by value. */
+    /** Columns and list elements in join keys, where all numbers, and all instants, are compared by value. */
     KEY_COLUMNS,
     /** The columns of a set operation. Numbers are converted, and so are strings and characters. */
     SET_COLUMNS;
@@ -33,11 +37,16 @@ enum TypeEquality {
             case DECLARED_KEYS -> isInteger(type) ? Long.class : type;
             case ACTUAL_KEYS ->
                 FieldType.isScalar(type)
+                                || (!type.isEnum() && ScalarType.of(type).isPresent())
                         ? DECLARED_KEYS.familyOf(type)
                         : containerOf(type).orElse(Object.class);
-            case KEY_COLUMNS -> isNumber ? Number.class : ACTUAL_KEYS.familyOf(type);
+            case KEY_COLUMNS -> isNumber ? Number.class : isZoned(type) ? Instant.class : ACTUAL_KEYS.familyOf(type);
             case SET_COLUMNS -> isNumber ? Number.class : type == Character.class ? String.class : type;
         };
+    }
+
+    private static boolean isZoned(Class<?> type) {
+        return type == OffsetDateTime.class || type == ZonedDateTime.class;
     }
 
     static boolean isInteger(Class<?> type) {

@@ -19,14 +19,20 @@ import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.Frame;
 import io.evenkeel.dataset.JoinCondition;
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.record.ColumnType;
 import io.evenkeel.record.Pair;
 import io.evenkeel.record.Row;
+import io.evenkeel.record.Schema;
 import io.evenkeel.stats.LongAccumulator;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.MonthDay;
 import java.time.OffsetDateTime;
+import java.time.Year;
+import java.time.YearMonth;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -219,6 +225,47 @@ final class FieldComparisonsTest {
                 .hasMessageContaining("the left key is a " + keyClass + " and the right key a " + columnClass);
         assertThatThrownBy(() -> rows.semiJoin(narrow(), column, key).count())
                 .hasMessageContaining("the left key is a " + columnClass + " and the right key a " + keyClass);
+    }
+
+    @Test
+    void keyColumnsOfAnyTwoTypesMatchOrFail() {
+        OffsetDateTime time = OffsetDateTime.parse("2026-01-05T10:00:00+01:00");
+        List<Object> instants = List.of(time, time.toInstant(), time.toZonedDateTime());
+        Stream<Object> others = Stream.of(
+                "1",
+                1L,
+                new byte[] {'1'},
+                time.toLocalDateTime(),
+                time.toOffsetTime(),
+                Year.of(1),
+                YearMonth.of(2026, 1),
+                MonthDay.of(1, 5),
+                Duration.ofSeconds(1));
+        List<Object> keys = Stream.concat(instants.stream(), others).toList();
+
+        for (Object left : keys) {
+            for (Object right : keys) {
+                if (left.equals(right) || instants.containsAll(List.of(left, right))) {
+                    assertThat(joinColumns(left, right))
+                            .as("%s and %s", left, right)
+                            .isOne();
+                } else {
+                    assertThatThrownBy(() -> joinColumns(left, right), "%s and %s", left, right)
+                            .hasMessageContaining("which are never equal");
+                }
+            }
+        }
+    }
+
+    private static long joinColumns(Object left, Object right) {
+        return keyColumn(left)
+                .semiJoin(keyColumn(right), l -> l.get("key"), r -> r.get("key"))
+                .count();
+    }
+
+    private static Dataset<Row> keyColumn(Object value) {
+        Schema schema = Schema.of().with("key", ColumnType.of(value.getClass()));
+        return session.of(List.of(Row.of(schema, value))).toRows(schema);
     }
 
     @Test
