@@ -50,6 +50,8 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
         Class<?> type = function.getClass();
         if (type.isHidden()) {
             return SerializedLambdas.of(function).flatMap(lambda -> key(type, lambda, budget));
+        } else if (function instanceof ComponentSelection) {
+            return Optional.of(new FunctionKey(type, function, List.of()));
         }
         return type.isRecord() ? ofRecord(function, type, budget) : Optional.empty();
     }

@@ -16,21 +16,22 @@ import java.util.WeakHashMap;
 
 /**
  * Makes shuffles of file records carry only the columns that downstream operators read. An exchange is written in pruned
- * form at most once: an action that needs other columns writes whole records, which then serve all later actions. Tasks
- * apply the other half of the rule, the pruning of scans. Thread-safe: one lock.
+ * form at most once: an action that needs other columns writes whole records, which then serve all later actions. The
+ * input of a top-n is treated like an exchange. Tasks apply the other half of the rule, the pruning of scans.
+ * Thread-safe: one lock.
  */
 final class PruneColumns extends OptionalRule {
 
     private final PlanContext context;
     private final NodeCopies copies;
 
-    /** The exchanges that a job has run with whole records. */
+    /** The nodes that a job has run with whole records. */
     @GuardedBy("this")
     private final Set<PlanNode> whole = Collections.newSetFromMap(new WeakHashMap<>());
 
-    /** The latest pruned version of each exchange. */
+    /** The latest pruned version of each node. */
     @GuardedBy("this")
-    private final Map<PlanNode, ExchangeNode> pruned = new WeakHashMap<>();
+    private final Map<PlanNode, PlanNode> pruned = new WeakHashMap<>();
 
     /** The pruned versions that a job has run, as opposed to those that were only explained. */
     @GuardedBy("this")
@@ -68,7 +69,7 @@ final class PruneColumns extends OptionalRule {
         return NodeCopies.rewriteUp(PlanOrder.of(plan), (node, inputs) -> {
             SerializableFunction<Object, Object> columns = required.get(node);
             if (columns != null) {
-                ExchangeNode chosen = choose((ExchangeNode) node, columns);
+                PlanNode chosen = choose(node, columns);
                 request.onExecution(finalPlan -> markExecuted(node, chosen));
                 return chosen;
             }
@@ -83,22 +84,29 @@ final class PruneColumns extends OptionalRule {
         });
     }
 
-    private synchronized ExchangeNode choose(ExchangeNode exchange, SerializableFunction<Object, Object> wanted) {
-        if (!isSelection(wanted) || whole.contains(exchange)) {
-            return exchange;
+    private synchronized PlanNode choose(PlanNode node, SerializableFunction<Object, Object> wanted) {
+        if (!isSelection(wanted) || whole.contains(node)) {
+            return node;
         }
-        ExchangeNode earlier = pruned.get(exchange);
+        PlanNode earlier = pruned.get(node);
         if (earlier != null && executed.contains(earlier)) {
-            return covers(earlier.value(), wanted) ? earlier : exchange;
+            return covers(inputOf(earlier).value(), wanted) ? earlier : node;
         }
-        if (earlier == null || !earlier.value().equals(wanted)) {
-            earlier = context.exchangeLike(exchange, exchange.input(), exchange.key(), wanted);
-            pruned.put(exchange, earlier);
+        if (earlier == null || !inputOf(earlier).value().equals(wanted)) {
+            KeyedInput input = inputOf(node);
+            earlier = node instanceof ExchangeNode exchange
+                    ? context.exchangeLike(exchange, input.rows(), input.key(), wanted)
+                    : copies.pairs(node.callSite(), input.rows(), input.key(), wanted);
+            pruned.put(node, earlier);
         }
         return earlier;
     }
 
-    private synchronized void markExecuted(PlanNode exchange, ExchangeNode chosen) {
-        (chosen.equals(exchange) ? whole : executed).add(chosen);
+    private static KeyedInput inputOf(PlanNode node) {
+        return KeyedInput.of(node).orElseThrow();
+    }
+
+    private synchronized void markExecuted(PlanNode node, PlanNode chosen) {
+        (chosen.equals(node) ? whole : executed).add(chosen);
     }
 }

@@ -1,8 +1,8 @@
 package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.function.SerializableFunction;
-import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
+import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.LimitOperator;
@@ -46,31 +46,46 @@ final class RequiredColumns {
     private RequiredColumns() {}
 
     /**
-     * Returns the exchanges that write unchanged file records, each with a value function that selects the required
-     * columns. That is the function of the exchange itself if all are required.
+     * Returns the exchanges and top-n inputs whose values are unchanged file records, each with a value function that
+     * selects the required columns. That is {@link SameValue} if all are required.
      *
      * @param readers the functions through which the action reads rows; null if it may read every column
      */
     static Map<PlanNode, SerializableFunction<Object, Object>> of(
             PlanNode root, @Nullable List<SerializableFunction<Object, Object>> readers) {
         List<PlanNode> nodes = PlanOrder.of(root);
-        Map<ExchangeNode, ScannedRows> whole = new LinkedHashMap<>();
+        Map<PlanNode, ScannedRows> whole = new LinkedHashMap<>();
         for (PlanNode node : nodes) {
-            if (node instanceof ExchangeNode exchange
-                    && exchange.value() instanceof SameValue
-                    && exchange.input().determinism() != Determinism.INDETERMINATE
-                    && exchange.combiner().isEmpty()) {
-                records(exchange.input()).ifPresent(rows -> whole.put(exchange, rows));
+            if (node instanceof ExchangeNode exchange && keepsValues(exchange)) {
+                wholeRecords(exchange).ifPresent(rows -> whole.put(exchange, rows));
+            } else if (node instanceof PipeNode pipe && pipe.operator() instanceof TopOperator) {
+                wholeRecords(pipe.input()).ifPresent(rows -> whole.put(pipe.input(), rows));
             }
         }
         Map<PlanNode, SerializableFunction<Object, Object>> found = new HashMap<>();
         if (!whole.isEmpty() && nodes.size() <= MAX_NODES) {
             Map<PlanNode, PartsRead> read = new RequiredColumns().follow(nodes, readBy(readers));
-            whole.forEach((exchange, rows) -> found.put(
-                    exchange,
-                    rows.selection(read.getOrDefault(exchange, PartsRead.ALL)).orElse(exchange.value())));
+            whole.forEach((node, rows) -> {
+                PartsRead ofNode = read.getOrDefault(node, PartsRead.ALL);
+                PartsRead ofValues = node instanceof ExchangeNode ? ofNode : ofNode.value();
+                found.put(node, rows.selection(ofValues).orElse(SameValue.function()));
+            });
         }
         return found;
+    }
+
+    /** Returns whether an exchange passes on its values, or some of them, without reading them. */
+    private static boolean keepsValues(ExchangeNode exchange) {
+        return exchange.combiner().map(GroupKeys.FIRST_ROW::equals).orElse(true);
+    }
+
+    /** Returns the rows of the source if they are the values of a node. */
+    private static Optional<ScannedRows> wholeRecords(PlanNode node) {
+        return KeyedInput.of(node)
+                .filter(input -> input.value() instanceof SameValue)
+                .map(KeyedInput::rows)
+                .filter(rows -> rows.determinism() != Determinism.INDETERMINATE)
+                .flatMap(RequiredColumns::records);
     }
 
     /** Returns the rows of the source if a node returns file records, at most filtered by pure predicates. */
@@ -158,8 +173,9 @@ final class RequiredColumns {
     }
 
     private static PartsRead readByExchange(ExchangeNode exchange, PartsRead ofValues) {
-        Optional<Combiner<Object, Object>> combiner = exchange.combiner();
-        PartsRead ofValue = combiner.isPresent() ? readBy(CombinerInputs.readers(combiner.get())) : ofValues;
+        PartsRead ofValue = keepsValues(exchange)
+                ? ofValues
+                : readBy(CombinerInputs.readers(exchange.combiner().orElseThrow()));
         return readBy(exchange.key()).and(FunctionReads.of(exchange.value()).read(ofValue));
     }
 
@@ -181,7 +197,9 @@ final class RequiredColumns {
             return ofRows.value().key().and(window.spec().partsRead());
         } else if (operator instanceof ReduceOperator.Cogroup) {
             return ofRows.value().side(side).each();
-        } else if (operator instanceof ReduceOperator.Pairs) {
+        } else if (operator instanceof ReduceOperator.Pairs
+                || (operator instanceof ReduceOperator.Aggregate aggregate
+                        && GroupKeys.FIRST_ROW.equals(aggregate.combiner()))) {
             return ofRows.value();
         }
         return operator instanceof ReduceOperator.Sort ? ofRows : PartsRead.ALL;

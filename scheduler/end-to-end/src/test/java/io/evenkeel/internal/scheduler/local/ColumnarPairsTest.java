@@ -102,6 +102,14 @@ class ColumnarPairsTest {
     }
 
     @Test
+    void aPrunedTopNWithAComputedKeyTakesBatches() {
+        Dataset<Item> top = items.sortBy(item -> item.id() % 100).limit(3);
+
+        assertThat(top.map(Item::id).collect()).containsExactly(100, 200, 400);
+        assertThat(vectorizedRows()).isGreaterThan(ROWS / 2);
+    }
+
+    @Test
     void aBroadcastSideHasAllRowsWithAKey() {
         Skew broadcast = Skew.broadcast(Side.RIGHT, ByteSize.ofMib(64));
         List<Item> withKey =

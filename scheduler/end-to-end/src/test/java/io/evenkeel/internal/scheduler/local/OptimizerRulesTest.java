@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -127,6 +128,37 @@ class OptimizerRulesTest {
             } else {
                 assertThat(explained).contains("shuffle join").doesNotContain("broadcast");
             }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aTopNReadsOnlyTheRequiredColumns(Switch state) {
+        assertPrunedOnce(state, sales -> sales.sortBy(Sale::shop).limit(2), 0, SHOPS);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void distinctByReadsOnlyTheRequiredColumns(Switch state) {
+        assertPrunedOnce(state, sales -> sales.distinctBy(sale -> sale.shop() % 2), 0, 1);
+    }
+
+    /** Reads one column of the sales that an operation selects by their shop, and then all columns. */
+    private void assertPrunedOnce(Switch state, UnaryOperator<Dataset<Sale>> operation, int... indexes) {
+        List<Sale> expected = IntStream.of(indexes)
+                .mapToObj(i -> new Sale(i % SHOPS, i, "n" + i))
+                .toList();
+        try (TestCluster cluster = cluster(state, "PruneColumns", "evenkeel.optimizer.poisonPrunedColumns", "true")) {
+            Dataset<Sale> selected = operation.apply(sales(cluster));
+            Dataset<Long> cents = selected.map(Sale::cents);
+
+            assertThat(explainAndRun(cluster, cents, indexes.length, state, "PruneColumns"))
+                    .contains(state == Switch.ON ? "reads shop, cents\n" : "reads all columns");
+            assertThat(cents.collect())
+                    .containsExactlyInAnyOrderElementsOf(
+                            expected.stream().map(Sale::cents).toList());
+            assertThat(shufflesWritten(cluster)).hasSize(1);
+            assertThat(selected.collect()).containsExactlyInAnyOrderElementsOf(expected);
         }
     }
 
