@@ -1,10 +1,16 @@
 package io.evenkeel.perf;
 
+import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.EngineSession;
 import io.evenkeel.dataset.KeyedDataset;
 import io.evenkeel.event.EngineEvent;
+import io.evenkeel.internal.format.file.FileTree;
+import io.evenkeel.parquet.ParquetFiles;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,7 +42,8 @@ public final class UniformCost {
     private record Job(String name, Action action) {}
 
     private interface Action {
-        long run(EngineSession session, long rows);
+        /** @param files a path that the job may create, and that stays between its runs */
+        long run(EngineSession session, long rows, Path files);
     }
 
     private static KeyedDataset<Long, Long> rows(EngineSession session, long rows) {
@@ -46,31 +53,60 @@ public final class UniformCost {
     private static final List<Job> JOBS = List.of(
             new Job(
                     "join",
-                    (session, rows) -> rows(session, rows)
+                    (session, rows, files) -> rows(session, rows)
                             .join(session.range(0, rows / 10).keyBy(n -> n))
                             .count()),
             new Job(
                     "sum",
-                    (session, rows) ->
+                    (session, rows, files) ->
                             rows(session, rows).reduceByKey(Long::sum).count()),
-            new Job("group", (session, rows) -> rows(session, rows).groupByKey().count()),
-            new Job("sort", (session, rows) -> rows(session, rows).sortByKey().count()),
+            new Job(
+                    "group",
+                    (session, rows, files) -> rows(session, rows).groupByKey().count()),
+            new Job(
+                    "sort",
+                    (session, rows, files) -> rows(session, rows).sortByKey().count()),
             new Job(
                     "text",
-                    (session, rows) -> rows(session, rows)
+                    (session, rows, files) -> rows(session, rows)
                             .keyBy(row -> "key " + row.key())
                             .groupByKey()
-                            .count()));
+                            .count()),
+            new Job("scan", UniformCost::filteredScan));
+
+    record Visit(long user, String page) {}
+
+    /** Keeps one row in fifty of Parquet files, which the first run writes. */
+    private static long filteredScan(EngineSession session, long rows, Path files) {
+        if (!Files.exists(files)) {
+            ParquetFiles.write(
+                            rows(session, rows)
+                                    .map(row -> new Visit(row.key(), "/" + row.value() % 50 + "/" + row.value())),
+                            files.toString())
+                    .saveRecords(Visit.class);
+        }
+        return ParquetFiles.read(session, files.toString())
+                .records(Visit.class)
+                .filter(visit -> visit.page().contains("/7/"))
+                .keyBy(Visit::user)
+                .aggregate(Aggregators.count())
+                .count();
+    }
 
     /** Prints the medians, and the median ratio of a pair with its 95 % confidence interval. */
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws IOException {
         long rows = arguments.length > 0 ? Long.parseLong(arguments[0]) : 2_000_000;
         int pairs = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 101;
         List<String> names = Stream.of(arguments).skip(2).toList();
         boolean holds = true;
         for (Job job : JOBS) {
             if (names.isEmpty() || names.contains(job.name())) {
-                holds &= measure(job, rows, pairs);
+                Path directory = Files.createTempDirectory("evenkeel-uniform");
+                try {
+                    holds &= measure(job, rows, directory.resolve("files"), pairs);
+                } finally {
+                    FileTree.delete(directory);
+                }
             }
         }
         if (!holds) {
@@ -79,7 +115,7 @@ public final class UniformCost {
     }
 
     /** Stores the times of some pairs in new sessions, after one that is not counted. Returns the most extra jobs and stages. */
-    private static int runPairs(Job job, long rows, int from, int to, double[][] seconds) {
+    private static int runPairs(Job job, long rows, Path files, int from, int to, double[][] seconds) {
         AtomicInteger started = new AtomicInteger();
         int firstSide = Math.floorMod(from / PAIRS_PER_SESSION, 2);
         int extra = 0;
@@ -91,7 +127,7 @@ public final class UniformCost {
                     int side = (pair + turn) & 1;
                     started.set(0);
                     long start = cpuNanos();
-                    job.action().run(side == firstSide ? first : second, rows);
+                    job.action().run(side == firstSide ? first : second, rows, files);
                     seconds[side][Math.max(0, Math.max(from, pair))] = (cpuNanos() - start) / 1e9;
                     stages[side] = started.get();
                 }
@@ -101,11 +137,12 @@ public final class UniformCost {
         return extra;
     }
 
-    private static boolean measure(Job job, long rows, int pairs) {
+    private static boolean measure(Job job, long rows, Path files, int pairs) {
         double[][] seconds = new double[2][pairs];
         int extra = 0;
         for (int from = -WARM_UP; from < pairs; from += PAIRS_PER_SESSION) {
-            extra = Math.max(extra, runPairs(job, rows, from, Math.min(pairs, from + PAIRS_PER_SESSION), seconds));
+            extra = Math.max(
+                    extra, runPairs(job, rows, files, from, Math.min(pairs, from + PAIRS_PER_SESSION), seconds));
         }
         double[] ratios = IntStream.range(0, pairs)
                 .mapToDouble(pair -> seconds[1][pair] / seconds[0][pair])

@@ -66,4 +66,38 @@ class SplitRowGroupTest {
         assertThat(ends.stream().mapToLong(end -> end.metrics().recordsRead()).sum())
                 .isEqualTo(ROWS);
     }
+
+    record Reading(long id, long value) {}
+
+    /** The minimum time turns off the rules that measure, and leaves those that count rows. */
+    @Test
+    void aSelectiveFilterMakesNoStragglersOfEqualTasks(@TempDir Path directory) {
+        int files = 6;
+        long rowsPerFile = 200_000;
+        List<EngineEvent.TaskEnded> ends = Collections.synchronizedList(new ArrayList<>());
+        try (EngineSession session = EngineSession.builder()
+                .master("local[2]")
+                .config("evenkeel.default.parallelism", String.valueOf(files))
+                .config("evenkeel.text.minSplitSize", "1k")
+                .config("evenkeel.stragglers.minRemaining", "1h")
+                .build()) {
+            String path = directory.resolve("readings").toString();
+            ParquetFiles.write(session.range(0, files * rowsPerFile).map(id -> new Reading(id, 3)), path)
+                    .saveRecords(Reading.class);
+            session.addListener(event -> {
+                if (event instanceof EngineEvent.TaskEnded ended) {
+                    ends.add(ended);
+                }
+            });
+
+            assertThat(ParquetFiles.read(session, path)
+                            .records(Reading.class)
+                            .filter(reading -> reading.id() % 100 == 0)
+                            .summarize(Aggregators.sumLong(Reading::value)))
+                    .contains(3 * files * rowsPerFile / 100);
+        }
+        assertThat(ends)
+                .hasSizeGreaterThanOrEqualTo(files)
+                .noneMatch(end -> end.task().attempt().isSubtask());
+    }
 }

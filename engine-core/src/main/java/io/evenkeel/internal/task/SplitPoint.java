@@ -68,8 +68,10 @@ final class SplitPoint implements RowPacer.Check {
         this.forcedRows = forcedRows;
     }
 
+    /** Returns the rows of the input that are done, in the unit of its remaining rows. */
     long rows() {
-        return input.pacer().rows();
+        Divisible divisible = input.divisible();
+        return input.pacer().rows() + (divisible == null ? 0 : divisible.skippedRows());
     }
 
     @Override
@@ -84,7 +86,7 @@ final class SplitPoint implements RowPacer.Check {
             detector.restart();
         }
         Divisible divisible = input.divisible();
-        boolean isNews = detector.observe(rows, divisible == null ? -1 : divisible.remainingRows());
+        boolean isNews = detector.observe(rows(), divisible == null ? -1 : divisible.remainingRows());
         if (forcedRows > 0 ? rows >= forcedRows && isForced() : isNews && isStraggler()) {
             chain.pauseAt(this);
             return RowPacer.PAUSE;

@@ -57,6 +57,7 @@ final class GroupColumns implements Closeable {
 
     private long next;
     private long rowsRead;
+    private long rowsSkipped;
 
     /** The rows of the part after the current row group. */
     private long later;
@@ -129,6 +130,8 @@ final class GroupColumns implements Closeable {
                 begin();
             }
             ScanFilter filter = into.filter();
+            long first = next;
+            int earlier = into.size();
             skipDeleted();
             long available = filter == null || next == rows ? rows - next : skipRejected(filter);
             int count = (int) Math.min(Math.min(available, beforeDeleted()), into.room());
@@ -142,6 +145,7 @@ final class GroupColumns implements Closeable {
             }
             next += count;
             rowsRead += count;
+            rowsSkipped += next - first - (into.size() - earlier);
             return true;
         } catch (IOException | RuntimeException e) {
             throw OpenFile.failed(part.file(), "row group " + group, e);
@@ -295,6 +299,13 @@ final class GroupColumns implements Closeable {
     long takeRowsRead() {
         long taken = rowsRead;
         rowsRead = 0;
+        return taken;
+    }
+
+    /** Returns the number of rows that were deleted, pruned or rejected since the last call. */
+    long takeRowsSkipped() {
+        long taken = rowsSkipped;
+        rowsSkipped = 0;
         return taken;
     }
 

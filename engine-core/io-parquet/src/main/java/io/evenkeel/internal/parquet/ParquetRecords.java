@@ -39,6 +39,7 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
     private final @Nullable BatchedRows batches;
 
     private int sinceCheck;
+    private long skippedRows;
 
     /** The only rows that are read; null for all. */
     private GroupColumns.@Nullable RowRange range;
@@ -106,12 +107,17 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
         return columns == null ? -1 : columns.detachableRows();
     }
 
-    /** Detaches a range of a row group, whose reader skips the pages before it. */
+    @Override
+    public long skippedRows() {
+        return skippedRows;
+    }
+
     @Override
     public boolean isPortable() {
         return true;
     }
 
+    /** Detaches a range of a row group, whose reader skips the pages before it. */
     @Override
     public @Nullable InputSlice detach(long count, long maxBytes) throws Exception {
         List<Object> read = Objects.requireNonNull(batches).takeUndelivered();
@@ -139,6 +145,7 @@ final class ParquetRecords<R> implements Records<R>, Divisible {
             if (current != null) {
                 boolean hasMore = advanced(current);
                 context.counters().addRead(current.takeRowsRead(), current.takeBytesRead());
+                skippedRows += current.takeRowsSkipped();
                 if (!hasMore) {
                     columns = null;
                     current.close();

@@ -22,6 +22,14 @@ public interface Divisible {
     }
 
     /**
+     * Returns how many rows it has passed over without delivering them, such as those that a scan filter has rejected. They
+     * are progress as well, because {@link #remainingRows} counts rows before such filters.
+     */
+    default long skippedRows() {
+        return 0;
+    }
+
+    /**
      * Removes the next rows from this input.
      *
      * @param rows about how many are wanted
