@@ -131,7 +131,7 @@ public final class UniformCost {
                     seconds[side][Math.max(0, Math.max(from, pair))] = (cpuNanos() - start) / 1e9;
                     stages[side] = started.get();
                 }
-                extra = Math.max(extra, stages[1] - stages[0]);
+                extra = pair < from ? 0 : Math.max(extra, stages[1] - stages[0]);
             }
         }
         return extra;
