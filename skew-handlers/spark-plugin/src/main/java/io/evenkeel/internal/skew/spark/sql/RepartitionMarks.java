@@ -2,6 +2,7 @@ package io.evenkeel.internal.skew.spark.sql;
 
 import io.evenkeel.internal.skew.spark.Surprise;
 import java.util.List;
+import org.apache.spark.sql.catalyst.expressions.Expression;
 import org.apache.spark.sql.catalyst.plans.logical.LogicalPlan;
 import org.apache.spark.sql.catalyst.plans.logical.RebalancePartitions;
 import org.apache.spark.sql.catalyst.plans.logical.RepartitionByExpression;
@@ -18,7 +19,8 @@ import scala.Option;
  * on it. Adaptive execution runs this rule before it creates stages. It does not change the plan.
  *
  * <p>A second mark says whether the query samples the rows later. {@code randomSplit} runs one query for each part, and
- * the parts are disjoint only if all these queries partition the rows alike. Stateless.
+ * the parts are disjoint only if all these queries partition the rows alike. A non-deterministic expression counts as a
+ * sample, because {@code rand(seed)} and generated IDs also depend on a row's position. Stateless.
  */
 final class RepartitionMarks extends Rule<LogicalPlan> {
 
@@ -61,8 +63,11 @@ final class RepartitionMarks extends Rule<LogicalPlan> {
                     });
         }
         boolean repartitions = node instanceof RepartitionByExpression || node instanceof RebalancePartitions;
+        boolean samples = node instanceof Sample
+                || !Reflection.list(node, "expressions", Expression.class).stream()
+                        .allMatch(Expression::deterministic);
         for (LogicalPlan child : Reflection.list(node, "children", LogicalPlan.class)) {
-            mark(child, isRepartitioned || repartitions, isSampled || node instanceof Sample);
+            mark(child, isRepartitioned || repartitions, isSampled || samples);
         }
     }
 }

@@ -48,7 +48,7 @@ public final class SplitExec extends SparkPlan {
 
     @Override
     public Seq<SortOrder> outputOrdering() {
-        return Reflection.scalaList(Reflection.list(rewritten, "outputOrdering", SortOrder.class));
+        return Reflection.scalaList(Plans.ordering(original));
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.spark.SparkContext;
 import org.apache.spark.SparkException;
@@ -20,6 +21,7 @@ import org.apache.spark.sql.execution.SampleExec;
 import org.apache.spark.sql.execution.SparkPlan;
 import org.apache.spark.sql.execution.UnionExec;
 import org.apache.spark.sql.execution.adaptive.ShuffleQueryStageExec;
+import org.apache.spark.sql.execution.aggregate.BaseAggregateExec;
 import org.apache.spark.sql.execution.datasources.WriteFilesExec;
 import org.apache.spark.sql.execution.exchange.Exchange;
 import org.apache.spark.sql.internal.SQLConf;
@@ -35,7 +37,7 @@ final class StageRewriter extends Rule<SparkPlan> {
      * On an exchange, the decisions about the regions that read it. Spark runs equal stages once, and recognizes them
      * only if they scan the same RDD.
      */
-    private static final TreeNodeTag<Map<SparkPlan, Optional<RDD<InternalRow>>>> DECISIONS =
+    private static final TreeNodeTag<Map<SparkPlan, CompletableFuture<Optional<RDD<InternalRow>>>>> DECISIONS =
             new TreeNodeTag<>("evenkeel.decisions");
 
     /** False while Spark plans a cache whose partitioning later queries are to reuse. */
@@ -90,12 +92,21 @@ final class StageRewriter extends Rule<SparkPlan> {
         if (settings.rules().contains(SkewRule.WRITES) && isRepartitionedWrite(node)) {
             return Plans.withChildren(node, List.of(rewrite(Plans.child(node), stage, false, settings)));
         }
-        boolean observes = isObservable || (Operator.of(node) != Operator.ROW_WISE && !(node instanceof UnionExec));
+        boolean observes = isObservable || revealsPartitioning(node);
         return Plans.withChildren(
                 node,
                 Plans.children(node).stream()
                         .map(child -> visit(child, stage, observes, settings))
                         .toList());
+    }
+
+    /** Returns whether a node's results can show which rows share a partition, as a partial {@code first} does. */
+    private static boolean revealsPartitioning(SparkPlan node) {
+        if (Operator.of(node) != Operator.ROW_WISE) {
+            return !(node instanceof UnionExec);
+        }
+        return node instanceof BaseAggregateExec aggregate
+                && !Aggregates.calls(aggregate).stream().allMatch(Aggregates::isDecomposable);
     }
 
     private static boolean isRepartitionedWrite(SparkPlan node) {
@@ -117,17 +128,17 @@ final class StageRewriter extends Rule<SparkPlan> {
             Declined.unless(
                     !isObservable || RepartitionMarks.noneFollows(region.inputs()),
                     "the program may rely on its partitioning");
+            Declined.unless(Determinism.of(stage) != Determinism.RANDOM, "the stage or its input is not deterministic");
             Declined.unless(
                     !RepartitionMarks.sampleFollows(region.inputs())
                             && Plans.nodes(stage).noneMatch(SampleExec.class::isInstance),
-                    "a sample depends on its partitioning");
-            Declined.unless(Determinism.of(stage) != Determinism.RANDOM, "the stage or its input is not deterministic");
+                    "a non-deterministic expression or a sample depends on its partitioning");
             Optional<RDD<InternalRow>> rows = decideOnce(region, suspects, settings);
             if (rows.isEmpty()) {
                 return root;
             }
-            SparkPlan scan =
-                    Plans.scan(rows.get(), Plans.output(root), Plans.ordering(root), "Evenkeel split " + region.name());
+            // Spark does not canonicalize the order of a scan, so equal stages would differ if the scan declared one.
+            SparkPlan scan = Plans.scan(rows.get(), Plans.output(root), List.of(), "Evenkeel split " + region.name());
             return new SplitExec(scan, root);
         } catch (Declined reason) {
             if (isSuspect || readsUnevenShuffle(root, settings)) {
@@ -139,7 +150,7 @@ final class StageRewriter extends Rule<SparkPlan> {
 
     private Optional<RDD<InternalRow>> decideOnce(Region region, Suspects suspects, ExtensionSettings settings) {
         SparkPlan exchange = region.inputs().get(0).exchange();
-        Map<SparkPlan, Optional<RDD<InternalRow>>> decisions;
+        Map<SparkPlan, CompletableFuture<Optional<RDD<InternalRow>>>> decisions;
         synchronized (exchange) {
             if (exchange.getTagValue(DECISIONS).isEmpty()) {
                 exchange.setTagValue(DECISIONS, new ConcurrentHashMap<>());
@@ -147,13 +158,18 @@ final class StageRewriter extends Rule<SparkPlan> {
             decisions = exchange.getTagValue(DECISIONS).get();
         }
         SparkPlan canonical = region.root().canonicalized();
-        Optional<RDD<InternalRow>> earlier = decisions.putIfAbsent(canonical, Optional.empty());
+        CompletableFuture<Optional<RDD<InternalRow>>> decision = new CompletableFuture<>();
+        CompletableFuture<Optional<RDD<InternalRow>>> earlier = decisions.putIfAbsent(canonical, decision);
         if (earlier != null) {
-            return earlier;
+            return earlier.join(); // subqueries are planned concurrently, so another thread may still be deciding
         }
-        Optional<RDD<InternalRow>> rows = decide(region, suspects, settings);
-        decisions.put(canonical, rows);
-        return rows;
+        Optional<RDD<InternalRow>> rows = Optional.empty();
+        try {
+            rows = decide(region, suspects, settings);
+            return rows;
+        } finally {
+            decision.complete(rows);
+        }
     }
 
     private Optional<RDD<InternalRow>> decide(Region region, Suspects suspects, ExtensionSettings settings) {

@@ -18,11 +18,14 @@ import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.SparkSessionExtensions;
+import org.apache.spark.sql.api.java.UDF1;
 import org.apache.spark.sql.execution.SparkPlan;
 import org.apache.spark.sql.execution.adaptive.AdaptiveSparkPlanExec;
 import org.apache.spark.sql.execution.adaptive.QueryStageExec;
 import org.apache.spark.sql.execution.joins.SortMergeJoinExec;
 import org.apache.spark.sql.functions;
+import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.util.LongAccumulator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -183,6 +186,8 @@ class SkewExtensionTest {
                 "not deterministic | select * from (select * from hot where rand() < 2 * id + 1) a full join dim b using (k)",
                 "not deterministic | select a.v, rand() > -a.id - 1 from hot a full join dim b on a.k = b.k",
                 "may rely on its partitioning | select /*+ repartition(k) */ k, id, rank() over (partition by k order by t) from hot",
+                "depends on its partitioning | select *, rand(1) > -id - 1 from (select /*+ repartition(3) */ id,"
+                        + " rank() over (partition by k order by t) from hot)",
                 "in a fixed order | select k, id, sum(v / 3) over (partition by k order by id) from hot",
                 "may differ | " + RUNNING_SUM + "(select k, id, first(t) t, first(v) v from hot group by k, id)",
                 "a side of the join may differ | select a.id, b.n from hot a join (select k, rank() over"
@@ -194,6 +199,15 @@ class SkewExtensionTest {
                 .singleElement()
                 .asString()
                 .contains("keeps Spark's plan", reason);
+    }
+
+    @Test
+    @Tag("slow")
+    void aRepartitionThatSparkRemovedStillOrdersACollectedList() {
+        String query = "select string(k), hash(collect_list(id)), first(id) from (select a.k, a.id"
+                + " from hot a join dim b on a.k = b.k distribute by k sort by id desc) group by 1";
+
+        assertThat(sessions.compare(query, Map.of()).log().get(0)).contains("may rely on its partitioning");
     }
 
     @Test
@@ -316,6 +330,30 @@ class SkewExtensionTest {
                 + " select * from j a join j b on a.x = b.x";
 
         assertThat(sessions.compare(query, Map.of()).rewrites()).hasSize(1);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "select * from j union all select * from j",
+                "select (select s from j order by s, g limit 1), (select s from j order by s desc, g limit 1)"
+            })
+    void aSortedStageThatIsUsedTwiceRunsOnce(String uses) {
+        LongAccumulator calls = sessions.extended().sparkContext().longAccumulator();
+        UDF1<Long, Long> counted = value -> {
+            calls.add(1);
+            return value;
+        };
+        sessions.extended().udf().register("counted", counted, DataTypes.LongType);
+        String query = "with j as (select pmod(r, 9) g, sum(%s(bigint(r))) s"
+                + " from (select row_number() over (partition by k order by id) r from hot) group by 1) " + uses;
+
+        TwoSessions.Result result = sessions.actual(query.formatted("counted"), Map.of());
+
+        result.assertSameRows(sessions.expected(query.formatted("bigint")), query);
+        assertThat(result.rewrites()).hasSize(1);
+        assertThat(calls.sum()).isEqualTo(400);
     }
 
     @Test
