@@ -104,6 +104,7 @@ record WallTimes(SkewedData data, Path directory, PrintStream out) {
                 on / off,
                 faster + " of " + PAIRS,
                 isRight ? "" : "  WRONG");
+        out.flush();
         return isRight;
     }
 }
