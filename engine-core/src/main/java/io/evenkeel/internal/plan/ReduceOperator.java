@@ -4,6 +4,7 @@ import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.exec.aggregate.Combiner;
+import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.exec.aggregate.StateSplitter;
 import io.evenkeel.internal.exec.aggregate.TwoStageMerge;
 import io.evenkeel.internal.exec.exchange.Redistribution;
@@ -115,11 +116,22 @@ public sealed interface ReduceOperator extends Serializable {
      * @param splitter finishes large states in parallel; null unless only the aggregator's finish function reads the result
      */
     record Aggregate(
-            Combiner<Object, Object> combiner, @Nullable StateSplitter splitter) implements ReduceOperator {
+            Combiner<Object, Object> combiner, @Nullable StateSplitter splitter, boolean isPartial)
+            implements ReduceOperator {
+
+        /** Of whole records. */
+        public Aggregate(Combiner<Object, Object> combiner, @Nullable StateSplitter splitter) {
+            this(combiner, splitter, false);
+        }
 
         /** Merges each state in one task. */
         public Aggregate(Combiner<Object, Object> combiner) {
             this(combiner, null);
+        }
+
+        @Override
+        public ReduceOperator partial() {
+            return GroupKeys.FIRST_ROW.equals(combiner) ? new Aggregate(combiner, splitter, true) : this;
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.scheduler.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.CsvWriter;
@@ -141,6 +142,15 @@ class OptimizerRulesTest {
     @EnumSource
     void distinctByReadsOnlyTheRequiredColumns(Switch state) {
         assertPrunedOnce(state, sales -> sales.distinctBy(sale -> sale.shop() % 2), 0, 1);
+    }
+
+    @Test
+    void aFailureAfterDistinctBySaysThatItsRecordIsPruned() {
+        try (TestCluster cluster = cluster(Switch.ON, "PruneColumns")) {
+            Dataset<Long> inverses = sales(cluster).distinctBy(Sale::shop).map(sale -> 1 / sale.cents());
+
+            assertThatThrownBy(inverses::collect).hasMessageContaining("pruned columns are empty here");
+        }
     }
 
     /** Reads one column of the sales that an operation selects by their shop, and then all columns. */
