@@ -30,6 +30,7 @@ public final class ExtensionRules implements Consumer<SparkSessionExtensions> {
             return false;
         }
         extensions.injectRuntimeOptimizerRule(session -> new RepartitionMarks());
+        extensions.injectQueryStagePrepRule(session -> new SampleMarks());
         // Adaptive execution applies columnar rules to each new stage, when its inputs are written and its own rules
         // have run. Unlike a stage optimizer rule, a columnar rule also sees the exchange that ends the stage.
         extensions.injectColumnar(session -> new ColumnarRule() {

@@ -2,11 +2,9 @@ package io.evenkeel.internal.skew.spark.sql;
 
 import io.evenkeel.internal.skew.spark.Surprise;
 import java.util.List;
-import org.apache.spark.sql.catalyst.expressions.Expression;
 import org.apache.spark.sql.catalyst.plans.logical.LogicalPlan;
 import org.apache.spark.sql.catalyst.plans.logical.RebalancePartitions;
 import org.apache.spark.sql.catalyst.plans.logical.RepartitionByExpression;
-import org.apache.spark.sql.catalyst.plans.logical.Sample;
 import org.apache.spark.sql.catalyst.rules.Rule;
 import org.apache.spark.sql.catalyst.trees.TreeNodeTag;
 import org.apache.spark.sql.execution.adaptive.LogicalQueryStage;
@@ -16,21 +14,16 @@ import scala.Option;
 /**
  * Marks each shuffle stage with whether the query repartitions its rows by expressions later. Spark removes such a
  * repartition if the rows are already partitioned that way, so the physical plan does not show that the program relies
- * on it. Adaptive execution runs this rule before it creates stages. It does not change the plan.
- *
- * <p>A second mark says whether the query samples the rows later. {@code randomSplit} runs one query for each part, and
- * the parts are disjoint only if all these queries partition the rows alike. A non-deterministic expression counts as a
- * sample, because {@code rand(seed)} and generated IDs also depend on a row's position. Stateless.
+ * on it. Adaptive execution runs this rule before it creates stages. It does not change the plan. Stateless.
  */
 final class RepartitionMarks extends Rule<LogicalPlan> {
 
     private static final TreeNodeTag<Boolean> REPARTITIONED = new TreeNodeTag<>("evenkeel.repartitioned");
-    private static final TreeNodeTag<Boolean> SAMPLED = new TreeNodeTag<>("evenkeel.sampled");
 
     @Override
     public LogicalPlan apply(LogicalPlan query) {
         try {
-            mark(query, false, false);
+            mark(query, false);
         } catch (Throwable e) {
             RewriteLog.logger().warn("Evenkeel cannot determine whether a query repartitions: {}", Surprise.of(e));
         }
@@ -47,27 +40,15 @@ final class RepartitionMarks extends Rule<LogicalPlan> {
         return !marks.isEmpty() && !marks.contains(true);
     }
 
-    /** Returns whether a sample is known to follow the operators that read some inputs, in any later stage. */
-    static boolean sampleFollows(List<ShuffleInput> inputs) {
-        return inputs.stream()
-                .anyMatch(input -> input.stage().getTagValue(SAMPLED).contains(true));
-    }
-
-    private static void mark(LogicalPlan node, boolean isRepartitioned, boolean isSampled) {
+    private static void mark(LogicalPlan node, boolean isRepartitioned) {
         if (node instanceof LogicalQueryStage stage) {
             Plans.nodes(stage.physicalPlan())
                     .filter(ShuffleQueryStageExec.class::isInstance)
-                    .forEach(shuffle -> {
-                        shuffle.setTagValue(REPARTITIONED, isRepartitioned);
-                        shuffle.setTagValue(SAMPLED, isSampled);
-                    });
+                    .forEach(shuffle -> shuffle.setTagValue(REPARTITIONED, isRepartitioned));
         }
         boolean repartitions = node instanceof RepartitionByExpression || node instanceof RebalancePartitions;
-        boolean samples = node instanceof Sample
-                || !Reflection.list(node, "expressions", Expression.class).stream()
-                        .allMatch(Expression::deterministic);
         for (LogicalPlan child : Reflection.list(node, "children", LogicalPlan.class)) {
-            mark(child, isRepartitioned || repartitions, isSampled || samples);
+            mark(child, isRepartitioned || repartitions);
         }
     }
 }

@@ -17,7 +17,6 @@ import org.apache.spark.sql.catalyst.trees.TreeNodeTag;
 import org.apache.spark.sql.execution.CoalesceExec;
 import org.apache.spark.sql.execution.CollectLimitExec;
 import org.apache.spark.sql.execution.LocalLimitExec;
-import org.apache.spark.sql.execution.SampleExec;
 import org.apache.spark.sql.execution.SparkPlan;
 import org.apache.spark.sql.execution.UnionExec;
 import org.apache.spark.sql.execution.adaptive.ShuffleQueryStageExec;
@@ -130,8 +129,7 @@ final class StageRewriter extends Rule<SparkPlan> {
                     "the program may rely on its partitioning");
             Declined.unless(Determinism.of(stage) != Determinism.RANDOM, "the stage or its input is not deterministic");
             Declined.unless(
-                    !RepartitionMarks.sampleFollows(region.inputs())
-                            && Plans.nodes(stage).noneMatch(SampleExec.class::isInstance),
+                    !SampleMarks.sampleFollows(stage),
                     "a non-deterministic expression or a sample depends on its partitioning");
             Optional<RDD<InternalRow>> rows = decideOnce(region, suspects, settings);
             if (rows.isEmpty()) {

@@ -110,6 +110,25 @@ class SkewExtensionTest {
 
     @Test
     @Tag("slow")
+    void aRandomSplitHasEachRowOnceIfASubqueryHasWrittenItsShuffles() {
+        String query = "with w as (select id, row_number() over (partition by k order by id) r"
+                + " from (select /*+ repartition(3, id) */ k, id from hot))"
+                + " select /*+ repartition(3) */ * from w union all"
+                + " select /*+ repartition(2) */ -1 - id, 0 from range(1) where id < (select max(r + id) from w)";
+
+        TwoSessions.Result result = sessions.actual(
+                Map.of("spark.sql.execution.rangeExchange.sampleSizePerPartition", "2"),
+                () -> sessions.extended().sql(query).randomSplitAsList(new double[] {0.5, 0.5}, 1).stream()
+                        .flatMap(part -> TwoSessions.rows(part).stream())
+                        .toList());
+
+        result.assertSameRows(sessions.expected(query), query);
+        assertThat(result.rewrites()).as("the subquery of each part").hasSize(2);
+        assertThat(result.log()).anyMatch(line -> line.contains("a sample depends on its partitioning"));
+    }
+
+    @Test
+    @Tag("slow")
     void theSettingsOfTheSessionApplyToAnActionOnTheRdd() {
         String query = "select a.k, sum(%s) from hot a join dim b on a.k = b.k group by a.k";
 
