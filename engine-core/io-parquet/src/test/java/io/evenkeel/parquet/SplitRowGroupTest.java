@@ -94,7 +94,7 @@ class SplitRowGroupTest {
                             .records(Reading.class)
                             .filter(reading -> reading.id() % 100 == 0)
                             .summarize(Aggregators.sumLong(Reading::value)))
-                    .contains(3 * files * rowsPerFile / 100);
+                    .contains(3L * files * rowsPerFile / 100);
         }
         assertThat(ends)
                 .hasSizeGreaterThanOrEqualTo(files)
