@@ -24,8 +24,6 @@ import org.apache.spark.sql.catalyst.expressions.SpecifiedWindowFrame;
 import org.apache.spark.sql.catalyst.expressions.UnboundedPreceding$;
 import org.apache.spark.sql.catalyst.expressions.WindowExpression;
 import org.apache.spark.sql.catalyst.expressions.WindowSpecDefinition;
-import org.apache.spark.sql.catalyst.plans.physical.Partitioning;
-import org.apache.spark.sql.catalyst.plans.physical.RangePartitioning;
 import org.apache.spark.sql.execution.SparkPlan;
 import org.apache.spark.sql.execution.window.WindowExec;
 import org.apache.spark.sql.types.DataType;
@@ -129,9 +127,7 @@ final class HotWindow {
         }
         // A window without an order needs no peers itself, but its chunks for (k, t) also suit "by k order by t".
         boolean needsPeers = region.operators(Operator.WINDOW).stream().anyMatch(this::needsPeers);
-        Partitioning ranges =
-                Reflection.create(RangePartitioning.class, needsPeers ? required : total, rows.partitions());
-        return Plans.sorted(Plans.shuffled(rows.plan(), ranges), total);
+        return Plans.sorted(RangeShuffle.of(rows.plan(), needsPeers ? required : total), total);
     }
 
     /** Returns whether a window of the region could reuse this one's chunks and needs ties in one chunk. */

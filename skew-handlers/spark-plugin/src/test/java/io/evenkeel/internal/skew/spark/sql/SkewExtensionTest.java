@@ -129,6 +129,22 @@ class SkewExtensionTest {
 
     @Test
     @Tag("slow")
+    void aWindowHasTheSamePartitionsInEachRun() {
+        String query = RUNNING_SUM + "hot";
+        List<TwoSessions.Result> runs = Stream.generate(() -> sessions.actual(
+                        Map.of("spark.sql.execution.rangeExchange.sampleSizePerPartition", "2"),
+                        () -> sessions.extended().sql(query).javaRDD().glom().collect().stream()
+                                .map(Object::toString)
+                                .toList()))
+                .limit(2)
+                .toList();
+
+        assertThat(runs).allSatisfy(run -> assertThat(run.rewrites()).hasSize(1));
+        assertThat(runs.get(1).rows()).isEqualTo(runs.get(0).rows());
+    }
+
+    @Test
+    @Tag("slow")
     void theSettingsOfTheSessionApplyToAnActionOnTheRdd() {
         String query = "select a.k, sum(%s) from hot a join dim b on a.k = b.k group by a.k";
 
