@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.apache.spark.TaskContext;
@@ -21,6 +22,7 @@ import org.apache.spark.sql.catalyst.expressions.JoinedRow;
 import org.apache.spark.sql.catalyst.expressions.RowOrdering$;
 import org.apache.spark.sql.catalyst.expressions.SortOrder;
 import org.apache.spark.sql.catalyst.expressions.UnsafeProjection;
+import org.apache.spark.sql.catalyst.expressions.UnsafeRow;
 import org.apache.spark.sql.catalyst.plans.physical.HashPartitioning;
 import org.apache.spark.sql.execution.SparkPlan;
 import org.apache.spark.sql.internal.SQLConf;
@@ -36,6 +38,9 @@ final class RangeShuffle {
     // Both as in Spark's range partitioner.
     private static final int OVERSAMPLING = 3;
     private static final int MAX_SAMPLE_SIZE = 1_000_000;
+
+    /** Limits what the driver receives. An order that breaks ties has all columns, however wide they are. */
+    private static final int MAX_SAMPLE_BYTES = 32 << 20;
 
     private RangeShuffle() {}
 
@@ -75,7 +80,8 @@ final class RangeShuffle {
         int size = Math.min(SQLConf.get().rangeExchangeSampleSizePerPartition(), MAX_SAMPLE_SIZE / partitions);
         Map<InternalRow, Double> weights = new TreeMap<>(order);
         double total = 0;
-        for (Sample sample : Partitions.summarize(sorted, new TakeSample(OVERSAMPLING * size))) {
+        TakeSample sampler = new TakeSample(OVERSAMPLING * size, MAX_SAMPLE_BYTES / partitions);
+        for (Sample sample : Partitions.summarize(sorted, sampler)) {
             double weight = (double) sample.population() / sample.rows().size();
             sample.rows().forEach(row -> weights.merge(row, weight, Double::sum));
             total += sample.population();
@@ -111,25 +117,37 @@ final class RangeShuffle {
         return (BaseOrdering) Reflection.call(RowOrdering$.MODULE$, "createObject", boundOrder);
     }
 
-    private record Sample(List<InternalRow> rows, long population) implements Serializable {}
+    record Sample(List<UnsafeRow> rows, long population) implements Serializable {}
 
-    /** Takes a reservoir sample with a fixed seed for each partition. */
-    private record TakeSample(int size) implements Partitions.Summarizer<Sample> {
+    private record Drawn(double number, UnsafeRow row) {}
+
+    /**
+     * Draws a number for each row, with a fixed seed for each partition. Keeps the rows with the lowest numbers: as
+     * many as both limits allow, but at least one.
+     */
+    record TakeSample(int maxRows, int maxBytes) implements Partitions.Summarizer<Sample> {
         @Override
         public Sample summarize(Iterator<InternalRow> rows) {
             SplittableRandom random = new SplittableRandom(TaskContext.getPartitionId());
-            List<InternalRow> sample = new ArrayList<>();
+            PriorityQueue<Drawn> kept = new PriorityQueue<>(
+                    Comparator.comparingDouble(Drawn::number).reversed());
+            double threshold = 1;
+            long bytes = 0;
             long count = 0;
-            while (rows.hasNext()) {
-                InternalRow row = rows.next();
-                long slot = random.nextLong(++count);
-                if (sample.size() < size) {
-                    sample.add(row.copy());
-                } else if (slot < size) {
-                    sample.set((int) slot, row.copy());
+            for (; rows.hasNext(); count++) {
+                UnsafeRow row = (UnsafeRow) rows.next();
+                double number = random.nextDouble();
+                if (number < threshold) {
+                    kept.add(new Drawn(number, row.copy()));
+                    bytes += row.getSizeInBytes();
+                }
+                while (kept.size() > 1 && (kept.size() > maxRows || bytes > maxBytes)) {
+                    Drawn dropped = kept.remove();
+                    threshold = dropped.number();
+                    bytes -= dropped.row().getSizeInBytes();
                 }
             }
-            return new Sample(sample, count);
+            return new Sample(kept.stream().map(Drawn::row).toList(), count);
         }
     }
 
