@@ -76,6 +76,11 @@ public final class KeySketcher {
     /** With so many records for each set, a key that is frequent enough to be reported has usually stood out. */
     private static final int SKIPS_AFTER_RECORDS_PER_SET = 64;
 
+    /** A quarter of what a key that is just frequent enough to be reported has of the first records. */
+    private static final int MAX_RARE_RECORDS = FIRST_RECORDS_PER_SET / 8;
+
+    private static final int RARE_KEY_BUCKETS = 1 << 12;
+
     private final int k;
     private final int sampledFromBytes;
 
@@ -173,7 +178,27 @@ public final class KeySketcher {
         addToTotals(hashes, ONE_RECORD + recordBytes, size);
         records += size;
         bytes += (long) size * recordBytes;
-        return selectCounted(hashes, size, earlier, selected);
+        int count = selectCounted(hashes, size, earlier, selected);
+        return earlier == 0 && count < size ? withoutRareKeys(hashes, selected, count) : count;
+    }
+
+    /**
+     * Drops selected records whose keys are proven rare in their batch, and returns how many remain. In a first batch many
+     * sets stand out by chance, and counting their records by more bits of the hash costs far less than letting them compete.
+     */
+    private static int withoutRareKeys(long[] hashes, int[] selected, int count) {
+        byte[] seen = new byte[RARE_KEY_BUCKETS];
+        for (int next = 0; next < count; next++) {
+            int bucket = (int) (hashes[selected[next]] >>> Short.SIZE) & (RARE_KEY_BUCKETS - 1);
+            seen[bucket] = (byte) Math.min(seen[bucket] + 1, MAX_RARE_RECORDS + 1);
+        }
+        int kept = 0;
+        for (int next = 0; next < count; next++) {
+            int bucket = (int) (hashes[selected[next]] >>> Short.SIZE) & (RARE_KEY_BUCKETS - 1);
+            selected[kept] = selected[next];
+            kept += seen[bucket] > MAX_RARE_RECORDS ? 1 : 0;
+        }
+        return kept;
     }
 
     /**

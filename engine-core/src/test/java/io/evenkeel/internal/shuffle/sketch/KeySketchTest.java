@@ -9,6 +9,7 @@ import io.evenkeel.internal.codec.StructuralHash;
 import io.evenkeel.internal.record.RowText;
 import io.evenkeel.testing.Seeds;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Sketches against exact counts. */
@@ -227,5 +229,20 @@ final class KeySketchTest {
                 }
             });
         }
+    }
+
+    @Test
+    void rareKeysOfAFirstBatchDoNotCompete() {
+        long[] hashes = new SplittableRandom(7).longs(4096).toArray();
+        for (int row = 0; row < hashes.length; row += 128) {
+            hashes[row] = 42;
+        }
+        int[] selected = new int[hashes.length];
+
+        int count = new KeySketcher(256).select(hashes, 16, hashes.length, selected);
+
+        assertThat(Arrays.stream(selected, 0, count).filter(row -> hashes[row] == 42))
+                .hasSize(32);
+        assertThat(count).isLessThan(200); // the sets that stand out have about 700 records
     }
 }
