@@ -19,20 +19,26 @@ import org.apache.spark.sql.execution.SparkPlan;
 final class SampleMarks extends Rule<SparkPlan> {
 
     private static final TreeNodeTag<Boolean> SAMPLED = new TreeNodeTag<>("evenkeel.sampled");
+    private static final TreeNodeTag<Boolean> EXAMINED = new TreeNodeTag<>("evenkeel.examined");
 
     @Override
     public SparkPlan apply(SparkPlan query) {
         try {
             mark(query);
+            // Leaves are shared with the query's earlier plans, so their marks would say nothing about this one.
+            Plans.nodes(query)
+                    .filter(node -> !Plans.children(node).isEmpty())
+                    .forEach(node -> node.setTagValue(EXAMINED, true));
         } catch (Throwable e) {
             RewriteLog.logger().warn("Evenkeel cannot determine whether a query samples: {}", Surprise.of(e));
         }
         return query;
     }
 
-    /** Returns whether a sample follows any operator of a plan, in its own stage or a later one. */
-    static boolean sampleFollows(SparkPlan plan) {
-        return Plans.nodes(plan).anyMatch(node -> node.getTagValue(SAMPLED).isDefined());
+    /** Returns whether it is known that no sample follows an operator of a plan, in its own stage or a later one. */
+    static boolean noneFollows(SparkPlan plan) {
+        return Plans.nodes(plan).anyMatch(node -> node.getTagValue(EXAMINED).isDefined())
+                && Plans.nodes(plan).noneMatch(node -> node.getTagValue(SAMPLED).isDefined());
     }
 
     private static void mark(SparkPlan node) {

@@ -129,7 +129,7 @@ final class StageRewriter extends Rule<SparkPlan> {
                     "the program may rely on its partitioning");
             Declined.unless(Determinism.of(stage) != Determinism.RANDOM, "the stage or its input is not deterministic");
             Declined.unless(
-                    !SampleMarks.sampleFollows(stage),
+                    SampleMarks.noneFollows(stage),
                     "a non-deterministic expression or a sample depends on its partitioning");
             Optional<RDD<InternalRow>> rows = decideOnce(region, suspects, settings);
             if (rows.isEmpty()) {
