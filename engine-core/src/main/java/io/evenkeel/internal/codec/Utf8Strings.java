@@ -94,15 +94,40 @@ public final class Utf8Strings {
     /** Appends the bytes of a string. */
     public static void encode(String value, ByteWriter out) {
         int start = out.skip(value.length());
-        if (!copyAscii(value, out.array(), start)) {
+        if (!copyAtOnce(value, out.array(), start)) {
             out.truncate(start);
             encodeCodePoints(value, out);
         }
     }
 
-    /** Copies a string into an array with room for one byte per character. Returns false unless it is ASCII. */
-    @SuppressWarnings("deprecation") // the only way to copy one-byte characters into an array at once
+    /**
+     * Copies a string into an array with room for one byte per character and eight more, which it may overwrite. Returns
+     * false unless the string is ASCII.
+     */
     public static boolean copyAscii(String value, byte[] target, int start) {
+        int length = value.length();
+        if (length == 0 || length > 2 * Long.BYTES) {
+            return copyAtOnce(value, target, start);
+        }
+        return copyWord(value, 0, target, start) && (length <= Long.BYTES || copyWord(value, Long.BYTES, target, start));
+    }
+
+    /** Copies eight characters, repeating the last one. Unlike an array copy, it does not branch on the length. */
+    private static boolean copyWord(String value, int from, byte[] target, int start) {
+        int last = value.length() - 1;
+        long word = 0;
+        int all = 0;
+        for (int i = 0; i < Long.BYTES; i++) {
+            char next = value.charAt(Math.min(from + i, last));
+            word |= (long) next << (Byte.SIZE * i);
+            all |= next;
+        }
+        WORD.set(target, start + from, word);
+        return all < 0x80;
+    }
+
+    @SuppressWarnings("deprecation") // the only way to copy one-byte characters into an array at once
+    private static boolean copyAtOnce(String value, byte[] target, int start) {
         if (StringCodec.isWide(value)) {
             return false;
         }

@@ -123,22 +123,30 @@ public final class RowValues {
         Arrays.fill(keyKinds, 0, size, NUMBERED);
     }
 
-    /** Adds a row that is not in vectors, evaluating the inputs on its value. */
+    /** Adds a row that is not in vectors, evaluating the inputs on its value. There must be at least one. */
     public void add(Object value) throws Exception {
-        for (int i = 0; i < inputs.length; i++) {
-            RowWork.Input input = inputs[i];
-            Object taken = input.function() == null ? value : input.function().apply(value);
-            if (input.kind() == RowWork.Kind.DOUBLE) {
-                doubles(i)[size] = (double) taken;
-            } else if (input.kind() == RowWork.Kind.SUMMAND) {
-                doubles(i)[size] = RowWork.summand((Double) taken);
-            } else if (input.kind() == RowWork.Kind.LONG && taken instanceof Long number) {
-                longs(i)[size] = number;
-            } else if (input.kind() != RowWork.Kind.CALLED) {
-                putOther(i, size, taken);
-            }
+        add(0, value); // outside the loop, whose setup costs as much as one input
+        for (int input = 1; input < inputs.length; input++) {
+            add(input, value);
         }
         size++;
+    }
+
+    private void add(int index, Object value) throws Exception {
+        RowWork.Input input = inputs[index];
+        Object taken = input.function() == null ? value : input.function().apply(value);
+        RowWork.Kind kind = input.kind();
+        if (kind == RowWork.Kind.LONG && taken instanceof Long number) {
+            longs[index][size] = number;
+        } else if (kind == RowWork.Kind.DOUBLE || kind == RowWork.Kind.SUMMAND) {
+            addDouble(index, kind, (Double) taken);
+        } else if (kind != RowWork.Kind.CALLED) {
+            putOther(index, size, taken);
+        }
+    }
+
+    private void addDouble(int index, RowWork.Kind kind, Double number) {
+        doubles[index][size] = kind == RowWork.Kind.DOUBLE ? number : RowWork.summand(number);
     }
 
     void putOther(int input, int row, @Nullable Object value) {

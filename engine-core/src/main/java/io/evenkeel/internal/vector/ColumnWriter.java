@@ -1,5 +1,6 @@
 package io.evenkeel.internal.vector;
 
+import io.evenkeel.internal.codec.Utf8Strings;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.RowType;
@@ -24,7 +25,7 @@ public abstract class ColumnWriter {
         RowType type = target.rowType();
         return switch (type.kind()) {
             case NUMBER -> type.type() == long.class ? new OfLongs(target) : new OfNumbers(target);
-            case ENCODED -> new OfEncoded(target);
+            case ENCODED -> Utf8Strings.isOf(target.codec()) ? new OfStrings(target) : new OfEncoded(target);
             case LOGICAL -> new OfLogical(target.logical());
             case NULLABLE -> new OfNullable(target);
             case PARTS ->
@@ -121,9 +122,10 @@ public abstract class ColumnWriter {
         }
     }
 
-    private static final class OfEncoded extends OfColumn {
+    private static class OfEncoded extends OfColumn {
 
         private final Codec<Object> codec;
+        Dictionary dictionary = Dictionary.EMPTY;
 
         OfEncoded(Batch target) {
             super(target);
@@ -136,7 +138,6 @@ public abstract class ColumnWriter {
             if (!codec.accepts(value)) {
                 return REJECTED;
             }
-            Dictionary dictionary = column.dictionary();
             int entry = dictionary.add(value);
             writeWord(entry, position);
             return dictionary.length(entry);
@@ -145,6 +146,23 @@ public abstract class ColumnWriter {
         @Override
         void reset() {
             column.ownEmptyFlatDictionary(codec);
+            dictionary = column.dictionary();
+        }
+    }
+
+    private static final class OfStrings extends OfEncoded {
+
+        OfStrings(Batch target) {
+            super(target);
+        }
+
+        @Override
+        public long write(@Nullable Object value, int position) {
+            if (value instanceof String text) {
+                writeWord(dictionary.addString(text), position);
+                return text.length();
+            }
+            return REJECTED;
         }
     }
 

@@ -123,12 +123,16 @@ public final class Dictionary {
 
     /** Encodes a value that the codec accepts, and returns its id. */
     public int add(Object value) {
-        if (isText && value instanceof String text) {
-            int start = reserve(text.length());
-            if (Utf8Strings.copyAscii(text, bytes, start)) {
-                return endEntry(start + text.length());
-            }
-        }
+        return isText ? addString((String) value) : encode(value);
+    }
+
+    /** Adds a value to a dictionary of strings, and returns its id. */
+    int addString(String value) {
+        int start = reserve(value.length() + Long.BYTES);
+        return Utf8Strings.copyAscii(value, bytes, start) ? endEntry(start + value.length()) : encode(value);
+    }
+
+    private int encode(Object value) {
         seekEnd();
         if (isText) {
             Utf8Strings.encode((String) value, out);

@@ -166,7 +166,8 @@ final class DictionaryIndex {
         long[] table = slots;
         long all = 0;
         for (int i = 0; i < size; i++) {
-            all += table[homes[i]] + table[homes[i] + 1]; // a slot can span two cache lines
+            // A slot can span two cache lines. The masks let the JIT drop the bounds checks.
+            all += table[homes[i] & (table.length - 1)] + table[(homes[i] + 1) & (table.length - 1)];
         }
         return all;
     }
