@@ -169,7 +169,8 @@ public final class ExchangeWriter implements Closeable {
         }
         Batch pairs = builder.build();
         if (partitionsOnArrival) {
-            buffer(pairs, hashes);
+            tracker.add(pairs, hashes, partitions, function.hasKeptKeysTogether());
+            buffer(pairs);
         } else {
             partitionAndBuffer(pairs);
         }
@@ -179,9 +180,15 @@ public final class ExchangeWriter implements Closeable {
     private void partitionAndBuffer(Batch pairs) throws Exception {
         ensureCapacity(pairs.size());
         Batch keys = pairs.keys();
-        long[] keyHashes = function.comparesKeys() ? hasher.of(keys) : tracker.hashes(keys, hasher);
-        function.partition(keys, keyHashes, partitions);
-        buffer(pairs, keyHashes);
+        if (function.comparesKeys()) {
+            long[] keyHashes = hasher.of(keys);
+            function.partition(keys, keyHashes, partitions);
+            tracker.add(pairs, keyHashes, partitions, function.hasKeptKeysTogether());
+        } else {
+            function.partition(keys, hashes, partitions); // which reads no hash
+            tracker.addUnhashed(pairs, hasher, partitions, function.hasKeptKeysTogether());
+        }
+        buffer(pairs);
     }
 
     private void ensureCapacity(int rows) {
@@ -191,8 +198,7 @@ public final class ExchangeWriter implements Closeable {
         }
     }
 
-    private void buffer(Batch pairs, long[] keyHashes) throws IOException {
-        tracker.add(pairs, keyHashes, partitions, function.hasKeptKeysTogether());
+    private void buffer(Batch pairs) throws IOException {
         PartitionBuffer target = bufferFor(pairs.rowType());
         target.add(pairs, partitions);
         long needed = target.bytes() / RESERVATION_BYTES * RESERVATION_BYTES;

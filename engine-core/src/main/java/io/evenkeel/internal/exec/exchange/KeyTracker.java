@@ -116,17 +116,34 @@ public final class KeyTracker {
         return to;
     }
 
-    /** Hashes sort keys, if they are tracked. Sort keys need no equality; tracking ends at the first that has none. */
-    long[] hashes(Batch keys, BatchHasher hasher) {
+    /**
+     * Works like {@link #add} for sort keys, which are hashed only as far as the sketch reads them. They need no equality;
+     * tracking ends at the first that has none.
+     */
+    void addUnhashed(Batch pairs, BatchHasher hasher, int[] partitions, boolean areKeysTogether) {
+        long[] hashes = NO_HASHES;
         try {
-            return sketcher == null ? NO_HASHES : hasher.of(keys);
+            if (sketcher != null && maySkip && areKeysTogether && checksum == null && skips(sketcher, pairs, hasher)) {
+                return;
+            }
+            hashes = sketcher == null ? hashes : hasher.of(pairs.keys());
         } catch (EngineException e) {
             sketcher = null;
-            return NO_HASHES;
         }
+        add(pairs, hashes, partitions, areKeysTogether);
     }
 
-    /** Hashes one sort key, as {@link #hashes} does. */
+    private boolean skips(KeySketcher counting, Batch pairs, BatchHasher hasher) {
+        int length = pairs.commonLength();
+        int count = length < 0 || selected.length < pairs.size() ? 0 : counting.nextSample(pairs.size(), selected);
+        if (count == 0) {
+            return false;
+        }
+        long[] hashes = hasher.of(pairs.keys().picked(selected, count));
+        return counting.skipsBySample(hashes, length, pairs.size());
+    }
+
+    /** Hashes one sort key, if keys are tracked. */
     long hash(@Nullable Object key) {
         try {
             return sketcher == null ? 0 : StructuralHash.hash(key);

@@ -189,16 +189,20 @@ public final class KeySketcher {
     private static int withoutRareKeys(long[] hashes, int[] selected, int count) {
         byte[] seen = new byte[RARE_KEY_BUCKETS];
         for (int next = 0; next < count; next++) {
-            int bucket = (int) (hashes[selected[next]] >>> Short.SIZE) & (RARE_KEY_BUCKETS - 1);
+            int bucket = bucketOf(hashes[selected[next]]);
             seen[bucket] = (byte) Math.min(seen[bucket] + 1, MAX_RARE_RECORDS + 1);
         }
         int kept = 0;
         for (int next = 0; next < count; next++) {
-            int bucket = (int) (hashes[selected[next]] >>> Short.SIZE) & (RARE_KEY_BUCKETS - 1);
+            int bucket = bucketOf(hashes[selected[next]]);
             selected[kept] = selected[next];
             kept += seen[bucket] > MAX_RARE_RECORDS ? 1 : 0;
         }
         return kept;
+    }
+
+    private static int bucketOf(long hash) {
+        return (int) (hash >>> Short.SIZE) & (RARE_KEY_BUCKETS - 1);
     }
 
     /**
@@ -206,10 +210,23 @@ public final class KeySketcher {
      * show a frequent key. If it returns false, the caller must {@link #select} from the batch.
      */
     public boolean skips(long[] hashes, int recordBytes, int size) {
+        return maySkip(size) && skipped.tryAdd(hashes, false, recordBytes, size);
+    }
+
+    /** Works like {@link #skips}, given only the hashes of the {@link #nextSample}. */
+    public boolean skipsBySample(long[] hashes, int recordBytes, int size) {
+        return maySkip(size) && skipped.tryAdd(hashes, true, recordBytes, size);
+    }
+
+    /** Stores the positions of the only hashes that the next {@link #skips} reads, and returns their number. */
+    public int nextSample(int size, int[] positions) {
+        return maySkip(size) ? skipped.nextSample(size, positions) : 0;
+    }
+
+    private boolean maySkip(int size) {
         return isUniform
                 && records >= (long) SKIPS_AFTER_RECORDS_PER_SET * totals.length
-                && size >= MIN_BATCH_PER_SET * totals.length
-                && skipped.tryAdd(hashes, recordBytes, size);
+                && size >= MIN_BATCH_PER_SET * totals.length;
     }
 
     private void addToTotals(long[] hashes, long one, int size) {

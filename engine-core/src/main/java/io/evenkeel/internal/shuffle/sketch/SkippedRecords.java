@@ -33,8 +33,8 @@ final class SkippedRecords {
     }
 
     /** Adds a batch of records of one size, and returns true, unless a set stands out now or did so before. */
-    boolean tryAdd(long[] hashes, int recordBytes, int size) {
-        hasEnded = hasEnded || standsOut(hashes, size >>> STRIDE_BITS);
+    boolean tryAdd(long[] hashes, boolean areOfSample, int recordBytes, int size) {
+        hasEnded = hasEnded || standsOut(hashes, areOfSample, size >>> STRIDE_BITS);
         if (hasEnded) {
             return false;
         }
@@ -44,7 +44,7 @@ final class SkippedRecords {
         return true;
     }
 
-    private boolean standsOut(long[] hashes, int strides) {
+    private boolean standsOut(long[] hashes, boolean areOfSample, int strides) {
         long[] counts = sampledBySet;
         int lastSet = counts.length - 1;
         sampled += strides;
@@ -53,13 +53,26 @@ final class SkippedRecords {
         int next = position;
         for (int stride = 0; stride < strides; stride++) {
             next += GOLDEN_RATIO;
-            long hash = hashes[(stride << STRIDE_BITS) + (next >>> (Integer.SIZE - STRIDE_BITS))];
+            long hash = hashes[areOfSample ? stride : sampledIn(stride, next)];
             if (++counts[KeySketcher.setOf(hash, lastSet)] > limit) {
                 return true;
             }
         }
         position = next;
         return false;
+    }
+
+    /** Stores the positions that the next {@link #tryAdd} reads, and returns their number. */
+    int nextSample(int size, int[] positions) {
+        int strides = hasEnded ? 0 : size >>> STRIDE_BITS;
+        for (int stride = 0; stride < strides; stride++) {
+            positions[stride] = sampledIn(stride, position + (stride + 1) * GOLDEN_RATIO);
+        }
+        return strides;
+    }
+
+    private static int sampledIn(int stride, int multiple) {
+        return (stride << STRIDE_BITS) + (multiple >>> (Integer.SIZE - STRIDE_BITS));
     }
 
     long records() {

@@ -240,14 +240,17 @@ final class ExchangeTest {
 
     @Test
     void skippingUniformBatchesKeepsTheBoundsAndFindsLateKeys() throws Exception {
+        List<Object> bounds = IntStream.range(-7, 8).<Object>mapToObj(i -> (long) i << 60).toList();
+        PartitionRule ranges = new PartitionRule.ByRange(16, EncodedRows.encode(bounds, codecs), KeyOrder.ASCENDING);
         for (Placement placement : Placement.values()) {
-            checkSketch(placement, -1L, NullKeys.TOGETHER);
+            checkSketch(placement, -1L, new PartitionRule.ByHash(16));
+            checkSketch(placement, -1L, ranges);
         }
-        checkSketch(Placement.LATE_RUN, null, NullKeys.SPREAD);
-        checkSketch(Placement.LATE_RUN, null, NullKeys.DROPPED);
+        checkSketch(Placement.LATE_RUN, null, new PartitionRule.ByHash(16, NullKeys.SPREAD));
+        checkSketch(Placement.LATE_RUN, null, new PartitionRule.ByHash(16, NullKeys.DROPPED));
     }
 
-    private void checkSketch(Placement placement, @Nullable Long hot, NullKeys nullKeys) throws Exception {
+    private void checkSketch(Placement placement, @Nullable Long hot, PartitionRule rule) throws Exception {
         Random random = new Random(placement.name().hashCode());
         List<Pair<Object, Object>> pairs = IntStream.range(0, 60_000)
                 .mapToObj(row ->
@@ -257,7 +260,7 @@ final class ExchangeTest {
         Shuffle shuffle = new Shuffle(random);
         try (SpillScene scene = new SpillScene(directory, 1 << 26, SpillScene.small(4));
                 ExchangeWriter writer = new ExchangeWriter(
-                        PartitionFunction.of(new PartitionRule.ByHash(16, nullKeys), 0, codecs),
+                        PartitionFunction.of(rule, 0, codecs),
                         shuffle,
                         tracker,
                         codecs,
@@ -271,7 +274,7 @@ final class ExchangeTest {
                 .toArray();
         KeySketch sketch = tracker.sketch(reducerRecords);
         long placed = IntStream.range(0, pairs.size()).filter(placement.isHot).count();
-        long rows = nullKeys == NullKeys.DROPPED ? 0 : placed;
+        long rows = rule instanceof PartitionRule.ByHash hash && hash.nullKeys() == NullKeys.DROPPED ? 0 : placed;
         assertThat(sketch.records()).isEqualTo(pairs.size() - placed + rows);
         if (rows < 100) {
             assertThat(sketch.entries()).as("%s", placement).isEmpty();
