@@ -175,7 +175,8 @@ public final class FieldAggregators {
 
     private static <V, R> Aggregator<V, R> builtIn(
             SerializableFunction<? super V, ?> input, Combiner<?, ?> combiner, SerializableFunction<Object, ?> finish) {
-        return Aggregator.skippingNull(input, combiner, new StateFunction(finish));
+        return Aggregator.skippingNull(
+                input, combiner, new StateFunction(finish, FieldType.of(finish).type()));
     }
 
     private static double real(Object state, int index) {

@@ -11,7 +11,6 @@ import io.evenkeel.internal.codec.SqlKeys;
 import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.lambda.FieldType;
 import io.evenkeel.internal.lambda.SerializedLambdas;
-import io.evenkeel.internal.lambda.StateFunction;
 import io.evenkeel.internal.plan.CallSite;
 import io.evenkeel.internal.plan.Projections;
 import io.evenkeel.internal.record.ObservedType;
@@ -153,7 +152,7 @@ final class Pivot {
         /** Takes the types from the functions that compute the cells. Returns false unless each has one scalar type. */
         boolean addDeclared(
                 SerializableFunction<?, ?> key, SerializableFunction<?, ?> value, SerializableFunction<?, ?> finish) {
-            List<Class<?>> types = Stream.of(key, value, finish instanceof StateFunction own ? own.function() : finish)
+            List<Class<?>> types = Stream.of(key, value, finish)
                     .map(FieldType::of)
                     .filter(type -> type.isExact() && ScalarType.of(type.type()).isPresent())
                     .<Class<?>>map(FieldType::type)

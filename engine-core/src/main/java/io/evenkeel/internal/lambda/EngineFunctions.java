@@ -30,6 +30,10 @@ final class EngineFunctions {
             "getLong",
             "getDouble");
 
+    /** Those of them that return the column's value unchanged if it has their type. */
+    private static final Set<String> TYPED_GETTERS =
+            Set.of("getString", "getBoolean", "getInt", "getLong", "getDouble");
+
     private EngineFunctions() {}
 
     /** Returns the result of such a function; empty if its bytecode is to be followed. */
@@ -38,10 +42,10 @@ final class EngineFunctions {
             findings.read(argument, some.read());
             return Optional.of(Computed.UNKNOWN);
         }
-        if (function instanceof StateFunction) {
+        if (function instanceof StateFunction state) {
             findings.read(argument, PartsRead.ALL);
             findings.mayThrow();
-            return Optional.of(Computed.UNKNOWN);
+            return Optional.of(new Computed(state.resultType()));
         }
         if (!(argument instanceof Input input) || findings.isNullable(input)) {
             return Optional.empty();
@@ -70,13 +74,14 @@ final class EngineFunctions {
      * code only to convert from and to the program's objects.
      */
     static Value onRow(Method method, List<Value> arguments, Findings findings, ValueOperations values) {
-        if (method.getName().equals("getString")
+        if (TYPED_GETTERS.contains(method.getName())
                 && findings.path == null
                 && arguments.get(0) instanceof Input row
                 && arguments.get(1) instanceof Value.Captured name) {
             Input column = findings.typed(row.part(PartsRead.column((String) name.object()), Object.class));
-            if (column.type() == String.class) {
-                return column;
+            Class<?> result = method.getReturnType();
+            if (column.type() == Primitives.box(result) && !(result.isPrimitive() && findings.isNullable(column))) {
+                return values.convert(column, result);
             }
         }
         boolean isPure = !method.getName().equals("to")

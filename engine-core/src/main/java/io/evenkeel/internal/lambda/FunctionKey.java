@@ -94,7 +94,7 @@ public record FunctionKey(Class<?> host, Object code, List<Object> held) impleme
         if (value == null || budget.left-- == 0) {
             return false;
         }
-        if (ConstantClasses.isValue(value.getClass()) || value instanceof Enum<?>) {
+        if (ConstantClasses.isValue(value.getClass()) || value instanceof Enum<?> || value instanceof Class<?>) {
             // URIs are equal although their strings differ in case
             held.add(value instanceof URI uri ? List.of(uri, uri.toString()) : value);
             return true;

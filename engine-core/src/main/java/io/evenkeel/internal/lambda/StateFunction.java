@@ -5,8 +5,16 @@ import io.evenkeel.function.SerializableFunction;
 /**
  * A function of the engine that reads a finished aggregation state or a key, and changes nothing. It is pure, which the
  * analysis could not prove because it reads arrays or lists. Immutable.
+ *
+ * @param resultType a class of all results other than null; if it is scalar, they can be stored in a column
  */
-public record StateFunction(SerializableFunction<Object, ?> function) implements SerializableFunction<Object, Object> {
+public record StateFunction(SerializableFunction<Object, ?> function, Class<?> resultType)
+        implements SerializableFunction<Object, Object> {
+
+    /** Creates a function with results of any class. */
+    public StateFunction(SerializableFunction<Object, ?> function) {
+        this(function, Object.class);
+    }
 
     @Override
     @SuppressWarnings("NullAway") // results may be null

@@ -22,6 +22,11 @@ final class ScanVectors {
     /** The columns of the null flags. */
     private final BitSet flags = new BitSet();
 
+    /** The flags that have been 0, and the loops that treat the other boxed numbers of a row as primitives. */
+    private final BitSet hasNulls = new BitSet();
+
+    private @Nullable RecordLoops narrowed;
+
     ScanVectors(ScanLayout layout) {
         Class<?>[] types = layout.form().types();
         this.loops = RecordLoops.of(layout.form());
@@ -79,8 +84,34 @@ final class ScanVectors {
             } else if (flags.get(column)) {
                 columns[column].settle(size);
             }
+            if (flags.get(column) && !hasNulls.get(column) && !isAllOnes(columns[column])) {
+                hasNulls.set(column);
+                narrowed = null;
+            }
         }
-        return new ColumnRows(loops, columns, size, written);
+        if (narrowed == null) {
+            narrowed = loops.on(withoutUnusedFlags(loops.form()));
+        }
+        return new ColumnRows(narrowed, columns, size, written);
+    }
+
+    private static boolean isAllOnes(Vector flag) {
+        return flag.isConstant() && flag.get(0) != 0;
+    }
+
+    /** Every column of a schema is nullable, but only a number that cannot be null is copied without a call. */
+    private RowForm withoutUnusedFlags(RowForm form) {
+        if (form instanceof RowForm.Elements row) {
+            return new RowForm.Elements(
+                    row.type(),
+                    row.parts().stream().map(this::withoutUnusedFlags).toList(),
+                    row.schema());
+        }
+        return form instanceof RowForm.OrNull nullable
+                        && nullable.form().valueType().isPrimitive()
+                        && !hasNulls.get(nullable.number())
+                ? nullable.form()
+                : form;
     }
 
     /** Starts the next batch after one of some rows, and adds the writers whose dictionaries it keeps to a list. */
