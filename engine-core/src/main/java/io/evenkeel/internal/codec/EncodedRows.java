@@ -14,8 +14,13 @@ public record EncodedRows(String codec, int rows, byte[] bytes) implements Seria
 
     /** Writes rows, by the codec of their class if they have one in common. */
     public static EncodedRows encode(List<?> rows, CodecRegistry codecs) {
+        return encode(rows, codecs, 0);
+    }
+
+    /** Encodes rows whose length is roughly known, which spares the copies of a growing buffer. */
+    public static EncodedRows encode(List<?> rows, CodecRegistry codecs, long expectedBytes) {
         Codec<Object> codec = commonCodec(rows, codecs);
-        ByteWriter out = new ByteWriter(1024);
+        ByteWriter out = new ByteWriter((int) Math.min(1 << 30, 1024 + expectedBytes + expectedBytes / 16));
         for (Object row : rows) {
             codec.write(row, out);
         }

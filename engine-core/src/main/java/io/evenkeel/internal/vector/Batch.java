@@ -365,12 +365,14 @@ public final class Batch {
         return bytes;
     }
 
-    /** Gives equal values one entry, unless the first rows show that there are hardly any. */
+    /** Gives equal values one entry, unless the first rows show that a value has fewer than four rows. */
     private void deduplicate(Vector column, Codec<Object> codec) {
         DistinctValues distinct = new DistinctValues(codec);
         if (size > MAX_ROWS && column.dictionary().size() <= size + 1) {
             distinct.ids(column, MAX_ROWS, true);
-            if (distinct.dictionary().size() > MAX_ROWS - MAX_ROWS / 100) {
+            // n rows that are drawn from k values have k (1 - e^(-n/k)) distinct ones.
+            double values = size / 4.0;
+            if (distinct.dictionary().size() > Math.min(0.99 * MAX_ROWS, -values * Math.expm1(-MAX_ROWS / values))) {
                 return;
             }
         }

@@ -34,7 +34,8 @@ public record BroadcastValue(String codec, int rawLength, List<BroadcastChunk> p
      * @throws EngineException if a codec can't take it, or it is larger than the settings allow
      */
     public static BroadcastValue of(@Nullable Object value, CodecRegistry codecs, BroadcastSettings settings) {
-        EncodedRows encoded = EncodedRows.encode(Arrays.asList(value), codecs);
+        EncodedRows encoded = EncodedRows.encode(
+                Arrays.asList(value), codecs, value instanceof BuiltOnExecutor built ? built.encodedBytes() : 0);
         byte[] bytes = encoded.bytes();
         if (bytes.length > settings.maxSize().bytes()) {
             throw new EngineException(

@@ -8,6 +8,9 @@ public interface BuiltOnExecutor {
     /** An object and the storage memory that it takes. */
     record Built(Object value, long bytes) {}
 
+    /** Returns an estimate of its length when it is encoded. */
+    long encodedBytes();
+
     /** Builds an object that any number of threads may read. */
     Built build(CodecRegistry codecs);
 }

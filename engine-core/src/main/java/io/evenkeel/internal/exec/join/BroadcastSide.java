@@ -39,6 +39,7 @@ public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltO
         private final JoinType type;
         private final PairBatchBuilder builder;
         private final BatchSerde serde = new BatchSerde();
+        private final ByteWriter out = new ByteWriter(0);
         private final List<Block> blocks = new ArrayList<>();
 
         Writer(JoinType type, CodecRegistry codecs) {
@@ -95,12 +96,22 @@ public record BroadcastSide(JoinType type, List<Block> blocks) implements BuiltO
         private int serialize(Batch pairs) {
             int[] positions = new int[pairs.size()];
             GroupByHash.ascend(0, positions.length, positions);
-            ByteWriter out = new ByteWriter(0);
+            out.reset();
             serde.serialize(pairs, positions, 0, positions.length, out);
             blocks.add(new Block(
                     pairs.keys().codec().descriptor(), pairs.values().codec().descriptor(), out.toByteArray()));
             return out.position();
         }
+    }
+
+    @Override
+    public long encodedBytes() {
+        return blocks.stream()
+                .mapToLong(block -> 2L * Long.BYTES
+                        + block.keyCodec().length()
+                        + block.valueCodec().length()
+                        + block.bytes().length)
+                .sum();
     }
 
     @Override
