@@ -10,6 +10,9 @@ import java.util.Arrays;
  * <p>Source: normalized keys, in Pedreira and others, "Velox: Meta's Unified Execution Engine", VLDB 2022.
  */
 final class KeyPacking {
+    /** Added to each field of a key that needs a whole word anyway, because every change of the layout rehashes all keys. */
+    private static final int SPARE_BITS = 4;
+
     private final long[] bases;
     private final int[] bits;
     private final int[] wordOf;
@@ -61,6 +64,14 @@ final class KeyPacking {
      * @param keepsAll whether it must also fit every key that this layout fits
      */
     KeyPacking with(Vector[] keys, int rows, boolean keepsAll) {
+        KeyPacking tight = with(keys, rows, keepsAll, 0);
+        if (tight.allBits <= Integer.SIZE || tight.allBits + SPARE_BITS * (keys.length + 1) > Long.SIZE) {
+            return tight;
+        }
+        return with(keys, rows, keepsAll, SPARE_BITS);
+    }
+
+    private KeyPacking with(Vector[] keys, int rows, boolean keepsAll, int spareBits) {
         long[] newBases = bases.clone();
         int[] newBits = bits.clone();
         for (int column = 0; column < keys.length; column++) {
@@ -70,7 +81,7 @@ final class KeyPacking {
                 min = Math.min(min, keys[column].get(row));
                 max = Math.max(max, keys[column].get(row));
             }
-            newBits[column] = Long.SIZE - Long.numberOfLeadingZeros(max - min);
+            newBits[column] = Long.SIZE - Long.numberOfLeadingZeros(max - min) + (max == min ? 0 : spareBits);
             newBases[column] = base(min, max, newBits[column], keepsAll && min < bases[column]);
         }
         return new KeyPacking(newBases, newBits);

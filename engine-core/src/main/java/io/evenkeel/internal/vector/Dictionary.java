@@ -259,7 +259,7 @@ public final class Dictionary {
     }
 
     /** Returns an empty dictionary that takes over the memory of this one, which must not be used any more. */
-    Dictionary recycle() {
+    public Dictionary recycle() {
         return new Dictionary(codec, bytes, offsets, objectLimit);
     }
 
@@ -369,15 +369,8 @@ public final class Dictionary {
 
     /** Returns whether two entries have the same bytes. */
     public boolean isEqual(int id, Dictionary other, int otherId) {
-        int start = offsets[id];
-        int end = offsets[id + 1];
-        int otherStart = other.offsets[otherId];
-        int otherEnd = other.offsets[otherId + 1];
-        if (isTwoWords(end - start) && end - start == otherEnd - otherStart) {
-            return Words.get(bytes, start) == Words.get(other.bytes, otherStart)
-                    && Words.get(bytes, end - Long.BYTES) == Words.get(other.bytes, otherEnd - Long.BYTES);
-        }
-        return Arrays.equals(bytes, start, end, other.bytes, otherStart, otherEnd);
+        return Arrays.equals(
+                bytes, offsets[id], offsets[id + 1], other.bytes, other.offsets[otherId], other.offsets[otherId + 1]);
     }
 
     /** Returns whether two overlapping words cover an entry, which is cheaper than a call. */

@@ -11,7 +11,7 @@ import java.util.Arrays;
  * <pre>
  *               first word    second word
  * short entry:  bytes 0-7     bytes 8-11 (32 bits) | length (4) | id (28)     bytes beyond the length are 0
- * long entry:   hash          0 (32 bits)          | 15 (4)     | id (28)
+ * long entry:   hash, length  offset (32 bits)     | 15 (4)     | id (28)
  * empty:                      0
  * </pre>
  */
@@ -77,8 +77,9 @@ final class DictionaryIndex {
             boolean hasLongEntries = loadKeys(from, ids, first, size);
             findHomes(size);
             touched = slots.length >= MIN_PREFETCHED_WORDS ? prefetchSlots(size) : 0;
-            if (hasLongEntries && slots.length >= MIN_PREFETCHED_WORDS) {
-                touched = prefetchEntries(size);
+            if (hasLongEntries) {
+                lookUpLong(from, ids, first, size, adds, into);
+                continue;
             }
             for (int start = 0; start < size; start += Long.SIZE) {
                 long pending = matchAtHomes(ids, first, start, Math.min(size, start + Long.SIZE), into);
@@ -91,13 +92,13 @@ final class DictionaryIndex {
     int add(Dictionary from, int id) {
         reserve(1);
         loadKey(from, id, 0);
-        return lookUp(0, from, id, true);
+        return lookUp(0, home(slots, keys[0], keys[1]), from, id, true);
     }
 
     /** Returns the id here of one entry of another dictionary, or {@link #MISSING}. */
     int find(Dictionary from, int id) {
         loadKey(from, id, 0);
-        return lookUp(0, from, id, false);
+        return lookUp(0, home(slots, keys[0], keys[1]), from, id, false);
     }
 
     /** Returns the id of the entry that was just appended to the dictionary, and removes that if an equal one exists. */
@@ -105,7 +106,7 @@ final class DictionaryIndex {
         int last = dictionary.size() - 1;
         reserve(0);
         loadKey(dictionary, last, 0);
-        int at = probe(keys[0], keys[1], dictionary, last);
+        int at = probe(0, home(slots, keys[0], keys[1]), dictionary, last);
         if (slots[at + 1] == 0) {
             fill(at, 0, last);
         } else {
@@ -128,7 +129,7 @@ final class DictionaryIndex {
         int start = from.start(id);
         int length = from.length(id);
         if (length > MAX_INLINE_BYTES) {
-            keys[key] = StructuralHash.hashBytes(bytes, start, length);
+            keys[key] = StructuralHash.hashBytes(bytes, start, length) << Integer.SIZE | length;
             keys[key + 1] = LONG_ENTRY;
             return false;
         } else if (start > bytes.length - 2 * Long.BYTES) {
@@ -172,10 +173,38 @@ final class DictionaryIndex {
         return all;
     }
 
+    /** Looks up a chunk of mostly long entries, whose bytes are a second cache miss. */
+    private void lookUpLong(Dictionary from, long[] ids, int first, int size, boolean adds, long[] into) {
+        if (slots.length >= MIN_PREFETCHED_WORDS) {
+            skipOtherKeys(size);
+            touched = prefetchEntries(size);
+        }
+        for (int i = 0; i < size; i++) {
+            into[first + i] = lookUp(2 * i, homes[i], from, (int) ids[first + i], adds);
+        }
+    }
+
+    /** Moves each home to the first slot that is empty or has the entry's first word. */
+    private void skipOtherKeys(int size) {
+        long[] table = slots;
+        for (int i = 0; i < size; i++) {
+            int at = homes[i];
+            while (table[at] != keys[2 * i] && table[at + 1] != 0) {
+                at = (at + 2) & (table.length - 1);
+            }
+            homes[i] = at;
+        }
+    }
+
     private long prefetchEntries(int size) {
+        long[] table = slots;
+        byte[] bytes = dictionary.array();
         long all = 0;
         for (int i = 0; i < size; i++) {
-            all += dictionary.prefetch((int) (slots[homes[i] + 1] & ID_MASK));
+            long slot = table[homes[i] + 1];
+            int isLong = (int) ((LONG_ENTRY - 1 - (slot & LONG_ENTRY)) >> (Long.SIZE - 1)); // a mask spares a branch
+            int start = (int) (slot >>> Integer.SIZE);
+            all += bytes[start & isLong] + bytes[(start + (int) table[homes[i]] - 1) & isLong];
         }
         return all;
     }
@@ -205,35 +234,51 @@ final class DictionaryIndex {
             Dictionary from, long[] ids, int first, int start, long pending, boolean adds, long[] into) {
         for (long rest = pending; rest != 0; rest &= rest - 1) {
             int i = start + Long.numberOfTrailingZeros(rest);
-            into[first + i] = lookUp(2 * i, from, (int) ids[first + i], adds);
+            into[first + i] = lookUp(2 * i, homes[i], from, (int) ids[first + i], adds);
         }
     }
 
-    private int lookUp(int key, Dictionary from, int id, boolean adds) {
+    private int lookUp(int key, int home, Dictionary from, int id, boolean adds) {
         if (id == 0) {
             return 0;
         }
-        int at = probe(keys[key], keys[key + 1], from, id);
+        int at = probe(key, home, from, id);
         int found = (int) (slots[at + 1] & ID_MASK);
         return found != 0 ? found : adds ? fill(at, key, dictionary.add(from, id)) : MISSING;
     }
 
     /** Returns the position of an entry's slot, or of the empty one where it belongs. */
-    private int probe(long first, long second, Dictionary from, int id) {
+    private int probe(int key, int home, Dictionary from, int id) {
         long[] table = slots;
-        for (int at = home(table, first, second); ; at = (at + 2) & (table.length - 1)) {
+        for (int at = home; ; at = (at + 2) & (table.length - 1)) {
             long slot = table[at + 1];
-            if (slot == 0
-                    || (((table[at] ^ first) | ((slot & ~ID_MASK) ^ second)) == 0
-                            && (second != LONG_ENTRY || dictionary.isEqual((int) (slot & ID_MASK), from, id)))) {
+            if (slot == 0 || (table[at] == keys[key] && isMatch(slot, keys[key + 1], from, id))) {
                 return at;
             }
         }
     }
 
+    /** Compares an entry with a slot that has its first word. */
+    private boolean isMatch(long slot, long second, Dictionary from, int id) {
+        return secondWord(slot) == second
+                && (second != LONG_ENTRY
+                        || Words.areEqual(
+                                dictionary.array(),
+                                (int) (slot >>> Integer.SIZE),
+                                from.array(),
+                                from.start(id),
+                                from.length(id)));
+    }
+
+    /** Returns the second word of a slot without id and offset. */
+    private static long secondWord(long slot) {
+        return (slot & LONG_ENTRY) == LONG_ENTRY ? LONG_ENTRY : slot & ~ID_MASK;
+    }
+
     private int fill(int at, int key, int id) {
         slots[at] = keys[key];
-        slots[at + 1] = keys[key + 1] | id;
+        long offset = keys[key + 1] == LONG_ENTRY ? dictionary.start(id) : 0;
+        slots[at + 1] = offset << Integer.SIZE | keys[key + 1] | id;
         return id;
     }
 
@@ -256,7 +301,7 @@ final class DictionaryIndex {
 
     /** An older entry takes the slot of a newer one, because frequent values tend to come early. */
     private static void insert(long[] table, long first, long second) {
-        for (int at = home(table, first, second & ~ID_MASK); second != 0; at = (at + 2) & (table.length - 1)) {
+        for (int at = home(table, first, secondWord(second)); second != 0; at = (at + 2) & (table.length - 1)) {
             long otherFirst = table[at];
             long other = table[at + 1];
             if (other == 0 || (other & ID_MASK) > (second & ID_MASK)) {

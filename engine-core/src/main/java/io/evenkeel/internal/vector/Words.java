@@ -3,6 +3,7 @@ package io.evenkeel.internal.vector;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /** Reads and writes eight bytes of an array at a time, little-endian. Stateless. */
 public final class Words {
@@ -23,6 +24,17 @@ public final class Words {
 
     public static void set(byte[] bytes, int at, long word) {
         WORD.set(bytes, at, word);
+    }
+
+    /** Compares two ranges of at least eight bytes. Up to three overlapping words are cheaper than a call. */
+    static boolean areEqual(byte[] one, int start, byte[] other, int otherStart, int length) {
+        if (length > 3 * Long.BYTES) {
+            return Arrays.equals(one, start, start + length, other, otherStart, otherStart + length);
+        }
+        int last = length - Long.BYTES;
+        return get(one, start) == get(other, otherStart)
+                && get(one, start + last / 2) == get(other, otherStart + last / 2)
+                && get(one, start + last) == get(other, otherStart + last);
     }
 
     /** Returns the high bit of each byte that is 0. */
