@@ -1,8 +1,12 @@
 package io.evenkeel.internal.parquet;
 
 import io.evenkeel.internal.codec.ByteWriter;
+import io.evenkeel.internal.codec.Codec;
+import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.Utf8Strings;
 import io.evenkeel.internal.vector.Dictionary;
+import io.evenkeel.internal.vector.DistinctValues;
+import io.evenkeel.internal.vector.Vector;
 import java.util.Arrays;
 import org.apache.parquet.column.statistics.Statistics;
 import org.apache.parquet.io.api.Binary;
@@ -13,7 +17,12 @@ import org.jspecify.annotations.Nullable;
  * many rows have it. Confined to one thread.
  */
 final class BinaryEncoder extends ValueEncoder {
-    private static final int MIN_SLOTS = 16;
+    private static final int MIN_VALUES = 16;
+    private static final int MAX_PENDING = 1 << 8;
+
+    /** Entries are never decoded, so any codec would do. */
+    private static final Codec<Object> BYTES =
+            CodecRegistry.forImmutable(String.class).orElseThrow();
 
     /** Ids are not translated for a larger dictionary, of which a chunk has too small a part. */
     private static final int MAX_TRANSLATED = 1 << 18;
@@ -32,11 +41,16 @@ final class BinaryEncoder extends ValueEncoder {
     private int count;
     private long plainBytes;
 
-    /** A hash table of the dictionary: each slot has an entry's id plus 1, or 0. */
-    private int[] slots = new int[MIN_SLOTS];
+    /** The entries of the chunk's dictionary, whose ids there are larger by 1, and the offsets of their bytes. */
+    private DistinctValues distinct = new DistinctValues(BYTES);
 
-    private int[] offsets = new int[MIN_SLOTS / 2];
+    private int[] offsets = {};
     private int entryCount;
+
+    /** The last values of the open page, which have no ids yet. Looking up many at a time overlaps the cache misses. */
+    private Dictionary pending = Dictionary.flat(BYTES, 0, 0);
+
+    private final Vector pendingIds = new Vector();
 
     /** For each id of one source dictionary, the id of its entry plus 1, or 0. */
     private int[] translated = {};
@@ -51,7 +65,10 @@ final class BinaryEncoder extends ValueEncoder {
     }
 
     void add(byte[] bytes, int start, int length) {
-        append(usesDictionary() ? intern(bytes, start, length) : write(bytes, start, length, plain), length);
+        append(usesDictionary() ? pending.add(bytes, start, length) : write(bytes, start, length, plain), length);
+        if (pending.size() > MAX_PENDING) {
+            lookUpPending();
+        }
     }
 
     /** Adds a 128-bit value, the high word first. */
@@ -69,6 +86,9 @@ final class BinaryEncoder extends ValueEncoder {
             translated = strings == source ? Arrays.copyOf(translated, 2 * strings.size()) : new int[strings.size()];
             source = strings;
         }
+        if (translates && pending.size() > 1) {
+            lookUpPending();
+        }
         if (translates && translated[id] != 0) {
             append(translated[id] - 1, length);
             return true;
@@ -78,9 +98,11 @@ final class BinaryEncoder extends ValueEncoder {
         if (!Utf8Strings.isAscii(bytes, start, start + length) && !Utf8Strings.isValid(bytes, start, start + length)) {
             return false;
         }
-        add(bytes, start, length);
         if (translates) {
-            translated[id] = values[count - 1] + 1;
+            translated[id] = distinct.add(strings, id);
+            append(translated[id] - 1, length);
+        } else {
+            add(bytes, start, length);
         }
         return true;
     }
@@ -96,7 +118,7 @@ final class BinaryEncoder extends ValueEncoder {
 
     private void append(int value, int length) {
         if (count == values.length) {
-            values = Arrays.copyOf(values, Math.max(MIN_SLOTS, 2 * count));
+            values = Arrays.copyOf(values, Math.max(MIN_VALUES, 2 * count));
         }
         values[count++] = value;
         plainBytes += length + headerBytes();
@@ -120,47 +142,35 @@ final class BinaryEncoder extends ValueEncoder {
         return fixedLength == 0 ? (int) INT.get(encoded, offset - Integer.BYTES) : fixedLength;
     }
 
-    private int intern(byte[] bytes, int start, int length) {
-        int slot = find(bytes, start, length);
-        if (slots[slot] != 0) {
-            return slots[slot] - 1;
+    private void lookUpPending() {
+        int size = pending.size() - 1;
+        long[] ids = pendingIds.open(size);
+        for (int i = 0; i < size; i++) {
+            ids[i] = i + 1L;
         }
-        offsets[entryCount] = write(bytes, start, length, dictionary);
-        slots[slot] = ++entryCount;
-        if (entryCount == offsets.length) {
-            offsets = Arrays.copyOf(offsets, 2 * entryCount);
-            slots = new int[2 * offsets.length];
-            byte[] entries = dictionary.array();
-            for (int id = 0; id < entryCount; id++) {
-                slots[find(entries, offsets[id], length(entries, offsets[id]))] = id + 1;
-            }
+        pendingIds.use(pending);
+        long[] found = distinct.ids(pendingIds, size, true).words(size);
+        for (int i = 0; i < size; i++) {
+            values[count - size + i] = (int) found[i] - 1;
         }
-        return entryCount - 1;
+        pending = pending.recycle();
     }
 
-    private int find(byte[] bytes, int start, int length) {
-        byte[] entries = dictionary.array();
-        int mask = slots.length - 1;
-        int slot = (int) (hash(bytes, start, length) >>> Long.numberOfLeadingZeros(mask));
-        for (; slots[slot] != 0; slot = (slot + 1) & mask) {
-            int offset = offsets[slots[slot] - 1];
-            if (Arrays.equals(bytes, start, start + length, entries, offset, offset + length(entries, offset))) {
-                break;
-            }
+    @Override
+    void completeDictionary() {
+        lookUpPending();
+        Dictionary all = distinct.dictionary();
+        offsets = offsets.length < all.size() ? Arrays.copyOf(offsets, 2 * all.size()) : offsets;
+        for (int id = entryCount + 1; id < all.size(); id++) {
+            offsets[entryCount++] = write(all.array(), all.start(id), all.length(id), dictionary);
         }
-        return slot;
     }
 
-    private static long hash(byte[] bytes, int start, int length) {
-        long hash = length;
-        int at = start;
-        for (; at <= start + length - Long.BYTES; at += Long.BYTES) {
-            hash = Long.rotateLeft((hash ^ (long) LONG.get(bytes, at)) * HASH_MULTIPLIER, Integer.SIZE);
-        }
-        for (; at < start + length; at++) {
-            hash = Long.rotateLeft(hash, Byte.SIZE) ^ (bytes[at] & 0xFF);
-        }
-        return hash * HASH_MULTIPLIER;
+    @Override
+    void dropIndex() {
+        distinct = new DistinctValues(BYTES);
+        pending = Dictionary.flat(BYTES, 0, 0);
+        source = null;
     }
 
     @Override
@@ -239,7 +249,6 @@ final class BinaryEncoder extends ValueEncoder {
     @Override
     void clearDictionary() {
         entryCount = 0;
-        Arrays.fill(slots, 0);
-        source = null;
+        dropIndex();
     }
 }

@@ -8,6 +8,7 @@ import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 /** Encodes booleans, integers and the bits of floating-point numbers. Confined to one thread. */
 final class NumberEncoder extends ValueEncoder {
     private static final int MIN_SLOTS = 16;
+    private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     private final PrimitiveTypeName type;
     private final int width;
@@ -61,12 +62,16 @@ final class NumberEncoder extends ValueEncoder {
     }
 
     @Override
-    int[] ids() {
+    void completeDictionary() {
         ids = ids.length < count ? new int[count] : ids;
         for (int i = 0; i < count; i++) {
             int slot = find(words[i]);
             ids[i] = slots[slot] == 0 ? addEntry(slot, words[i]) : slots[slot] - 1;
         }
+    }
+
+    @Override
+    int[] ids() {
         return ids;
     }
 

@@ -16,7 +16,6 @@ import org.apache.parquet.schema.PrimitiveType;
 abstract sealed class ValueEncoder permits NumberEncoder, BinaryEncoder {
     static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
     private static final int MAX_DICTIONARY_BYTES = 1 << 20;
 
     /** The name by which files of format version 1 refer to dictionary encoding. */
@@ -65,7 +64,13 @@ abstract sealed class ValueEncoder permits NumberEncoder, BinaryEncoder {
     /** Returns the number of dictionary entries. */
     abstract int entries();
 
-    /** Returns the dictionary ids of the open page's values, all of which have an entry afterwards. */
+    /** Gives each value of the open page a dictionary entry. */
+    abstract void completeDictionary();
+
+    /** Frees the memory for looking up values, which the rest of the chunk does not need. */
+    void dropIndex() {}
+
+    /** Returns the dictionary ids of the open page's values. */
     abstract int[] ids();
 
     abstract void writePlain(ByteWriter out);
@@ -82,12 +87,16 @@ abstract sealed class ValueEncoder permits NumberEncoder, BinaryEncoder {
 
     /** Appends the values of the open page, adds their bounds to its statistics, and returns their encoding. */
     final Encoding finishPage(ByteWriter out, Statistics<?> statistics) {
+        if (usesDictionary) {
+            completeDictionary();
+        }
         if (count() > 0) {
             addBounds(statistics);
         }
         boolean isCoded = usesDictionary && writeIds(out);
         if (!isCoded) {
             writePlain(out);
+            dropIndex();
         }
         usesDictionary = isCoded;
         clearPage();

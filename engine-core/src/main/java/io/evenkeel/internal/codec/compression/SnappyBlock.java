@@ -6,7 +6,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Decompresses Snappy blocks in pure Java, about as fast as the native library. Stateless.
+ * Decompresses Snappy blocks in pure Java, in 0.6 (numbers) to 1.4 (URLs) times the time of the native library. Stateless.
  *
  * <p>The libraries are not used here because JDK 25 would print warnings in every program that reads a Snappy file:
  * snappy-java loads native code, and aircompressor 2 calls {@code sun.misc.Unsafe}. Later versions of aircompressor do
