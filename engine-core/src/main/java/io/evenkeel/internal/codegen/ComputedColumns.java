@@ -8,6 +8,7 @@ import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowForm.Struct;
 import io.evenkeel.internal.codegen.RowForm.Unread;
 import io.evenkeel.internal.memory.ObjectSizes;
+import io.evenkeel.internal.vector.Batch;
 import io.evenkeel.internal.vector.Vector;
 import io.evenkeel.internal.vector.VectorWriter;
 import java.lang.invoke.MethodHandles;
@@ -26,6 +27,12 @@ import org.jspecify.annotations.Nullable;
  * @param types the types of the new columns
  */
 public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loops) {
+
+    /** The limit for the new values of a batch. A function can return far more than it reads. */
+    private static final long MAX_BYTES = 2L * Batch.MAX_BYTES;
+
+    private static final int ROWS_PER_SIZE_CHECK = 16;
+
     /**
      * Returns the computation for rows with this many columns; empty if the function is impure or returns mutable
      * values.
@@ -102,7 +109,7 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
     /**
      * Returns the columns followed by the new ones, which are filled at the given positions.
      *
-     * @return null if the function failed: it does so again when it is called row by row, which reports the row
+     * @return null if the values are too large, or the function failed: it does so again row by row, which reports the row
      */
     public Vector @Nullable [] compute(Vector[] columns, int rows, int[] positions, int count, VectorWriter[] writers) {
         Vector[] all = Arrays.copyOf(columns, writers.length);
@@ -114,16 +121,30 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
             }
         }
         try {
-            loops.run(columns, positions, count, writers);
+            int step = areNumbers() ? count : ROWS_PER_SIZE_CHECK;
+            for (int from = 0; from < count; from += step) {
+                if (from > 0 && bytes(writers, columns.length) > MAX_BYTES) {
+                    return null;
+                }
+                loops.run(columns, positions, from, Math.min(count, from + step), writers);
+            }
             return all;
         } catch (Exception e) {
             return null;
         }
     }
 
+    private static long bytes(VectorWriter[] writers, int first) {
+        long bytes = 0;
+        for (int i = first; i < writers.length; i++) {
+            bytes += writers[i].bytes();
+        }
+        return bytes;
+    }
+
     /** The loop. Each function gets a class of its own, as for {@link WorkLoops}. */
     abstract static class Loops {
-        abstract void run(Vector[] columns, int[] positions, int count, VectorWriter[] writers) throws Exception;
+        abstract void run(Vector[] columns, int[] positions, int from, int to, VectorWriter[] writers) throws Exception;
     }
 
     /** The template of which each loop class is a copy. */
@@ -137,9 +158,9 @@ public record ComputedColumns(RecordLoops rows, List<Class<?>> types, Loops loop
         private static final RowShredder STORE = TemplateClass.constant(MethodHandles.lookup(), 2, RowShredder.class);
 
         @Override
-        void run(Vector[] columns, int[] positions, int count, VectorWriter[] writers) throws Exception {
+        void run(Vector[] columns, int[] positions, int from, int to, VectorWriter[] writers) throws Exception {
             MAKE.preload(columns);
-            for (int row = 0; row < count; row++) {
+            for (int row = from; row < to; row++) {
                 STORE.store(FUNCTION.apply(MAKE.make(columns, positions[row])), writers, positions[row]);
             }
         }

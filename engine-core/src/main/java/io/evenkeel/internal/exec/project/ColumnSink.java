@@ -35,6 +35,11 @@ public interface ColumnSink extends Sink<Object> {
         return PartsRead.ALL;
     }
 
+    /** Returns whether it encodes the strings of its rows, so that those of a map step may as well be stored in vectors. */
+    default boolean encodesStrings() {
+        return false;
+    }
+
     /** Returns the filters that it applies first, in their order. A scan may leave out the rows that they reject. */
     default List<SerializablePredicate<Object>> leadingFilters() {
         return List.of();

@@ -4,6 +4,7 @@ import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.function.SerializablePredicate;
 import io.evenkeel.internal.codegen.ComputedColumns;
 import io.evenkeel.internal.codegen.FailedRowException;
+import io.evenkeel.internal.codegen.RowForm;
 import io.evenkeel.internal.codegen.RowForm.Column;
 import io.evenkeel.internal.codegen.RowWork;
 import io.evenkeel.internal.vector.Batch;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates a pure map step whose new values are stored as words, and the filters before it, for a whole batch. The
+ * Evaluates a pure map step whose new values fit into vectors, and the filters before it, for a whole batch. The
  * results stay columnar, and the outcome of the filters becomes a column. Confined to the task's thread.
  */
 final class ComputedStep {
@@ -45,13 +46,15 @@ final class ComputedStep {
     }
 
     /** Returns the step for rows like these; empty if a different order of calls could be observed. */
-    static Optional<ComputedStep> of(ColumnRows rows, SerializableFunction<Object, Object> function) {
+    static Optional<ComputedStep> of(
+            ColumnRows rows, SerializableFunction<Object, Object> function, boolean allowsStrings) {
         if (rows.isMapped() || !rows.steps().stream().allMatch(step -> step.of() != null && step.isPure())) {
             return Optional.empty();
         }
         return rows.records()
                 .computed(function, rows.columns().length)
-                .filter(ComputedColumns::areNumbers)
+                .filter(computed -> computed.areNumbers()
+                        || (allowsStrings && computed.rows().form() instanceof RowForm.Struct))
                 .flatMap(computed -> RowFilter.of(rows, Batch.MAX_ROWS)
                         .map(conditions -> new ComputedStep(rows, computed, conditions)));
     }

@@ -78,7 +78,7 @@ public abstract sealed class StepSink implements ColumnSink {
                 && !step.on(rows).isPure();
         Optional<RecordLoops> projected = function == null || rows == null ? Optional.empty() : rows.after(function);
         computing = function != null && projected.isEmpty() && !endsInSingleRows()
-                ? ComputedStep.of(columns, function).orElse(null)
+                ? ComputedStep.of(columns, function, next.encodesStrings()).orElse(null)
                 : null;
         if (projected.isPresent()) {
             after = columns.steps();

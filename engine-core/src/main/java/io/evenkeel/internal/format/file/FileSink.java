@@ -72,6 +72,11 @@ abstract class FileSink<T> implements ColumnSink {
         return rows.size();
     }
 
+    @Override
+    public final boolean encodesStrings() {
+        return true;
+    }
+
     private static boolean arePlainRecords(ColumnRows rows) {
         return !rows.isMapped()
                 && rows.records().form() instanceof RowForm.Struct struct
