@@ -20,7 +20,7 @@ public final class VectorWriter {
     /** Up to this many entries may all be distinct and still repeat later. */
     private static final int SAMPLE_ENTRIES = 1 << 17;
 
-    /** Values longer than this on average are not codes, so a smaller sample decides if almost none repeats. */
+    /** If almost no value repeats, a smaller sample decides in a scan, and for values too long on average to be codes. */
     private static final int LONG_VALUE_BYTES = 15;
 
     private static final int LONG_SAMPLE_ENTRIES = 1 << 13;
@@ -198,7 +198,7 @@ public final class VectorWriter {
         long size = dictionary.size();
         if (size <= SAMPLE_ENTRIES) {
             return size > LONG_SAMPLE_ENTRIES
-                    && dictionary.length() > LONG_VALUE_BYTES * size
+                    && (usage == Usage.SCAN || dictionary.length() > LONG_VALUE_BYTES * size)
                     && size > ALMOST_ALL * rows;
         }
         // n rows that are drawn from k values have k (1 - e^(-n/k)) distinct ones.

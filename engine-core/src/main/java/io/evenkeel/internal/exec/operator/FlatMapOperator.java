@@ -1,6 +1,7 @@
 package io.evenkeel.internal.exec.operator;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.exec.project.RowWiseSink;
 import io.evenkeel.internal.record.Records;
 import io.evenkeel.internal.record.Sink;
 import io.evenkeel.operator.TaskContext;
@@ -88,7 +89,8 @@ public record FlatMapOperator<I, O>(SerializableFunction<? super I, ? extends It
 
         @Override
         public boolean forEachRemaining(Sink<? super O> sink) throws Exception {
-            return drain(sink) && input.forEachRemaining(row -> expand(row) && drain(sink));
+            Sink<I> expanding = row -> expand(row) && drain(sink);
+            return drain(sink) && input.forEachRemaining(RowWiseSink.of(expanding)); // lets a scan read batches
         }
 
         private boolean expand(I row) throws Exception {

@@ -1,6 +1,7 @@
 package io.evenkeel.internal.format.json;
 
 import io.evenkeel.file.BadRow;
+import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.format.file.BadRows;
 import io.evenkeel.internal.format.file.PathColumn;
 import io.evenkeel.internal.format.scan.BatchedRows;
@@ -58,7 +59,9 @@ final class JsonRecords<R> implements Records<R> {
     public boolean forEachRemaining(Sink<? super R> sink) throws Exception {
         @SuppressWarnings("unchecked") // the rows are records of the class that was asked for
         Sink<Object> any = (Sink<Object>) sink;
-        if (batches != null && !batches.push(any, this::fill)) {
+        // The column reader is faster than the parser even if every row becomes an object.
+        if (batches != null
+                && !(sink instanceof ColumnSink ? batches.pushAll(any, this::fill) : batches.push(any, this::fill))) {
             return false;
         }
         plain = null;

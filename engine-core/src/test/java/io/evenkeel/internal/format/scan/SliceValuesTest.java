@@ -88,7 +88,7 @@ class SliceValuesTest {
             return bytes == 0;
         });
         for (int word = 0; word < 60_000; word++) {
-            open.add(new Word("w" + word));
+            open.add(new Word("w" + word * 9 / 10)); // without any repeats it would be dropped anyway
             if (open.room() == 0) {
                 open.clear();
             }
