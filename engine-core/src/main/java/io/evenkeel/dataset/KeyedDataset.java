@@ -18,6 +18,7 @@ import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.MapOperator;
 import io.evenkeel.internal.exec.operator.RowOffsets;
+import io.evenkeel.internal.lambda.FieldType;
 import io.evenkeel.internal.optimizer.KeyPartitioning;
 import io.evenkeel.internal.optimizer.SamplePlacement;
 import io.evenkeel.internal.optimizer.rule.OptimizerSettings;
@@ -466,6 +467,9 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
     public <C extends Comparable<? super C>> KeyedDataset<K, V> latestByKey(
             SerializableFunction<? super V, ? extends C> time) {
         CallSite site = checked("latestByKey", time);
+        if (Purity.isPure(time) && FieldType.isScalar(FieldType.of(time).type())) {
+            return combined(site, Combiners.untyped(Combiners.largestBy(time)));
+        }
         return Purity.isPure(time)
                 ? largestByKey(site, SerializableComparator.<V, C>comparing(time))
                 : this.<C>decorated(site, time)

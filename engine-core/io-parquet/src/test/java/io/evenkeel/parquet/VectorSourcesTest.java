@@ -1,11 +1,16 @@
 package io.evenkeel.parquet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.aggregate.Aggregators;
 import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.function.SerializableComparator;
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.record.Decimal;
 import io.evenkeel.record.Pair;
+import io.evenkeel.record.Row;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -18,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -60,6 +66,60 @@ final class VectorSourcesTest {
                 missing == 7 ? null : DayOfWeek.of(1 + random.nextInt(7)),
                 missing == 8 ? null : new UUID(random.nextLong(), random.nextLong()),
                 missing == 9 ? null : new BigDecimal(BigInteger.TEN.pow(random.nextInt(25)), 2));
+    }
+
+    record Link(int id, String url, String country) {
+        static Link of(Event event) {
+            return new Link(event.id(), event.url(), event.country() == null ? null : event.country() + "!");
+        }
+    }
+
+    /** The first nulls, and decimals that do not fit a word, come after some batches. */
+    @Test
+    void selectionsDecimalSumsAndComputedStringsAgreeWithAList() {
+        List<Event> events =
+                IntStream.range(0, ROWS).mapToObj(VectorSourcesTest::event).toList();
+        Map<Integer, Event> latest = new HashMap<>();
+        Map<Integer, BigDecimal> sums = new HashMap<>();
+        SerializableFunction<Event, BigDecimal> term =
+                event -> BigDecimal.valueOf(event.id() + 1L).pow(4);
+        for (Event event : events) {
+            latest.merge(event.id() % 900, event, BinaryOperator.maxBy(SerializableComparator.comparing(Event::time)));
+            sums.merge(event.id() % 5, BigDecimal.valueOf(event.id() + 1L).pow(4), BigDecimal::add);
+        }
+        try (EngineSession session = EngineSession.builder().master("local[1]").build()) {
+            ParquetFiles.write(session.of(events).coalesce(1), path("in")).saveRecords(Event.class);
+            Dataset<Event> rows = ParquetFiles.read(session, path("in")).records(Event.class);
+            assertThat(rows.keyBy(event -> event.id() % 900)
+                            .latestByKey(Event::time)
+                            .collectAsMap())
+                    .isEqualTo(latest);
+            assertThat(rows.distinctBy(event -> event.id() / 7)
+                            .sortBy(Event::id)
+                            .collect())
+                    .isEqualTo(
+                            events.stream().filter(event -> event.id() % 7 == 0).toList());
+            assertThat(rows.keyBy(event -> event.id() % 5)
+                            .mapValues(term)
+                            .reduceByKey(BigDecimal::add)
+                            .collectAsMap())
+                    .isEqualTo(sums);
+            ParquetFiles.write(rows.map(Link::of), path("out")).saveRecords(Link.class);
+            assertThat(ParquetFiles.read(session, path("out"))
+                            .records(Link.class)
+                            .collect())
+                    .isEqualTo(events.stream().map(Link::of).toList());
+
+            Dataset<Row> untyped = ParquetFiles.read(session, path("in")).records();
+            assertThat(untyped.filter(row -> !row.isNull("ratio"))
+                            .summarize(Aggregators.sumDouble(row -> row.getDouble("ratio"))))
+                    .contains(events.stream()
+                            .filter(event -> event.ratio() != null)
+                            .mapToDouble(Event::ratio)
+                            .sum());
+            assertThatThrownBy(() -> untyped.summarize(Aggregators.sumDouble(row -> row.getDouble("ratio"))))
+                    .hasMessageContaining("column 'ratio' is null");
+        }
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.evenkeel.internal.optimizer;
 
 import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.exec.aggregate.Combiner;
 import io.evenkeel.internal.exec.aggregate.CombinerInputs;
-import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.exec.operator.FilterOperator;
 import io.evenkeel.internal.exec.operator.FlatMapOperator;
 import io.evenkeel.internal.exec.operator.LimitOperator;
@@ -76,7 +76,7 @@ final class RequiredColumns {
 
     /** Returns whether an exchange passes on its values, or some of them, without reading them. */
     private static boolean keepsValues(ExchangeNode exchange) {
-        return exchange.combiner().map(GroupKeys.FIRST_ROW::equals).orElse(true);
+        return exchange.combiner().map(Combiner::keepsFirstValue).orElse(true);
     }
 
     /** Returns the rows of the source if they are the values of a node. */
@@ -199,7 +199,7 @@ final class RequiredColumns {
             return ofRows.value().side(side).each();
         } else if (operator instanceof ReduceOperator.Pairs
                 || (operator instanceof ReduceOperator.Aggregate aggregate
-                        && GroupKeys.FIRST_ROW.equals(aggregate.combiner()))) {
+                        && aggregate.combiner().keepsFirstValue())) {
             return ofRows.value();
         }
         return operator instanceof ReduceOperator.Sort ? ofRows : PartsRead.ALL;

@@ -189,7 +189,7 @@ public final class SchemaLineage {
     }
 
     private static Known combined(Combiner<Object, Object> combiner, Known pairs) {
-        boolean selectsValue = combiner.equals(GroupKeys.FIRST_ROW) || combiner.equals(GroupKeys.ORIGINAL);
+        boolean selectsValue = combiner.keepsFirstValue() || combiner.equals(GroupKeys.ORIGINAL);
         return selectsValue ? pairs : Known.ofPair(pairs.key(), List.of());
     }
 

@@ -4,7 +4,6 @@ import io.evenkeel.function.SerializableComparator;
 import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.codec.KeyOrder;
 import io.evenkeel.internal.exec.aggregate.Combiner;
-import io.evenkeel.internal.exec.aggregate.GroupKeys;
 import io.evenkeel.internal.exec.aggregate.StateSplitter;
 import io.evenkeel.internal.exec.aggregate.TwoStageMerge;
 import io.evenkeel.internal.exec.exchange.Redistribution;
@@ -131,7 +130,7 @@ public sealed interface ReduceOperator extends Serializable {
 
         @Override
         public ReduceOperator partial() {
-            return GroupKeys.FIRST_ROW.equals(combiner) ? new Aggregate(combiner, splitter, true) : this;
+            return combiner.keepsFirstValue() ? new Aggregate(combiner, splitter, true) : this;
         }
 
         @Override

@@ -34,6 +34,11 @@ public sealed interface Combiner<V, C> extends Serializable
         return new GroupedObjects<>(this);
     }
 
+    /** Returns whether a state is the first value of its key, of which the combiner reads nothing. */
+    default boolean keepsFirstValue() {
+        return false;
+    }
+
     /** Returns a description for plans. */
     String describe();
 }

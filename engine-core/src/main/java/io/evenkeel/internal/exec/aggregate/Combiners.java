@@ -1,6 +1,8 @@
 package io.evenkeel.internal.exec.aggregate;
 
 import io.evenkeel.function.SerializableBiFunction;
+import io.evenkeel.function.SerializableComparator;
+import io.evenkeel.function.SerializableFunction;
 import io.evenkeel.internal.lambda.SerializedLambdas;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
@@ -23,6 +25,14 @@ public final class Combiners {
         return kind.isPresent()
                 ? (Combiner<V, V>) (Combiner<?, ?>) new LongCombiner<Long>(kind.get())
                 : new ObjectCombiner<>(value -> value, reduce, reduce);
+    }
+
+    /** Returns a combiner that keeps the value with the largest {@linkplain Selection#rank rank}. */
+    @SuppressWarnings("unchecked") // the public API has checked the types
+    public static Combiner<Object, Object> largestBy(SerializableFunction<?, ?> rank) {
+        return reducing(new Selection.Largest(
+                (SerializableFunction<Object, Object>) rank,
+                SerializableComparator.comparing((SerializableFunction<Object, Comparable<Object>>) rank)));
     }
 
     /** Casts a combiner; plans hold combiners of {@code Object}. */

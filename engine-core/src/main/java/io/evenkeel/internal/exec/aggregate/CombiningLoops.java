@@ -103,7 +103,7 @@ abstract class CombiningLoops {
 
         /** Stores a state, and returns false if that has made the slots boxed. */
         private static boolean set(ObjectSlots slots, long[] words, int at, Object value) {
-            if (CODE != null && value != null && value.getClass() == TYPE) {
+            if (CODE != null && value != null && value.getClass() == TYPE && CODE.fits(value)) {
                 CODE.store(value, words, at * WIDTH);
                 return true;
             }

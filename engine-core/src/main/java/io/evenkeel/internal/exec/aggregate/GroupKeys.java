@@ -18,8 +18,7 @@ public final class GroupKeys {
             (one, other) -> SqlKeys.preferred(one, other));
 
     /** Selects the row that stands for its group: the first to arrive. */
-    public static final Combiner<Object, Object> FIRST_ROW =
-            new ObjectCombiner<Object, Object>(first -> first, (first, next) -> first, (first, next) -> first);
+    public static final Combiner<Object, Object> FIRST_ROW = Combiners.reducing(new Selection.First());
 
     private GroupKeys() {}
 

@@ -37,6 +37,9 @@ public final class GroupTable {
     /** Null until the first key arrives. */
     private @Nullable GroupByHash keys;
 
+    /** The combiner's function if the states are rows that stay in columns; otherwise null. */
+    private @Nullable Selection selection;
+
     private GroupedAccumulator<Object, Object> states;
     private StateSizes sizes;
     private int capacity;
@@ -44,13 +47,19 @@ public final class GroupTable {
     public GroupTable(Combiner<Object, Object> combiner, CodecRegistry codecs) {
         this.combiner = combiner;
         this.codecs = codecs;
-        this.states = combiner.accumulator();
+        this.selection =
+                combiner instanceof ObjectCombiner<?, ?> own && own.add() instanceof Selection found ? found : null;
+        this.states = newStates();
         this.sizes = new StateSizes(states, codecs.tagged());
         this.stateType = states.stateDescriptor()
                 .map(codecs::fromDescriptor)
                 .map(RowType::of)
                 .orElse(null);
         this.encoder = new StateEncoder(codecs, stateType);
+    }
+
+    private GroupedAccumulator<Object, Object> newStates() {
+        return selection == null ? combiner.accumulator() : new GroupedSelection(selection, codecs);
     }
 
     public int size() {
@@ -64,12 +73,12 @@ public final class GroupTable {
     }
 
     boolean isStateType(RowType type) {
-        return stateType != null && stateTypeMatcher.matches(stateType, type);
+        return selection != null || (stateType != null && stateTypeMatcher.matches(stateType, type));
     }
 
-    /** Returns whether all current states are of the {@link #stateType}. */
+    /** Returns whether all current states are stored in columns. */
     boolean isColumnar() {
-        return stateType != null && !states.hasNulls();
+        return selection != null || (stateType != null && !states.hasNulls());
     }
 
     /** Returns the memory use after adding {@code more} groups, except for their variable-width keys and states. */
@@ -167,6 +176,11 @@ public final class GroupTable {
 
     /** Adds one row, and returns whether that made it measure a state. Throws what the combiner throws. */
     boolean add(RowType keyType, @Nullable Object key, @Nullable Object value) throws Exception {
+        if (selection != null && keys == null) {
+            // The input consists of objects, which are cheaper to keep than to encode at each replacement.
+            selection = null;
+            resetStates();
+        }
         GroupByHash table = widen(keyType);
         int group = table.add(key);
         if (group < 0) {
@@ -183,7 +197,7 @@ public final class GroupTable {
         for (int row = 0; row < values.size(); row++) {
             groups[row] = ~row;
         }
-        GroupedAccumulator<Object, Object> singletons = combiner.accumulator();
+        GroupedAccumulator<Object, Object> singletons = newStates();
         singletons.resize(values.size());
         accumulate(singletons, values);
         for (int from = 0, to; from < values.size(); from = to) {
@@ -308,9 +322,13 @@ public final class GroupTable {
     void clear(boolean keepsCapacity) {
         if (keys != null) {
             keys = keepsCapacity ? keys.cleared() : GroupByHash.of(keys.rowType());
-            states = combiner.accumulator();
-            sizes = new StateSizes(states, codecs.tagged());
-            capacity = 0;
+            resetStates();
         }
+    }
+
+    private void resetStates() {
+        states = newStates();
+        sizes = new StateSizes(states, codecs.tagged());
+        capacity = 0;
     }
 }

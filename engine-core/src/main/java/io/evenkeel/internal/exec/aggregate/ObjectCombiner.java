@@ -56,6 +56,11 @@ public record ObjectCombiner<V, C>(
     }
 
     @Override
+    public boolean keepsFirstValue() {
+        return add instanceof Selection.First;
+    }
+
+    @Override
     public String describe() {
         return "by a function";
     }

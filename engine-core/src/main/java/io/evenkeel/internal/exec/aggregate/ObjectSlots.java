@@ -35,7 +35,7 @@ final class ObjectSlots {
     }
 
     void set(int at, @Nullable Object value) {
-        if (code != null && value != null && value.getClass() == type) {
+        if (code != null && value != null && value.getClass() == type && code.fits(value)) {
             code.store(value, words, at * width);
             return;
         } else if (code != null) {
@@ -104,13 +104,14 @@ final class ObjectSlots {
         if (!WordCode.takes(only)) {
             return;
         }
+        WordCode candidate = WordCode.of(only);
         for (Object value : all) {
-            if (value != null && value.getClass() != only) {
+            if (value != null && (value.getClass() != only || !candidate.fits(value))) {
                 return;
             }
         }
         type = only;
-        code = WordCode.of(only);
+        code = candidate;
         width = WordCode.width(only);
         words = new long[Math.multiplyExact(length, width)];
         objects = new Object[0];

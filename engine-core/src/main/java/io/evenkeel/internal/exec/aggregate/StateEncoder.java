@@ -26,7 +26,9 @@ final class StateEncoder {
      * the next call.
      */
     Batch encode(GroupedAccumulator<Object, Object> states, int first, int count) {
-        if (stateType != null && !states.hasNulls()) {
+        if (states instanceof GroupedSelection rows) {
+            return rows.get(first, count);
+        } else if (stateType != null && !states.hasNulls()) {
             Batch columns = new Batch(stateType);
             columns.size(count);
             states.store(first, columns);

@@ -1,15 +1,17 @@
 package io.evenkeel.internal.exec.aggregate;
 
+import io.evenkeel.internal.codec.LogicalType;
 import io.evenkeel.internal.codec.RecordCode;
 import io.evenkeel.internal.codec.RecordShape;
 import java.lang.invoke.MethodType;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Converts boxed numbers and records of primitives to words and back, with code generated per class. Stateless. */
+/** Converts boxed numbers, decimals, timestamps and records of primitives to words and back, with code generated per class. Stateless. */
 public abstract class WordCode {
     /** Stored with each class, so that the code is unloaded with it. */
     private static final ClassValue<WordCode> OF_RECORDS = new ClassValue<>() {
@@ -29,12 +31,18 @@ public abstract class WordCode {
     /** Creates the object whose words start at an index. */
     public abstract Object make(long[] words, int at);
 
+    /** Returns whether the words can represent an object of the class. */
+    boolean fits(Object value) {
+        return true;
+    }
+
     /** Stores the words of an object from an index on. */
     public abstract void store(Object value, long[] words, int at);
 
     /** Returns whether objects of a class can be stored as words. */
     static boolean takes(Class<?> type) {
         return OF_BOXES.containsKey(type)
+                || logical(type).isPresent()
                 || (RecordShape.isPlain(type)
                         && RecordShape.of(type).components().stream()
                                 .map(RecordShape.Component::type)
@@ -42,12 +50,21 @@ public abstract class WordCode {
     }
 
     static WordCode of(Class<?> type) {
-        return type.isRecord() ? OF_RECORDS.get(type) : Objects.requireNonNull(OF_BOXES.get(type));
+        return type.isRecord()
+                ? OF_RECORDS.get(type)
+                : logical(type).<WordCode>map(Logical::new).orElseGet(() -> Objects.requireNonNull(OF_BOXES.get(type)));
+    }
+
+    /** Leaves out dates and enums, whose objects are shared anyway. */
+    private static Optional<LogicalType> logical(Class<?> type) {
+        return LogicalType.of(type).filter(logical -> logical.words().size() == 2);
     }
 
     /** Returns the number of words per object. */
     static int width(Class<?> type) {
-        return type.isRecord() ? Math.max(1, RecordShape.of(type).components().size()) : 1;
+        return type.isRecord()
+                ? Math.max(1, RecordShape.of(type).components().size())
+                : logical(type).isPresent() ? 2 : 1;
     }
 
     private static WordCode define(RecordShape shape) {
@@ -121,6 +138,30 @@ public abstract class WordCode {
         @Override
         public void store(Object value, long[] words, int at) {
             words[at] = (Integer) value;
+        }
+    }
+
+    private static final class Logical extends WordCode {
+        private final LogicalType type;
+
+        Logical(LogicalType type) {
+            this.type = type;
+        }
+
+        @Override
+        boolean fits(Object value) {
+            return type.fits(value);
+        }
+
+        @Override
+        public Object make(long[] words, int at) {
+            return type.make(words[at], words[at + 1]);
+        }
+
+        @Override
+        public void store(Object value, long[] words, int at) {
+            words[at] = type.first(value);
+            words[at + 1] = type.second(value);
         }
     }
 }

@@ -44,7 +44,7 @@ public final class BatchView {
         this.loops = RecordLoops.of(form(rowType, 0));
     }
 
-    RowType rowType() {
+    public RowType rowType() {
         return rowType;
     }
 

@@ -199,7 +199,7 @@ public final class ColumnRows {
     }
 
     /** Returns a function that creates the row at a position. The rows must not be mapped. */
-    IntFunction<@Nullable Object> byPosition() {
+    public IntFunction<@Nullable Object> byPosition() {
         RowAssembler assembler = Objects.requireNonNull(maker);
         assembler.preload(columns);
         return position -> assembler.make(columns, position);

@@ -1,0 +1,104 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.hash.GroupByHash;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.RowContainer;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One row of any type per group, stored without objects. A new row is appended, and the one that it replaces stays until
+ * the next compaction. Confined to the task's thread.
+ */
+final class GroupRows {
+
+    private static final int PAGE_BYTES = 1 << 18;
+
+    /** So much counts as a buffer of the operator: it is neither compacted nor accounted for. */
+    private static final long BUFFER_BYTES = 1 << 18;
+
+    private static final int MAX_ROWS_PER_GROUP = 3;
+
+    private final CodecRegistry codecs;
+    private final RowTypeMatcher matcher = new RowTypeMatcher();
+
+    /** Null before the first row. */
+    private @Nullable RowType type;
+
+    private @Nullable RowContainer rows;
+    private int[] positions = {};
+    private int groups;
+    private int size;
+    private long bytes;
+
+    GroupRows(CodecRegistry codecs) {
+        this.codecs = codecs;
+    }
+
+    /** Gives each row of a batch to a group. A lower group that has none yet gets an arbitrary one. */
+    void put(Batch batch, int[] targets) {
+        if (type == null) {
+            rewrite(batch.rowType());
+        } else if (!matcher.matches(type, batch.rowType())) {
+            RowType wider =
+                    RowType.of(codecs.covering(type.ownCodec(), batch.codec()).orElse(codecs.tagged()));
+            if (!matcher.matches(type, wider)) {
+                rewrite(wider);
+            }
+        }
+        for (int row = 0; row < batch.size(); row++) {
+            positions[targets[row]] = size + row;
+            groups = Math.max(groups, targets[row] + 1);
+        }
+        append(batch);
+        if (size > (long) MAX_ROWS_PER_GROUP * groups && bytes > BUFFER_BYTES) {
+            rewrite(Objects.requireNonNull(type));
+        }
+    }
+
+    private void append(Batch batch) {
+        Batch converted = batch;
+        if (!matcher.matches(Objects.requireNonNull(type), batch.rowType())) {
+            converted = new Batch(type);
+            converted.recode(batch);
+        }
+        bytes = Objects.requireNonNull(rows).bytes(converted);
+        rows.add(converted);
+        size += batch.size();
+    }
+
+    /** Copies the current row of each group into a new container. */
+    private void rewrite(RowType wanted) {
+        GroupRows copy = new GroupRows(codecs);
+        copy.type = wanted;
+        copy.rows = new RowContainer(wanted, byte[]::new, PAGE_BYTES);
+        while (copy.size < groups) {
+            copy.append(get(copy.size, groups - copy.size));
+        }
+        GroupByHash.ascend(0, groups, positions);
+        type = wanted;
+        rows = copy.rows;
+        size = copy.size;
+        bytes = copy.bytes;
+    }
+
+    /** Returns a new batch of the rows of consecutive groups: {@code count} of them, or as many as fit. */
+    Batch get(int first, int count) {
+        int taken = Math.min(count, Objects.requireNonNull(rows).rowsAtATime());
+        Batch batch = new Batch(Objects.requireNonNull(type));
+        rows.take(Arrays.copyOfRange(positions, first, first + taken), taken, batch);
+        return batch;
+    }
+
+    void resize(int capacity) {
+        positions = Arrays.copyOf(positions, capacity);
+    }
+
+    /** Returns the memory of the rows, with room for the copy that a compaction makes. */
+    long bytes() {
+        return Math.max(0, bytes + bytes / MAX_ROWS_PER_GROUP - 2 * BUFFER_BYTES);
+    }
+}

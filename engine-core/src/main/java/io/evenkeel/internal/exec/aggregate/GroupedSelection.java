@@ -1,0 +1,233 @@
+package io.evenkeel.internal.exec.aggregate;
+
+import io.evenkeel.function.SerializableComparator;
+import io.evenkeel.function.SerializableFunction;
+import io.evenkeel.internal.codec.CodecRegistry;
+import io.evenkeel.internal.codegen.LateValues;
+import io.evenkeel.internal.codegen.RecordLoops;
+import io.evenkeel.internal.codegen.RowValues;
+import io.evenkeel.internal.exec.project.BatchView;
+import io.evenkeel.internal.exec.project.ColumnRows;
+import io.evenkeel.internal.exec.project.RowProjection;
+import io.evenkeel.internal.hash.GroupByHash;
+import io.evenkeel.internal.lambda.SameValue;
+import io.evenkeel.internal.vector.Batch;
+import io.evenkeel.internal.vector.BatchBuilder;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The value that a {@link Selection} keeps for each group. Of rows in columns only the ranks are created, and the winners
+ * are copied column by column. Its states are batches of any row type.
+ */
+@SuppressWarnings("NullAway") // values and ranks may be null
+final class GroupedSelection extends GroupedAccumulator<Object, Object> {
+
+    /** The estimated size of a rank that is an object, without the characters of a string. */
+    private static final int RANK_BYTES = 48;
+
+    private static final Comparator<Object> ORDER = SerializableComparator.comparing(GroupedSelection::comparable);
+
+    /** Stands for a rank that cannot be computed. That matters only if its key has a second value. */
+    private record Failed(Exception cause) {}
+
+    private final SerializableFunction<Object, Object> rank;
+    private final ObjectSlots ranks = new ObjectSlots();
+    private final GroupRows stored;
+    private final RowTypeMatcher matcher = new RowTypeMatcher();
+
+    /** Winners that arrived as objects and are not stored yet. It also determines the type of those in columns. */
+    private final BatchBuilder pending;
+
+    /** The groups of the pending objects, or of the winners of the current batch. */
+    private final int[] targets = new int[Batch.MAX_ROWS];
+
+    /** The positions of those winners in their vectors. */
+    private final int[] winners = new int[Batch.MAX_ROWS];
+
+    private boolean[] hasWinner = {};
+    private @Nullable BatchView view;
+
+    GroupedSelection(Selection selection, CodecRegistry codecs) {
+        this.rank = selection.rank();
+        this.stored = new GroupRows(codecs);
+        this.pending = BatchBuilder.ofValues(codecs);
+    }
+
+    @SuppressWarnings("unchecked") // all ranks are values of one field
+    private static Comparable<Object> comparable(Object rank) throws Exception {
+        if (rank instanceof Failed failed) {
+            throw failed.cause();
+        }
+        return (Comparable<Object>) rank;
+    }
+
+    /** Returns whether a value replaces that of its group, which then has its rank. */
+    private boolean wins(int group, Object value) {
+        Object candidate;
+        try {
+            candidate = rank.apply(value);
+        } catch (Exception e) {
+            candidate = new Failed(e);
+        }
+        if (group >= 0 && ORDER.compare(ranks.get(group), candidate) >= 0) {
+            return false;
+        }
+        ranks.set(id(group), candidate);
+        return true;
+    }
+
+    @Override
+    void create(int group, @Nullable Object value) {
+        add(~group, value);
+    }
+
+    @Override
+    void add(int group, @Nullable Object value) {
+        if (wins(group, value)) {
+            keep(id(group), value);
+        }
+    }
+
+    @Override
+    void put(int group, @Nullable Object state) {
+        create(group, state);
+    }
+
+    @Override
+    void merge(int group, @Nullable Object state) {
+        add(group, state);
+    }
+
+    private void keep(int group, Object value) {
+        targets[pending.size()] = group;
+        pending.add(value);
+        if (pending.isFull()) {
+            flush();
+        }
+    }
+
+    private void flush() {
+        if (pending.size() > 0) {
+            stored.put(pending.build(), targets);
+            pending.clear();
+        }
+    }
+
+    @Override
+    int addAll(int[] groups, RowValues rows, int input) throws Exception {
+        LateValues late = rows.late(input);
+        if (late == null || late.copied() == null) {
+            for (int row = 0; row < rows.size(); row++) {
+                rows.combining(row);
+                add(groups[row], late == null ? rows.value(input, row) : CombiningLoops.value(late, rows, row));
+            }
+            return input + 1;
+        }
+        int[] positions = rows.positions();
+        ColumnRows values =
+                new ColumnRows(RecordLoops.of(late.copied()), rows.columns(), positions[rows.size() - 1] + 1, null);
+        int count = select(values, positions, groups, rows.size(), rows::combining);
+        if (count > 0) {
+            storeWinners(values, count);
+        }
+        return input + 1;
+    }
+
+    private void storeWinners(ColumnRows values, int count) {
+        pending.widen(values.row(winners[0]));
+        Batch batch = new Batch(pending.rowType());
+        RowProjection whole = RowProjection.of(values, SameValue.function()).orElse(null);
+        if (whole != null && whole.project(values, winners, count, batch)) {
+            stored.put(batch, targets);
+            return;
+        }
+        int[] groups = Arrays.copyOf(targets, count);
+        for (int i = 0; i < count; i++) {
+            keep(groups[i], values.row(winners[i]));
+        }
+    }
+
+    @Override
+    void mergeAll(int[] groups, Batch states) {
+        if (view == null || !matcher.matches(view.rowType(), states.rowType())) {
+            view = new BatchView(states.rowType(), true);
+        }
+        GroupByHash.ascend(0, states.size(), winners);
+        int count = select(view.of(states), winners, groups, states.size(), row -> {});
+        if (count > 0) {
+            stored.put(states.picked(winners, count), targets);
+        }
+    }
+
+    /** Finds the rows of a batch that their groups keep, and returns their number. */
+    private int select(ColumnRows values, int[] positions, int[] groups, int size, IntConsumer onFailure) {
+        flush();
+        IntFunction<@Nullable Object> pruned =
+                values.of(values.reads().components(rank)).byPosition();
+        ranks.fetch(groups, size, 1);
+        int count = 0;
+        for (int row = 0; row < size; row++) {
+            try {
+                winners[count] = positions[row];
+                targets[count] = id(groups[row]);
+                count += wins(groups[row], pruned.apply(positions[row])) ? 1 : 0;
+            } catch (RuntimeException e) {
+                onFailure.accept(row);
+                throw e;
+            }
+        }
+        return withoutReplaced(count);
+    }
+
+    /** Keeps the last winner of each group. If the rows arrive in the order of their ranks, each one is a winner. */
+    private int withoutReplaced(int count) {
+        int first = count;
+        for (int i = count - 1; i >= 0; i--) {
+            if (!hasWinner[targets[i]]) {
+                hasWinner[targets[i]] = true;
+                targets[--first] = targets[i];
+                winners[first] = winners[i];
+            }
+        }
+        for (int i = first; i < count; i++) {
+            hasWinner[targets[i]] = false;
+            targets[i - first] = targets[i];
+            winners[i - first] = winners[i];
+        }
+        return count - first;
+    }
+
+    @Override
+    @Nullable
+    Object get(int group) {
+        return get(group, 1).value(0);
+    }
+
+    /** Returns a new batch of the states of consecutive groups: {@code count} of them, or fewer if they are large. */
+    Batch get(int first, int count) {
+        flush();
+        return stored.get(first, count);
+    }
+
+    @Override
+    void resize(int groups) {
+        hasWinner = new boolean[groups];
+        ranks.resize(groups);
+        stored.resize(groups);
+    }
+
+    @Override
+    long groupBytes() {
+        return 2L * Integer.BYTES + 1 + (ranks.hasObjects() ? RANK_BYTES : 0);
+    }
+
+    @Override
+    long variableBytes() {
+        // A rank that is an object can be as large as its row.
+        return ranks.wordBytes() + (ranks.hasObjects() ? 2 : 1) * stored.bytes();
+    }
+}
