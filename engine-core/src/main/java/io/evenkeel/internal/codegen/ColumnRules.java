@@ -6,6 +6,7 @@ import io.evenkeel.internal.optimizer.rule.RuleName;
 import io.evenkeel.internal.vector.Dictionary;
 import io.evenkeel.internal.vector.PrimitiveKind;
 import io.evenkeel.internal.vector.Vector;
+import java.math.BigDecimal;
 import java.util.BitSet;
 
 /**
@@ -27,12 +28,19 @@ public record ColumnRules(boolean vectorizes, boolean prunes, boolean eliminates
 
     /** Replaces the columns of a form that are not read with conspicuous ones, for tests. */
     public static void poison(RowForm form, BitSet read, Vector[] columns) {
-        if (form instanceof RowForm.Logical logical && logical.valueType().isEnum()) {
-            poison(new RowForm.Column(logical.first(), Object.class), read, columns); // only 0 is surely an ordinal
+        poison(form, false, read, columns);
+    }
+
+    private static void poison(RowForm form, boolean isInRow, BitSet read, Vector[] columns) {
+        if (form instanceof RowForm.Logical
+                && (form.valueType().isEnum() || (isInRow && form.valueType() == BigDecimal.class))) {
+            // Only 0 is surely an ordinal, and fits the precision and scale of any schema.
+            form.columns().stream().filter(at -> !read.get(at)).forEach(at -> columns[at] = new Vector());
         } else if (form instanceof RowForm.Column column && !read.get(column.number())) {
             columns[column.number()] = poison(column.type());
         } else {
-            form.parts().forEach(part -> poison(part, read, columns));
+            boolean isRow = form instanceof RowForm.Elements row && row.schema() != null;
+            form.parts().forEach(part -> poison(part, isInRow || isRow, read, columns));
         }
     }
 
