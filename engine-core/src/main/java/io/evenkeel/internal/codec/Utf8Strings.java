@@ -109,7 +109,8 @@ public final class Utf8Strings {
         if (length == 0 || length > 2 * Long.BYTES) {
             return copyAtOnce(value, target, start);
         }
-        return copyWord(value, 0, target, start) && (length <= Long.BYTES || copyWord(value, Long.BYTES, target, start));
+        return copyWord(value, 0, target, start)
+                && (length <= Long.BYTES || copyWord(value, Long.BYTES, target, start));
     }
 
     /** Copies eight characters, repeating the last one. Unlike an array copy, it does not branch on the length. */

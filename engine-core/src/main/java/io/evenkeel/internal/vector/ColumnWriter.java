@@ -1,9 +1,9 @@
 package io.evenkeel.internal.vector;
 
-import io.evenkeel.internal.codec.Utf8Strings;
 import io.evenkeel.internal.codec.ByteWriter;
 import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.RowType;
+import io.evenkeel.internal.codec.Utf8Strings;
 import io.evenkeel.record.Row;
 import io.evenkeel.record.Schema;
 import java.util.Arrays;

@@ -240,7 +240,8 @@ final class ExchangeTest {
 
     @Test
     void skippingUniformBatchesKeepsTheBoundsAndFindsLateKeys() throws Exception {
-        List<Object> bounds = IntStream.range(-7, 8).<Object>mapToObj(i -> (long) i << 60).toList();
+        List<Object> bounds =
+                IntStream.range(-7, 8).<Object>mapToObj(i -> (long) i << 60).toList();
         PartitionRule ranges = new PartitionRule.ByRange(16, EncodedRows.encode(bounds, codecs), KeyOrder.ASCENDING);
         for (Placement placement : Placement.values()) {
             checkSketch(placement, -1L, new PartitionRule.ByHash(16));
@@ -260,12 +261,7 @@ final class ExchangeTest {
         Shuffle shuffle = new Shuffle(random);
         try (SpillScene scene = new SpillScene(directory, 1 << 26, SpillScene.small(4));
                 ExchangeWriter writer = new ExchangeWriter(
-                        PartitionFunction.of(rule, 0, codecs),
-                        shuffle,
-                        tracker,
-                        codecs,
-                        scene.memory(),
-                        1 << 25)) {
+                        PartitionFunction.of(rule, 0, codecs), shuffle, tracker, codecs, scene.memory(), 1 << 25)) {
             write(pairs, false, writer);
             writer.flush();
         }
