@@ -8,6 +8,7 @@ import io.evenkeel.internal.exec.operator.KeyReservoir;
 import io.evenkeel.internal.exec.operator.PartitionAction;
 import io.evenkeel.internal.exec.operator.RowDraws;
 import io.evenkeel.internal.plan.CallSite;
+import io.evenkeel.internal.plan.Determinism;
 import io.evenkeel.internal.plan.ExchangeNode;
 import io.evenkeel.internal.plan.Partitioning;
 import io.evenkeel.internal.plan.PlanNode;
@@ -26,6 +27,7 @@ final class RangeBounds {
     private static final int SAMPLES_PER_RANGE = 60;
     private static final int MIN_SAMPLES_PER_PARTITION = 20;
     private static final int MAX_SAMPLES_PER_PARTITION = 100_000;
+    private static final int MAX_ATTEMPTS = 4;
 
     private RangeBounds() {}
 
@@ -54,16 +56,7 @@ final class RangeBounds {
         PlanNode input = exchange.input();
         long wanted = (long) SAMPLES_PER_RANGE * ranges / input.partitions();
         int size = (int) Math.max(MIN_SAMPLES_PER_PARTITION, Math.min(MAX_SAMPLES_PER_PARTITION, wanted));
-        List<WeightedKey> sample = new ArrayList<>();
-        CallSite site = new CallSite(
-                "sample for " + exchange.callSite().operation(),
-                exchange.callSite().place());
-        session.<Object, KeySample>runAsPlanned(input, sampling(exchange.key(), size), site, (partition, part) -> {
-            double weight = part.keys().isEmpty()
-                    ? 0
-                    : (double) part.rows() / part.keys().size();
-            part.keys().forEach(key -> sample.add(new WeightedKey(key, weight)));
-        });
+        List<WeightedKey> sample = sampleWithRetries(session, exchange, size);
         try {
             return cut(sample, ranges, range.order());
         } catch (RuntimeException e) {
@@ -75,6 +68,36 @@ final class RangeBounds {
                             + ". The comparator or the compareTo of the keys' class must define a total order.",
                     e);
         }
+    }
+
+    /** A job fails if indeterminate rows are lost after its first result. A sample has no reader yet, so it starts again. */
+    private static List<WeightedKey> sampleWithRetries(EngineSession session, ExchangeNode exchange, int size) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return sample(session, exchange, size);
+            } catch (EngineException e) {
+                if (e.code() != ErrorCode.SHUFFLE_OUTPUT_LOST
+                        || exchange.input().determinism() != Determinism.INDETERMINATE
+                        || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private static List<WeightedKey> sample(EngineSession session, ExchangeNode exchange, int size) {
+        List<WeightedKey> sample = new ArrayList<>();
+        CallSite site = new CallSite(
+                "sample for " + exchange.callSite().operation(),
+                exchange.callSite().place());
+        session.<Object, KeySample>runAsPlanned(
+                exchange.input(), sampling(exchange.key(), size), site, (partition, part) -> {
+                    double weight = part.keys().isEmpty()
+                            ? 0
+                            : (double) part.rows() / part.keys().size();
+                    part.keys().forEach(key -> sample.add(new WeightedKey(key, weight)));
+                });
+        return sample;
     }
 
     private static PartitionAction<Object, KeySample> sampling(SerializableFunction<Object, Object> key, int size) {

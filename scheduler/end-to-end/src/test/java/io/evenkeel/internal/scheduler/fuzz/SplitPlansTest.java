@@ -2,7 +2,9 @@ package io.evenkeel.internal.scheduler.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.dataset.Dataset;
 import io.evenkeel.dataset.EngineSession;
+import io.evenkeel.error.EngineException;
 import io.evenkeel.event.EngineEvent;
 import io.evenkeel.event.TaskProblem;
 import io.evenkeel.internal.plan.NaiveRunner;
@@ -11,6 +13,7 @@ import io.evenkeel.testing.MemoryDirectory;
 import io.evenkeel.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -48,6 +51,18 @@ class SplitPlansTest {
         killing("killedExecutorsAtLength", 300);
     }
 
+    /** Runs a job again if it was refused because it had already returned some of the indeterminate rows that were lost. */
+    private static <T> List<T> collect(Dataset<T> rows) {
+        try {
+            return rows.collect();
+        } catch (EngineException e) {
+            assertThat(e)
+                    .hasMessageContaining("returns different rows (INDETERMINATE)")
+                    .hasMessageNotContaining("sample for");
+            return rows.collect();
+        }
+    }
+
     /** An executor dies during each plan, after a random number of task starts. Retries split at other rows. */
     private void killing(String test, int plans) throws IOException {
         OrderedPlan.writeInputs(directory);
@@ -83,8 +98,7 @@ class SplitPlansTest {
             Seeds.each("SplitPlansTest#" + test, plans, seed -> {
                 Random random = new Random(seed);
                 startsBeforeKill.set(random.nextInt(8));
-                assertThat(RandomPlan.counted(
-                                RandomPlan.of(cluster.session(), seed).collect()))
+                assertThat(RandomPlan.counted(collect(RandomPlan.of(cluster.session(), seed))))
                         .isEqualTo(RandomPlan.counted(RandomPlan.of(naive, seed).collect()));
                 startsBeforeKill.set(random.nextInt(3));
                 // without the accumulator, which counts a cached partition again after its loss

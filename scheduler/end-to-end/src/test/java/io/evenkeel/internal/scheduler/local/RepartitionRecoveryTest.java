@@ -1,6 +1,7 @@
 package io.evenkeel.internal.scheduler.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dataset.Dataset;
@@ -8,6 +9,7 @@ import io.evenkeel.event.EngineEvent;
 import io.evenkeel.id.ExecutorId;
 import io.evenkeel.record.Pair;
 import io.evenkeel.testing.Seeds;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Iterator;
@@ -16,6 +18,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -122,6 +125,39 @@ class RepartitionRecoveryTest {
 
             assertThatThrownBy(() -> iterator.forEachRemaining(row -> {}))
                     .hasMessageContaining("some partitions were returned");
+        }
+    }
+
+    @Test
+    void theSampleOfASortStartsAgainIfIndeterminateRowsAreLost(@TempDir Path temp) {
+        try (TestCluster losing = TestCluster.of(2, 2, temp, "evenkeel.default.parallelism", "3")) {
+            Path killed = temp.resolve("killed");
+            String marker = killed.toString();
+            AtomicInteger ended = new AtomicInteger();
+            losing.session().addListener(event -> {
+                // Three map tasks and the first task of the sample have ended.
+                if (event instanceof EngineEvent.TaskEnded && ended.incrementAndGet() == 4) {
+                    List.copyOf(losing.executors()).forEach(losing::kill);
+                    losing.addExecutor();
+                    assertThatCode(() -> Files.createFile(killed)).doesNotThrowAnyException();
+                }
+            });
+            List<Long> sorted = losing.session()
+                    .range(0, 90)
+                    .indeterminate()
+                    .repartition(3)
+                    .<Long>mapPartitionsWithIndex((partition, rows) -> {
+                        while (partition > 0 && !Files.exists(Path.of(marker))) {
+                            Thread.sleep(5);
+                        }
+                        return rows;
+                    })
+                    .sortBy(number -> number)
+                    .collect();
+            assertThat(sorted).isEqualTo(LongStream.range(0, 90).boxed().toList());
+            assertThat(losing.events(EngineEvent.JobStarted.class))
+                    .as("two samples and the sort")
+                    .hasSize(3);
         }
     }
 }
