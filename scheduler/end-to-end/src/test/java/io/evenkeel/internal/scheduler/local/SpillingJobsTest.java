@@ -111,7 +111,9 @@ final class SpillingJobsTest {
     }
 
     private static KeyedDataset<Long, String> texts(EngineSession session) {
-        return session.range(0, ROWS).keyBy(row -> row % 3 == 0 ? 0 : row % 100).mapValues(row -> row + FILLER);
+        return session.range(0, 3 * ROWS)
+                .keyBy(row -> row % 3 == 0 ? 0 : row % 100)
+                .mapValues(row -> row + FILLER);
     }
 
     private static long all(Iterable<?> values) {
