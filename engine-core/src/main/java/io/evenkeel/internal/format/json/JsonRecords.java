@@ -1,7 +1,6 @@
 package io.evenkeel.internal.format.json;
 
 import io.evenkeel.file.BadRow;
-import io.evenkeel.internal.exec.project.ColumnSink;
 import io.evenkeel.internal.format.file.BadRows;
 import io.evenkeel.internal.format.file.PathColumn;
 import io.evenkeel.internal.format.scan.BatchedRows;
@@ -60,8 +59,7 @@ final class JsonRecords<R> implements Records<R> {
         @SuppressWarnings("unchecked") // the rows are records of the class that was asked for
         Sink<Object> any = (Sink<Object>) sink;
         // The column reader is faster than the parser even if every row becomes an object.
-        if (batches != null
-                && !(sink instanceof ColumnSink ? batches.pushAll(any, this::fill) : batches.push(any, this::fill))) {
+        if (batches != null && !batches.pushAllToColumnSink(any, this::fill)) {
             return false;
         }
         plain = null;

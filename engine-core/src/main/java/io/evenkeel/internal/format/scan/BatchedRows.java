@@ -83,6 +83,11 @@ public final class BatchedRows {
         return before + next;
     }
 
+    /** Works like {@link #push(Sink, Reader)}, but reads to the end for a column sink even if that refuses batches. */
+    public boolean pushAllToColumnSink(Sink<? super Object> sink, Reader reader) throws Exception {
+        return sink instanceof ColumnSink ? pushAll(sink, reader) : give(sink);
+    }
+
     private boolean push(Sink<? super Object> sink, Reader reader, int mostRefusals) throws Exception {
         boolean hasMore = true;
         while (hasMore && refusals < mostRefusals) {
