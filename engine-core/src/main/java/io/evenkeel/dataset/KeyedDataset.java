@@ -467,14 +467,14 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
     public <C extends Comparable<? super C>> KeyedDataset<K, V> latestByKey(
             SerializableFunction<? super V, ? extends C> time) {
         CallSite site = checked("latestByKey", time);
-        if (Purity.isPure(time) && FieldType.isScalar(FieldType.of(time).type())) {
-            return combined(site, Combiners.untyped(Combiners.largestBy(time)));
+        if (!Purity.isPure(time)) {
+            return this.<C>decorated(site, time)
+                    .largestByKey(site, DecoratedRows.<V, C>byField())
+                    .mapped(site, new Projections.PairValue<>());
         }
-        return Purity.isPure(time)
-                ? largestByKey(site, SerializableComparator.<V, C>comparing(time))
-                : this.<C>decorated(site, time)
-                        .largestByKey(site, DecoratedRows.<V, C>byField())
-                        .mapped(site, new Projections.PairValue<>());
+        return FieldType.isScalar(FieldType.of(time).type())
+                ? combined(site, Combiners.untyped(Combiners.largestBy(time)))
+                : largestByKey(site, SerializableComparator.<V, C>comparing(time));
     }
 
     private KeyedDataset<K, V> largestByKey(CallSite site, SerializableComparator<V> order) {

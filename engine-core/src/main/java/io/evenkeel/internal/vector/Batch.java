@@ -370,9 +370,8 @@ public final class Batch {
         DistinctValues distinct = new DistinctValues(codec);
         if (size > MAX_ROWS && column.dictionary().size() <= size + 1) {
             distinct.ids(column, MAX_ROWS, true);
-            // n rows that are drawn from k values have k (1 - e^(-n/k)) distinct ones.
-            double values = size / 4.0;
-            if (distinct.dictionary().size() > Math.min(0.99 * MAX_ROWS, -values * Math.expm1(-MAX_ROWS / values))) {
+            if (distinct.dictionary().size()
+                    > Math.min(0.99 * MAX_ROWS, DistinctValues.expected(MAX_ROWS, size / 4.0))) {
                 return;
             }
         }

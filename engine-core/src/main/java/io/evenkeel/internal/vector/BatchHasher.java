@@ -50,7 +50,7 @@ public final class BatchHasher {
     }
 
     private static void ofNulls(Vector isThere, int count, long[] into) {
-        if (isThere.isConstant() && isThere.get(0) != 0) {
+        if (isThere.isAlwaysSet()) {
             return;
         }
         long ofNull = StructuralHash.hash(null);

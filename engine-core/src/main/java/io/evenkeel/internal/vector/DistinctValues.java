@@ -39,6 +39,11 @@ public final class DistinctValues {
         this.index = shared.index.view();
     }
 
+    /** Returns how many distinct values to expect in n rows that are drawn from k values: k (1 - e^(-n/k)). */
+    static double expected(long rows, double values) {
+        return -values * Math.expm1(-(double) rows / values);
+    }
+
     public Dictionary dictionary() {
         return dictionary;
     }

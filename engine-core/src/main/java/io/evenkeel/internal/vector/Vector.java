@@ -53,6 +53,11 @@ public final class Vector {
         return mask == 0;
     }
 
+    /** Returns whether a flag is known to be set in all rows. */
+    public boolean isAlwaysSet() {
+        return isConstant() && get(0) != 0;
+    }
+
     /** Makes the vector lazy: the loader fills it on the first read. */
     public void defer(Consumer<Vector> filling) {
         loader = filling;

@@ -201,8 +201,7 @@ public final class VectorWriter {
                     && (usage == Usage.SCAN || dictionary.length() > LONG_VALUE_BYTES * size)
                     && size > ALMOST_ALL * rows;
         }
-        // n rows that are drawn from k values have k (1 - e^(-n/k)) distinct ones.
-        double affordable = -MAX_CACHED_ENTRIES * Math.expm1(-(double) rows / MAX_CACHED_ENTRIES);
+        double affordable = DistinctValues.expected(rows, MAX_CACHED_ENTRIES);
         return 2 * size > rows && !(usage == Usage.CACHE && size <= affordable);
     }
 

@@ -96,6 +96,8 @@ abstract sealed class ValueEncoder permits NumberEncoder, BinaryEncoder {
         boolean isCoded = usesDictionary && writeIds(out);
         if (!isCoded) {
             writePlain(out);
+        }
+        if (usesDictionary && !isCoded) {
             dropIndex();
         }
         usesDictionary = isCoded;

@@ -42,12 +42,8 @@ final class GroupRows {
     void put(Batch batch, int[] targets) {
         if (type == null) {
             rewrite(batch.rowType());
-        } else if (!matcher.matches(type, batch.rowType())) {
-            RowType wider =
-                    RowType.of(codecs.covering(type.ownCodec(), batch.codec()).orElse(codecs.tagged()));
-            if (!matcher.matches(type, wider)) {
-                rewrite(wider);
-            }
+        } else {
+            matcher.widened(type, batch.rowType(), codecs).ifPresent(this::rewrite);
         }
         for (int row = 0; row < batch.size(); row++) {
             positions[targets[row]] = size + row;
@@ -60,11 +56,7 @@ final class GroupRows {
     }
 
     private void append(Batch batch) {
-        Batch converted = batch;
-        if (!matcher.matches(Objects.requireNonNull(type), batch.rowType())) {
-            converted = new Batch(type);
-            converted.recode(batch);
-        }
+        Batch converted = matcher.converted(batch, Objects.requireNonNull(type));
         bytes = Objects.requireNonNull(rows).bytes(converted);
         rows.add(converted);
         size += batch.size();

@@ -1,6 +1,5 @@
 package io.evenkeel.internal.exec.aggregate;
 
-import io.evenkeel.internal.codec.Codec;
 import io.evenkeel.internal.codec.CodecRegistry;
 import io.evenkeel.internal.codec.RowType;
 import io.evenkeel.internal.codegen.FailedRowException;
@@ -11,6 +10,7 @@ import io.evenkeel.internal.vector.BatchHasher;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -122,11 +122,10 @@ public final class GroupTable {
         if (table == null) {
             table = GroupByHash.of(type);
             keys = table;
-        } else if (!keyTypeMatcher.matches(table.rowType(), type)) {
-            Codec<Object> current = table.rowType().ownCodec();
-            Codec<Object> covering = codecs.covering(current, type.ownCodec()).orElse(codecs.tagged());
-            if (!covering.descriptor().equals(current.descriptor())) {
-                table = table.widened(RowType.of(covering));
+        } else {
+            Optional<RowType> wider = keyTypeMatcher.widened(table.rowType(), type, codecs);
+            if (wider.isPresent()) {
+                table = table.widened(wider.get());
                 keys = table;
             }
         }
@@ -135,13 +134,7 @@ public final class GroupTable {
 
     /** Returns the keys as a batch of the table's key type. */
     private Batch converted(Batch batch) {
-        RowType type = widen(batch.rowType()).rowType();
-        if (keyTypeMatcher.matches(type, batch.rowType())) {
-            return batch;
-        }
-        Batch wider = new Batch(type);
-        wider.recode(batch);
-        return wider;
+        return keyTypeMatcher.converted(batch, widen(batch.rowType()).rowType());
     }
 
     private void addKeys(Batch batch) {

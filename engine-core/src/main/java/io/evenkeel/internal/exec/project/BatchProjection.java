@@ -110,7 +110,7 @@ final class BatchProjection {
 
     /** Projects the rows that are not null, and then spreads them to their positions. */
     private boolean takePresent(Vector isPresent, Vector[] columns, int[] positions, int count) {
-        if (isPresent.isConstant() && isPresent.get(0) != 0) {
+        if (isPresent.isAlwaysSet()) {
             return takeParts(columns, positions, count);
         }
         int[] present = new int[count];

@@ -85,7 +85,7 @@ public final class BatchView {
         for (int flag = assumedPresent.nextSetBit(0); flag >= 0; flag = assumedPresent.nextSetBit(flag + 1)) {
             Vector isPresent = batch.column(flag);
             isPresent.settle(batch.size());
-            hasNulls.set(flag, !isPresent.isConstant() || isPresent.get(0) == 0);
+            hasNulls.set(flag, !isPresent.isAlwaysSet());
         }
         if (hasNulls.intersects(assumedPresent)) {
             loops = RecordLoops.of(form(rowType, 0));

@@ -84,7 +84,7 @@ final class ScanVectors {
             } else if (flags.get(column)) {
                 columns[column].settle(size);
             }
-            if (flags.get(column) && !hasNulls.get(column) && !isAllOnes(columns[column])) {
+            if (flags.get(column) && !hasNulls.get(column) && !columns[column].isAlwaysSet()) {
                 hasNulls.set(column);
                 narrowed = null;
             }
@@ -93,10 +93,6 @@ final class ScanVectors {
             narrowed = loops.on(withoutUnusedFlags(loops.form()));
         }
         return new ColumnRows(narrowed, columns, size, written);
-    }
-
-    private static boolean isAllOnes(Vector flag) {
-        return flag.isConstant() && flag.get(0) != 0;
     }
 
     /** Every column of a schema is nullable, but only a number that cannot be null is copied without a call. */
