@@ -116,7 +116,7 @@ public final class Aggregator<V, R> implements GroupColumn<V, R> {
      * Returns the result for no values: 0 for counts, and null for most other aggregators. An exception of a function
      * given to {@link #mapped} is rethrown.
      */
-    @SuppressWarnings("unchecked") // the supplier returns what the type says
+    @SuppressWarnings("unchecked") // the supplier returns the declared type
     public @Nullable R empty() throws Exception {
         return empty == null ? null : (R) empty.get();
     }
@@ -156,7 +156,7 @@ public final class Aggregator<V, R> implements GroupColumn<V, R> {
         return finish;
     }
 
-    @SuppressWarnings("unchecked") // what flows is what the user's types say; a plan holds functions of Object
+    @SuppressWarnings("unchecked") // the values have the user's declared types; a plan holds functions of Object
     private static SerializableFunction<Object, Object> untyped(SerializableFunction<?, ?> function) {
         return (SerializableFunction<Object, Object>) function;
     }

@@ -243,7 +243,7 @@ public final class Aggregators {
     }
 
     /** Computes two aggregates in one pass. */
-    @SuppressWarnings("unchecked") // the parts give what their types say
+    @SuppressWarnings("unchecked") // the parts return their declared types
     public static <V, A, B> Aggregator<V, Pair<A, B>> both(
             Aggregator<? super V, A> first, Aggregator<? super V, B> second) {
         SerializableFunction<Object, Object> left = element(0);
@@ -268,7 +268,7 @@ public final class Aggregators {
                 .toList());
     }
 
-    @SuppressWarnings("unchecked") // the array has what the result's type says
+    @SuppressWarnings("unchecked") // the array element has the declared result type
     private static <A, R> SerializableFunction<A, R> element(int place) {
         return (SerializableFunction<A, R>) (SerializableFunction<?, ?>) new ElementAt(place);
     }

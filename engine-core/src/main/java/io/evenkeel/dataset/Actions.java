@@ -108,7 +108,7 @@ final class Actions {
     }
 
     /** Wraps a row in an array, because rows may be null and the queue rejects null. */
-    @SuppressWarnings("unchecked") // nobody looks at the array's class
+    @SuppressWarnings("unchecked") // the array's class is never inspected
     private static <T> T[] boxed(T row) {
         return (T[]) new Object[] {row};
     }

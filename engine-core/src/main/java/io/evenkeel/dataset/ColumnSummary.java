@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@link Dataset#describe} reports of one column. The figures are exact: one aggregation counts every value of every column,
- * and a second one summarizes the counts. Immutable.
+ * The statistics that {@link Dataset#describe} reports for one column. The figures are exact: one aggregation counts
+ * every value of every column, and a second one summarizes the counts. Immutable.
  *
  * @param min null if the values have no order
  * @param frequent the most frequent values as strings, with their counts

@@ -394,7 +394,7 @@ public abstract sealed class DatasetActions<T> permits DatasetOutputs {
         return summarize(checked("summarize", aggregator), aggregator);
     }
 
-    @SuppressWarnings("unchecked") // the aggregator gives what its type says
+    @SuppressWarnings("unchecked") // the aggregator returns its declared type
     private <R> Optional<R> summarize(CallSite site, Aggregator<? super T, R> aggregator) {
         PartitionAction<T, List<Object>> combine = (PartitionAction<T, List<Object>>)
                 (PartitionAction<?, ?>) Actions.combine(aggregator.input(), aggregator.combiner());

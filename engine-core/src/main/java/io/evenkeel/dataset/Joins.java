@@ -35,7 +35,7 @@ final class Joins {
                         spread(rewriting, type, left, other, skew.get().inPartitions(partitions)));
     }
 
-    @SuppressWarnings("unchecked") // the type says what the values are
+    @SuppressWarnings("unchecked") // the values have the declared type
     private static <K, R> KeyedDataset<K, R> spread(
             SkewRewriting rewriting, JoinType type, KeyedDataset<K, ?> left, KeyedDataset<K, ?> right, Skew skew) {
         return (KeyedDataset<K, R>) left.session

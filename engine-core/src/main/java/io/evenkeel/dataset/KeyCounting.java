@@ -73,7 +73,7 @@ final class KeyCounting {
     }
 
     /** Returns a key's share, with bounds widened for sampling error by the Wilson score interval (1927). */
-    @SuppressWarnings("unchecked") // the keys are what the user's types say
+    @SuppressWarnings("unchecked") // the keys have the user's declared type
     private static <K> KeyShare<K> share(KeyEntry entry, KeySketch sketch, long rows, CodecRegistry codecs) {
         KeySample sample = entry.sample();
         Optional<K> key = sample instanceof KeySample.Whole whole

@@ -452,7 +452,7 @@ public final class KeyedDataset<K, V> extends KeyedActions<K, V> {
         return sortedGroups(site, order, null);
     }
 
-    @SuppressWarnings("unchecked") // the values are V, as the dataset's type says
+    @SuppressWarnings("unchecked") // the values are V, as the dataset's type declares
     private KeyedDataset<K, Iterable<V>> sortedGroups(
             CallSite site, SerializableComparator<? super V> order, @Nullable SerializableFunction<?, ?> field) {
         ReduceOperator group = new ReduceOperator.Group(

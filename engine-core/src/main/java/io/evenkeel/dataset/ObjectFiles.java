@@ -32,7 +32,7 @@ final class ObjectFiles {
         }
     }
 
-    @SuppressWarnings("unchecked") // the program says what the rows are
+    @SuppressWarnings("unchecked") // the program declares the row type
     static <T> RowSource<T> read(String directory) {
         return (RowSource<T>) CheckpointSource.ofDirectory(directory);
     }

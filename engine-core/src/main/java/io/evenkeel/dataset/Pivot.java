@@ -131,7 +131,7 @@ final class Pivot {
         }
     }
 
-    /** What some cells show of the result's columns. Confined to one thread. */
+    /** Infers the result's columns from cells. Confined to one thread. */
     private static final class Survey {
 
         private final boolean findsValues;

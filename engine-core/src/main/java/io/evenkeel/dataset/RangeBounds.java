@@ -121,7 +121,7 @@ final class RangeBounds {
         List<Object> bounds = new ArrayList<>();
         for (int next = 0; next < sample.size(); ) {
             Object key = sample.get(next).key();
-            double weight = sample.get(next++).weight(); // whatever its compareTo says of itself
+            double weight = sample.get(next++).weight(); // even if its compareTo is not reflexive
             while (next < sample.size() && order.compare(sample.get(next).key(), key) == 0) {
                 weight += sample.get(next++).weight();
             }

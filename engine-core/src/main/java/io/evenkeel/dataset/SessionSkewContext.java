@@ -83,7 +83,7 @@ final class SessionSkewContext implements SkewRewriting {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // what values are combined to is C, as the operation's type says
+    @SuppressWarnings("unchecked") // the combined values are C, as the operation's type declares
     public <K, V, C> KeyedDataset<K, C> combine(KeyedDataset<K, V> rows, OptionalInt partitions) {
         return (KeyedDataset<K, C>) rows.combined(site, combiner(), partitions);
     }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decides whether values of two classes may be equal. Joins and set operations refuse inputs that never are. The
+ * Decides whether values of two classes may be equal. Joins and set operations reject inputs that never are. The
  * constants differ in the classes that the comparison converts to each other.
  */
 enum TypeEquality {

@@ -9,16 +9,17 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What followed an example's name on the command line: flags such as {@code --overwrite}, options such as
- * {@code --partitions 4}, {@code --partitions=4} or {@code -n 4}, and operands; after {@code --} all are operands. Immutable.
+ * The command-line arguments after an example's name: flags such as {@code --overwrite}, options such as
+ * {@code --partitions 4}, {@code --partitions=4} or {@code -n 4}, and operands; after {@code --} all are operands.
+ * Immutable.
  *
  * @param flags which flags were given
- * @param options values by option; of one given twice the last
+ * @param options values by option; the last one wins if an option is repeated
  * @param operands the rest, in order
  */
 public record Arguments(Set<String> flags, Map<String, String> options, List<String> operands) {
 
-    /** Copies what it is given. */
+    /** Copies the collections. */
     public Arguments {
         flags = Set.copyOf(flags);
         options = Map.copyOf(options);
@@ -26,9 +27,9 @@ public record Arguments(Set<String> flags, Map<String, String> options, List<Str
     }
 
     /**
-     * Reads a command line.
+     * Parses a command line.
      *
-     * @throws UsageException if it has a flag or option that is not known, or an option without value
+     * @throws UsageException if it has an unknown flag or option, or an option without a value
      */
     public static Arguments parse(List<String> arguments, Set<String> knownFlags, Set<String> knownOptions) {
         Set<String> flags = new TreeSet<>();
@@ -51,7 +52,7 @@ public record Arguments(Set<String> flags, Map<String, String> options, List<Str
         }
     }
 
-    /** Whether a flag was given. */
+    /** Returns whether a flag is set. */
     public boolean has(String flag) {
         return flags.contains(flag);
     }

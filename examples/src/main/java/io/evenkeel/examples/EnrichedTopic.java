@@ -16,22 +16,24 @@ import org.jspecify.annotations.Nullable;
  * A topic whose messages are those of another one with more fields. Immutable.
  *
  * @param client settings of Kafka's clients
- * @param name that of the runs
+ * @param name the run name
  */
 record EnrichedTopic(String bootstrap, Map<String, String> client, String from, String to, String name) {
 
-    /** A message as far as it matters here. */
-    @SuppressWarnings("ArrayRecordComponent") // nobody writes to it
+    /** The parts of a message that this example uses. */
+    @SuppressWarnings("ArrayRecordComponent") // the array is never modified
     record Message(byte @Nullable [] key, @Nullable Map<String, Object> fields) {
 
-        /** The text that is compared; null matches nothing. */
+        /** Returns the join key as a string; null matches nothing. */
         @Nullable
         String text(String column) {
             Object value = fields == null ? null : fields.get(column);
             return value == null ? null : JsonText.of(value);
         }
 
-        /** With the columns of a row; one whose name is taken gets {@code _right} behind it. */
+        /**
+         * Returns the message with a row's columns added; a name that is already in use gets the suffix {@code _right}.
+         */
         Message with(Map<String, String> row, String on) {
             Map<String, Object> all = new LinkedHashMap<>(fields == null ? Map.of() : fields);
             row.forEach((column, value) -> {
@@ -47,7 +49,7 @@ record EnrichedTopic(String bootstrap, Map<String, String> client, String from, 
         }
     }
 
-    /** Writes what came since the last run; gives how many messages that are. */
+    /** Writes the messages that arrived since the last run, and returns their number. */
     @SuppressWarnings("NullAway") // a key may be null, and matches nothing then
     long write(String file, String column, Arguments flags) {
         try (EngineSession session = EngineSession.builder().build()) {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Writes a text of wanted size with a wanted number of distinct words, some frequent and most rare, from a seed. */
+/** Generates a text of a given size and number of distinct words, some frequent and most rare, from a seed. */
 public final class GenerateText implements ExampleProgram {
 
     private static final String BYTES = "--bytes";

@@ -6,12 +6,12 @@ import java.io.OutputStream;
 import java.util.SplittableRandom;
 
 /**
- * A text of pronounceable words, each at least once. Word number {@code n} comes up about {@code 1/n} times as often as
+ * A text of pronounceable words, each at least once. Word number {@code n} occurs about {@code 1/n} times as often as
  * the first; new words are spread evenly over the text. Immutable: writing it again gives the same bytes.
  *
- * @param bytes how long it is, give or take a line
+ * @param bytes the length, to within a line
  * @param distinctWords how many different words it has
- * @param seed texts of other seeds differ
+ * @param seed different seeds generate different text
  */
 record GeneratedText(long bytes, long distinctWords, long seed) {
 
@@ -20,7 +20,7 @@ record GeneratedText(long bytes, long distinctWords, long seed) {
     private static final int SYLLABLES = CONSONANTS.length() * VOWELS.length();
     private static final int LINE_LENGTH = 80;
 
-    /** Refuses a text that is too short for its words. */
+    /** Rejects a length that is too short for the words. */
     GeneratedText {
         long needed = Math.multiplyExact(distinctWords, (long) lengthOf(distinctWords - 1) + 1);
         if (needed > bytes) {
@@ -66,7 +66,7 @@ record GeneratedText(long bytes, long distinctWords, long seed) {
         target.write('\n');
     }
 
-    /** One of the known words, the first ones most often: its logarithm is spread evenly. */
+    /** Returns a random known word, the first ones most often: the logarithm of its rank is uniformly distributed. */
     private static long drawn(SplittableRandom random, long known) {
         long rank = (long) Math.exp(random.nextDouble() * Math.log(known + 1.0));
         return Math.min(rank, known) - 1;

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** The options that say what an input is, where its files don't show it or show something else. Stateless. */
+/** The options that specify an input's format where detection fails or is wrong. Stateless. */
 public final class InputFlags {
 
     private static final String PACKING = "--packing";
@@ -39,14 +39,14 @@ public final class InputFlags {
 
     private static final Set<String> OF_TEXT = Set.of(PACKING, CHARSET, MALFORMED);
 
-    /** What programs say of the ones of lines. */
+    /** The help on the options for text input. */
     public static final String TEXT_USAGE = """
             The charset and compression of each input file are detected; these flags override that:
               --charset NAME       such as windows-1252
               --packing NAME       such as gzip, or none
               --malformed WHAT     handling of invalid bytes: replace, keep or refuse""";
 
-    /** What programs say of the ones of tables. */
+    /** The help on the options for table input. */
     public static final String TABLE_USAGE = """
             Inputs are CSV or JSON lines. The format of each file is detected; if a file is ambiguous, or detection is
             wrong, use these flags:
@@ -61,14 +61,14 @@ public final class InputFlags {
 
     private InputFlags() {}
 
-    /** Those of lines, and others. */
+    /** Returns the options for text input, plus the given ones. */
     public static Set<String> ofText(String... others) {
         Set<String> all = new TreeSet<>(OF_TEXT);
         all.addAll(List.of(others));
         return Set.copyOf(all);
     }
 
-    /** Those of tables, and others. */
+    /** Returns the options for table input, plus the given ones. */
     public static Set<String> ofTables(String... others) {
         Set<String> all = new TreeSet<>(OF_TEXT);
         all.addAll(List.of(others));
@@ -89,7 +89,7 @@ public final class InputFlags {
         return Set.copyOf(all);
     }
 
-    /** A reader of lines. */
+    /** Returns a reader of lines. */
     public static TextReader text(EngineSession session, String path, Arguments arguments) {
         TextReader reader = session.text(path);
         reader = said(reader, arguments, CHARSET, InputFlags::charset, TextReader::charset);
@@ -97,7 +97,7 @@ public final class InputFlags {
         return said(reader, arguments, MALFORMED, InputFlags::malformed, TextReader::malformed);
     }
 
-    /** A reader of JSON lines. */
+    /** Returns a reader of JSON lines. */
     public static JsonReader json(EngineSession session, String path, Arguments arguments) {
         JsonReader reader = session.json(path);
         reader = said(reader, arguments, CHARSET, InputFlags::charset, JsonReader::charset);
@@ -106,7 +106,7 @@ public final class InputFlags {
         return skipsBadRows(arguments) ? reader.skipBadRows() : reader;
     }
 
-    /** A reader of CSV. */
+    /** Returns a CSV reader. */
     public static CsvReader csv(EngineSession session, String path, Arguments arguments) {
         CsvReader reader = session.csv(path);
         reader = said(reader, arguments, CHARSET, InputFlags::charset, CsvReader::charset);
@@ -131,7 +131,7 @@ public final class InputFlags {
         return skipsBadRows(arguments) ? reader.skipBadRows() : reader;
     }
 
-    /** The format that was said: {@code csv} or {@code json}. */
+    /** Returns the specified format: {@code csv} or {@code json}. */
     public static Optional<String> format(Arguments arguments) {
         return arguments.options().containsKey(FORMAT)
                 ? Optional.of(choice(arguments, FORMAT, "csv", "json"))
@@ -142,7 +142,7 @@ public final class InputFlags {
         return choice(arguments, BAD_ROWS, "fail", "skip").equals("skip");
     }
 
-    /** The reader, told the value of an option if that was given. */
+    /** Returns the reader with an option applied, if that option is set. */
     private static <R, V> R said(
             R reader, Arguments arguments, String option, Function<String, V> value, BiFunction<R, V, R> change) {
         String text = arguments.options().get(option);

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 
-/** Reads a topic of Kafka since the last run, joins a CSV file, and writes another topic, each message once. */
+/** Reads a Kafka topic since the last run, joins a CSV file, and writes another topic, each message once. */
 public final class KafkaEnrichment implements ExampleProgram {
 
     private static final String BOOTSTRAP = "--bootstrap";

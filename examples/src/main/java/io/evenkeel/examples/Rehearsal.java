@@ -17,18 +17,18 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Asks some questions of a small table, and then starts a program: an archive of classes that is made of this run has those of
- * programs on tables, too. Stateless.
+ * Runs some queries on a small table and then starts a program, so that a class data archive of this run also has the
+ * classes that table programs need. Stateless.
  */
 public final class Rehearsal {
-    /** Just enough to lie in columns. */
+    /** Just enough rows for columnar execution. */
     private static final int ROWS = 600;
 
     private Rehearsal() {}
 
     record Sale(int id, String shop, LocalDate day, double amount) {}
 
-    /** Takes the main class of the program, and that one's arguments. */
+    /** Accepts the program's main class, followed by its arguments. */
     public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
         Path directory = Files.createTempDirectory("evenkeel-rehearsal");
         try (EngineSession session = EngineSession.builder()

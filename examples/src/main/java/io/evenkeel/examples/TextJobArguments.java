@@ -9,8 +9,8 @@ import java.util.Set;
  * The command line of an example that turns text into text: {@code [--overwrite] [--partitions N] INPUT OUTPUT}.
  * Immutable.
  *
- * @param overwrite whether an output directory that is there is replaced
- * @param partitions how many output files are wanted
+ * @param overwrite whether an existing output directory is replaced
+ * @param partitions the requested number of output files
  * @param input file, directory or pattern
  * @param output directory
  */
@@ -25,7 +25,7 @@ record TextJobArguments(boolean overwrite, OptionalInt partitions, String input,
         return of(Arguments.parse(arguments, Set.of(OVERWRITE), Set.of(PARTITIONS)));
     }
 
-    /** The same of an example that knows other options, too. */
+    /** Returns the arguments of an example that also has other options. */
     static TextJobArguments of(Arguments parsed) {
         List<String> operands = parsed.operands();
         if (operands.size() != 2) {

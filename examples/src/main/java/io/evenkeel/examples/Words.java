@@ -3,12 +3,12 @@ package io.evenkeel.examples;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The words of a text: what stands between ASCII white space, as {@code tr -s '[:space:]' '\n'} has it. */
+/** Splits text into words at ASCII white space, like {@code tr -s '[:space:]' '\n'}. */
 public final class Words {
 
     private Words() {}
 
-    /** The words of a line, in order; none for a blank line. */
+    /** Returns the words of a line, in order; none for a blank line. */
     public static List<String> split(String line) {
         List<String> words = new ArrayList<>();
         int length = line.length();

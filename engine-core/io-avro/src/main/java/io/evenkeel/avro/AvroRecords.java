@@ -13,7 +13,7 @@ import org.apache.avro.file.DataFileReader;
 import org.apache.avro.generic.GenericRecord;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of some pieces of files. Confined to one thread; whoever creates it closes it. */
+/** The rows of some file splits. Confined to one thread; its creator closes it. */
 final class AvroRecords<R> implements Iterator<R>, Closeable {
 
     private final AvroRows rows;

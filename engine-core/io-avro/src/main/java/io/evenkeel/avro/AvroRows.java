@@ -22,7 +22,7 @@ record AvroRows(
         List<CommonType> types)
         implements Serializable {
 
-    /** What a row is. */
+    /** The representation of a row. */
     enum Form {
         RECORDS,
         LISTS,

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the values at one position of the rows have in common, so that equal values are {@code equals} whichever file
+ * The common type of the values at one position of the rows, so that equal values are {@code equals} whichever file
  * they come from. It refers to nested positions by their index in the list that {@link CommonTypes} returns, because a
  * record may contain itself. Immutable.
  *

@@ -160,7 +160,7 @@ final class CommonTypes {
         return types.stream().filter(AvroTypes::isNumber).toList();
     }
 
-    /** Returns the fields of all files. The keys tell the records of a union apart, so these are merged by name. */
+    /** Returns the fields of all files. The keys distinguish the records of a union, so these are merged by name. */
     private static Map<String, List<String>> keys(List<Schema> stored, List<Schema> records) {
         boolean isByName = stored.stream()
                 .anyMatch(type -> only(Schema.Type.RECORD, AvroTypes.branches(List.of(type)), record -> record)

@@ -20,7 +20,7 @@ final class RecordDecoder {
     private final List<Step> steps = new ArrayList<>();
 
     /**
-     * Where a field goes, and as what.
+     * The destination and the type of a field.
      *
      * @param index in the array of values
      * @param position of its {@link CommonType}

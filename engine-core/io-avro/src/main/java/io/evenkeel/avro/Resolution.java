@@ -134,7 +134,7 @@ final class Resolution {
         return union.getTypes().stream().filter(type -> type.getType() == Schema.Type.RECORD);
     }
 
-    /** The library reads a record as any other whose fields fit, but in a union the name tells records apart. */
+    /** The library reads a record as any other whose fields fit, but in a union the name distinguishes records. */
     private static boolean isRenamed(Resolver.Action action) {
         return taken(action) instanceof Resolver.RecordAdjust record
                 && !record.writer.getName().equals(record.reader.getName());

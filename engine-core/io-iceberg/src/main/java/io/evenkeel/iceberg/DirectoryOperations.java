@@ -87,7 +87,7 @@ final class DirectoryOperations implements TableOperations {
         return current;
     }
 
-    /** The hint may be missing, behind or partly written. */
+    /** The hint may be missing, stale or partly written. */
     private int hint() {
         try (InputStream in = TableStorage.open(metadataFileLocation(HINT))) {
             return Math.max(0, Integer.parseInt(new String(in.readNBytes(16), StandardCharsets.UTF_8).strip()));

@@ -31,7 +31,7 @@ record EqualityDeletes(TableSchema keys, List<String> locations, long maxBytes) 
     private static final int HEAP_SHARE = 32;
     private static final int ENTRY_BYTES = 96;
 
-    /** Keys that fit in one block are kept for the task's next file, which often has the same deletes. */
+    /** Keys that fit in one block are cached for the task's next file, which often has the same deletes. */
     @SuppressWarnings("unchecked") // only this class puts sets under such keys
     void mark(TableFile file, BitSet deleted, Map<Object, Object> cache) throws IOException {
         Set<String> cached = (Set<String>) cache.get(this);

@@ -26,7 +26,7 @@ final class KeySource implements RowSource<KeySource.KeyedPosition> {
     /**
      * A row.
      *
-     * @param key a {@code Long} for one column of whole numbers, and otherwise a string
+     * @param key a {@code Long} for one column of integers, and otherwise a string
      * @param position the index of its file in the high half, and its position in that file in the low half
      */
     record KeyedPosition(Object key, long position) {}

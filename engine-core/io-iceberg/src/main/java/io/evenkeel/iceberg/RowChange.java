@@ -42,7 +42,10 @@ import org.apache.iceberg.types.Comparators;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
-/** What a write adds to a table and deletes from it, planned for each attempt to commit. Confined to one thread. */
+/**
+ * The rows that a write adds to a table and deletes from it, planned for each attempt to commit. Confined to one
+ * thread.
+ */
 final class RowChange {
 
     private final TableAddress address;

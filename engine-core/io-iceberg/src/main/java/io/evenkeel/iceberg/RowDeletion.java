@@ -137,7 +137,7 @@ final class RowDeletion {
     }
 
     /**
-     * What a task needs to write the deletes of a data file.
+     * The information that a task needs to write the deletes of a data file.
      *
      * @param prefix the start of the new file's location
      */

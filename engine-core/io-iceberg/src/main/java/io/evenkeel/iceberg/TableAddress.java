@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import org.apache.iceberg.MetadataTableType;
 
 /**
- * Where a table is, or is to be created. Immutable.
+ * The location of an existing or new table. Immutable.
  *
  * @param versionOf the table of which Spark would take the name for a branch, tag, snapshot or metadata table
  */

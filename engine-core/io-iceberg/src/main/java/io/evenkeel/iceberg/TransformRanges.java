@@ -10,8 +10,9 @@ import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.types.Type;
 
 /**
- * Where the library's partition transforms overflow, so that partitions no longer have the order of their values:
- * {@code truncate} near the smallest int or long, and {@code hour} more than 245,000 years from 1970. Immutable.
+ * The ranges in which the library's partition transforms overflow, so that partitions no longer have the order of their
+ * values: {@code truncate} near the smallest int or long, and {@code hour} more than 245,000 years from 1970.
+ * Immutable.
  */
 record TransformRanges(List<PartitionField> fields) {
 
@@ -44,7 +45,7 @@ record TransformRanges(List<PartitionField> fields) {
         return micros > MAX_HOUR_MICROS || micros < -MAX_HOUR_MICROS;
     }
 
-    /** Returns whether a column has whole numbers that a transform truncates. */
+    /** Returns whether a column has integers that a transform truncates. */
     boolean isTruncated(int column, Type type) {
         return (type.typeId() == Type.TypeID.INTEGER || type.typeId() == Type.TypeID.LONG)
                 && fields.stream().anyMatch(field -> field.sourceId() == column && width(field) > 0);

@@ -31,7 +31,7 @@ record MeasuredJoin(long saved, long nanos, List<Long> taskNanos, List<String> c
     /** An order of some pieces on a day of the year. */
     record Order(String customer, int day, int pieces) {}
 
-    /** So many cents less for each piece, on the days from one up to another. */
+    /** A discount in cents per piece for a range of days. */
     record Agreement(int from, int to, int cents) {
 
         static Agreement of(long customer, int number) {
@@ -51,10 +51,10 @@ record MeasuredJoin(long saved, long nanos, List<Long> taskNanos, List<String> c
     }
 
     /**
-     * Runs it.
+     * Runs the join.
      *
-     * @param levelled whether the engine may change the plan of the tasks, as it does unless told otherwise
-     * @param logs where the event log goes
+     * @param levelled whether skew mitigation is enabled, as it is by default
+     * @param logs the directory of the event log
      */
     static MeasuredJoin run(Path orders, boolean levelled, Path logs) {
         Watch watch = new Watch();
@@ -92,7 +92,7 @@ record MeasuredJoin(long saved, long nanos, List<Long> taskNanos, List<String> c
         }
     }
 
-    /** Keeps what is told of tasks. Told on one thread, and read when the action has returned. */
+    /** Records task events. Called on one thread, and read after the action has returned. */
     private static final class Watch implements EventListener {
 
         private final Map<StageId, List<Long>> taskNanos = new HashMap<>();

@@ -6,22 +6,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 
-/** Writes orders of which most have the same customer, as those have that are made without an account. */
+/** Writes orders of which most have the same customer, like orders placed without an account. */
 final class OrderTable {
 
     static final int CUSTOMERS = 2_000;
 
-    /** How many of ten orders. */
+    /** The number of guest orders in every ten. */
     static final int WITHOUT_ACCOUNT = 9;
 
     private OrderTable() {}
 
-    /** The name of a customer; the first is nobody in particular. */
+    /** Returns the name of a customer; the first is the guest. */
     static String customer(long number) {
         return number == 0 ? "guest" : "customer-" + number;
     }
 
-    /** The same number gives the same table. */
+    /** Writes the table, which depends only on the number of orders. */
     static void write(Path file, int orders) throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         try (BufferedWriter out = Files.newBufferedWriter(file)) {

@@ -117,7 +117,7 @@ public final class SkewDemo implements Command {
         return written;
     }
 
-    /** Else the first run would pay for what the JVM compiles. */
+    /** Warms up the JVM, so that the first run does not pay for JIT compilation. */
     private static void warmUp(Path directory) throws IOException {
         Path table = directory.resolve("warm-up.csv");
         Path logs = Files.createDirectories(directory.resolve("warm-up"));
@@ -137,7 +137,7 @@ public final class SkewDemo implements Command {
         return nanos / 1e9;
     }
 
-    /** The time of a run, and a bar for each of its longest tasks, drawn to the scale of another run. */
+    /** Prints the time of a run and a bar for each of its longest tasks, on the scale of another run. */
     private static void show(PrintStream out, String how, MeasuredJoin run, MeasuredJoin scale) {
         List<Long> tasks = run.taskNanos();
         tell(out, "%n%s: %.1f s, in %d tasks", how, seconds(run.nanos()), tasks.size());

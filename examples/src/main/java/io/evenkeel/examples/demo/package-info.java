@@ -1,4 +1,4 @@
-/** The subcommand {@code demo}: what levelling does to a skewed join, measured on the spot. */
+/** The subcommand {@code demo}: measures the effect of skew mitigation on a skewed join. */
 @NullMarked
 package io.evenkeel.examples.demo;
 

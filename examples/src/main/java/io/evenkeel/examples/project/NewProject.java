@@ -46,7 +46,7 @@ public final class NewProject implements Command {
         Maven finds Evenkeel after 'mvn -Pquick install' in its sources, once.
         """;
 
-    /** Stands in the build file behind this line. */
+    /** The line of the build file after which the repository is inserted. */
     private static final String PROPERTIES_END = "  </properties>\n";
 
     private static final String REPOSITORY = """
@@ -60,7 +60,7 @@ public final class NewProject implements Command {
           </repositories>
         """;
 
-    /** Where each file of the template goes. */
+    /** The destination of each template file. */
     private static final Map<String, String> FILES = Map.of(
             "pom.xml", "pom.xml",
             "gitignore", ".gitignore",
@@ -83,7 +83,7 @@ public final class NewProject implements Command {
         this.repository = repository;
     }
 
-    /** The one that an unpacked archive has: {@code repository/} beside {@code lib/}. */
+    /** Returns the repository of an extracted distribution: {@code repository/} beside {@code lib/}. */
     private static Optional<Path> besideJars() {
         CodeSource source = NewProject.class.getProtectionDomain().getCodeSource();
         return Optional.ofNullable(source)
@@ -162,7 +162,7 @@ public final class NewProject implements Command {
                 .orElse(text);
     }
 
-    /** A file of the template, with this version of the engine. */
+    /** Returns a template file with the engine's version filled in. */
     static String template(String file) throws IOException {
         try (InputStream in = NewProject.class.getResourceAsStream(file)) {
             if (in == null) {

@@ -1,4 +1,4 @@
-/** Makes projects for programs of users. */
+/** Creates projects for user programs. */
 @NullMarked
 package io.evenkeel.examples.project;
 

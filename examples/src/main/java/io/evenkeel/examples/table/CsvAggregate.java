@@ -83,7 +83,7 @@ public final class CsvAggregate implements ExampleProgram {
         }
     }
 
-    /** The values of all measures for each group. */
+    /** Returns the values of all measures for each group. */
     private static KeyedDataset<List<@Nullable String>, List<@Nullable Object>> measured(
             Dataset<List<String>> rows, List<Integer> groups, List<Measure> measures, Optional<Skew> skew) {
         KeyedDataset<List<@Nullable String>, List<Tally>> tallies =
@@ -120,7 +120,7 @@ public final class CsvAggregate implements ExampleProgram {
         return changed;
     }
 
-    /** A measure that looks at all values of a group: each value goes once, with how often it came up. */
+    /** Returns a measure that needs all values of a group. Each distinct value is shuffled once, with its count. */
     private static KeyedDataset<List<@Nullable String>, Object> apart(
             Dataset<List<String>> rows, List<Integer> groups, Measure measure) {
         int place = measure.place();

@@ -99,16 +99,16 @@ public final class CsvJoin implements ExampleProgram {
         return Collections.unmodifiableList(row);
     }
 
-    /** The texts that are compared; null, which matches nothing, where one of them is. */
+    /** Returns the join key; null, which matches nothing, if any of its strings is null. */
     private static @Nullable List<@Nullable String> key(List<String> row, List<Integer> places) {
         List<@Nullable String> key = Table.select(row, places);
         return key.contains(null) ? null : key;
     }
 
     /**
-     * Which columns the result has. Immutable.
+     * The columns of the result. Immutable.
      *
-     * @param leftOthers the places of the columns of the left side that are not compared
+     * @param leftOthers the indexes of the left side's non-key columns
      */
     record Layout(
             List<String> columns,

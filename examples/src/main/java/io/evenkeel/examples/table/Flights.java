@@ -17,7 +17,7 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Locale;
 
-/** Tells from which airports flights leave late, from a real table of flights and one of airports that come with it. */
+/** Reports departure delays by airport, from bundled tables of real flights and airports. */
 public final class Flights implements ExampleProgram {
 
     private static final int ROWS = 15;

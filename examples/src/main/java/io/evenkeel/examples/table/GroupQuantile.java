@@ -9,9 +9,9 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value below or at which a fraction of a group's values lies ({@code percentile_disc} of SQL), exactly and in bounded
- * memory: the group is iterated again and again, and each time two values from a sample of what is left cut the range that
- * holds the answer, until what is left fits into the sample. Confined to one call.
+ * Computes an exact quantile of a group's values (SQL's {@code percentile_disc}) in bounded memory. Each pass over the
+ * group samples the remaining candidates and narrows the range of the answer at two sampled values, until the
+ * candidates fit into the sample. Confined to one call.
  */
 final class GroupQuantile {
 
@@ -20,7 +20,7 @@ final class GroupQuantile {
     private final Iterable<Pair<String, Long>> values;
     private final int sampleSize;
 
-    /** The answer lies above this one, and at or below that one. */
+    /** The answer is greater than {@code above} and at most {@code atMost}. */
     private @Nullable String above;
 
     private @Nullable String atMost;
@@ -30,12 +30,14 @@ final class GroupQuantile {
         this.sampleSize = sampleSize;
     }
 
-    /** @param values distinct values with how often each comes up; may be iterated more than once */
+    /**
+     * @param values distinct values with their counts; may be iterated more than once
+     */
     static String of(Iterable<Pair<String, Long>> values, BigDecimal fraction) {
         return of(values, fraction, SAMPLE);
     }
 
-    /** The same with a sample of another size, at least 2. */
+    /** Returns the quantile, using the given sample size of at least 2. */
     static String of(Iterable<Pair<String, Long>> values, BigDecimal fraction, int sampleSize) {
         return new GroupQuantile(values, sampleSize).find(fraction);
     }
@@ -56,7 +58,7 @@ final class GroupQuantile {
         }
     }
 
-    /** How many values are at most so large, or are there if it is null. */
+    /** Returns the number of values up to the bound, or of all values if it is null. */
     private long countAtMost(@Nullable String bound) {
         long count = 0;
         for (Pair<String, Long> value : values) {
@@ -67,7 +69,7 @@ final class GroupQuantile {
         return count;
     }
 
-    /** Draws from what is left (Vitter 1985, algorithm R); gives how many distinct values and how many values that are. */
+    /** Samples the remaining candidates (Vitter 1985, algorithm R), and returns their distinct and total counts. */
     private long[] sample(List<Pair<String, Long>> sample, SplittableRandom random) {
         long[] left = {0, 0};
         for (Pair<String, Long> value : values) {
@@ -89,8 +91,8 @@ final class GroupQuantile {
     }
 
     /**
-     * Cuts the range at two values of the sample, near where the answer should be. The first is never the greatest of the
-     * sample, so that it always cuts something off.
+     * Narrows the range at two sampled values near the expected answer. The first is never the sample's maximum, so
+     * that the range always shrinks.
      */
     private void narrow(List<Pair<String, Long>> sample, long rank, double fraction) {
         long total = sample.stream().mapToLong(Pair::value).sum();
@@ -108,7 +110,7 @@ final class GroupQuantile {
         }
     }
 
-    /** The place of the first value with which there are so many. */
+    /** Returns the index of the first value at which the cumulative count reaches {@code wanted}. */
     private static int place(List<Pair<String, Long>> sorted, long wanted) {
         long sum = 0;
         for (int i = 0; i < sorted.size(); i++) {

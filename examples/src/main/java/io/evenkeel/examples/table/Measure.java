@@ -9,19 +9,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One number or value that is computed of each group. Immutable.
+ * An aggregate that is computed for each group. Immutable.
  *
- * @param kind what it is
- * @param column of which it is; empty for the count of rows
- * @param place of the column in the rows; -1 for the count of rows
- * @param fraction for {@link Kind#QUANTILE}, from above 0 to below 1
+ * @param kind the aggregate function
+ * @param column the input column; empty for the row count
+ * @param place the index of the column; -1 for the row count
+ * @param fraction for {@link Kind#QUANTILE}, between 0 and 1, both exclusive
  * @param title the name of its column in the result
  */
 record Measure(Kind kind, String column, int place, BigDecimal fraction, String title) implements Serializable {
 
     private static final Pattern QUANTILE = Pattern.compile("p(\\d{1,2}(\\.\\d+)?)");
 
-    /** What can be computed. */
+    /** The aggregate functions. */
     enum Kind {
         COUNT,
         SUM,
@@ -51,7 +51,7 @@ record Measure(Kind kind, String column, int place, BigDecimal fraction, String 
         return measures;
     }
 
-    /** Whether it looks at the numbers of its column. */
+    /** Returns whether it reads its column as numbers. */
     boolean ofNumbers() {
         return switch (kind) {
             case COUNT, DISTINCT -> false;
@@ -92,7 +92,7 @@ record Measure(Kind kind, String column, int place, BigDecimal fraction, String 
         return new Measure(kind, column, place, BigDecimal.ZERO, title);
     }
 
-    /** Whether it is computed from a few numbers that are kept for each group. */
+    /** Returns whether it is computed from a fixed-size state per group. */
     boolean isTallied() {
         return switch (kind) {
             case COUNT, SUM, MIN, MAX, AVG -> true;

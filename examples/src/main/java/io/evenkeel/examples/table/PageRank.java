@@ -43,7 +43,7 @@ public final class PageRank implements ExampleProgram {
                 where there is no link; ranks sum up to 1. After N iterations (default 10) they are close to it.""";
     }
 
-    /** A link, with how many leave its vertex. */
+    /** A link, with the out-degree of its source vertex. */
     record Link(String target, long links) {}
 
     @Override
@@ -93,7 +93,7 @@ public final class PageRank implements ExampleProgram {
         return new Pair<>(names[0], names[1]);
     }
 
-    /** One iteration: each vertex gives its rank to those it links to; what nobody is given is shared by all. */
+    /** Runs one iteration: each vertex passes its rank to its link targets, and the remainder is shared by all. */
     private static KeyedDataset<String, Double> step(
             Dataset<String> vertices,
             KeyedDataset<String, Link> links,

@@ -5,20 +5,20 @@ import io.evenkeel.dataset.SkewStep;
 import java.util.List;
 import java.util.Optional;
 
-/** The words of {@code --strategy}: what is done about keys with very many rows. Stateless. */
+/** The values of {@code --strategy}, which selects the handling of hot keys. Stateless. */
 final class Strategy {
 
-    /** Of joins; the first is taken unless one is said. */
+    /** The join strategies; the first is the default. */
     static final List<String> OF_JOINS = List.of("auto", "shuffle", "broadcast", "split", "salt", "replicate");
 
-    /** Of aggregations; likewise. */
+    /** The aggregation strategies; the first is the default. */
     static final List<String> OF_AGGREGATIONS = List.of("auto", "shuffle", "salt");
 
     private static final int PARTS = 10;
 
     private Strategy() {}
 
-    /** What to tell a join; empty for an ordinary one. */
+    /** Returns the skew strategy of a join; empty for an ordinary join. */
     static Optional<Skew> ofJoin(String word) {
         return switch (word) {
             case "auto" -> Optional.of(Skew.auto());
@@ -30,7 +30,7 @@ final class Strategy {
         };
     }
 
-    /** What to tell an aggregation; empty for an ordinary one. */
+    /** Returns the skew strategy of an aggregation; empty for an ordinary aggregation. */
     static Optional<Skew> ofAggregation(String word) {
         return switch (word) {
             case "auto" -> Optional.of(Skew.auto());

@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  * The rows of files with the names of their columns. Immutable.
  *
  * @param path of the files, for messages
- * @param columns the names, in the order of the rows' texts
- * @param reader gives the rows: texts, null where there is nothing; in the columns that it is told numbers as Java writes them
+ * @param columns the names, in column order
+ * @param reader returns the rows as nullable strings, with the numbers of the given columns in Java's format
  */
 record Table(String path, List<String> columns, Function<List<String>, Dataset<List<String>>> reader) {
 
     /**
-     * Names the files; they are read when a job runs.
+     * Returns the table of some files, which are read when a job runs.
      *
      * @throws UsageException if they have no header
      */
@@ -48,7 +48,7 @@ record Table(String path, List<String> columns, Function<List<String>, Dataset<L
                 numbers -> csv.plainNumbers(numbers.toArray(String[]::new)).rows(all));
     }
 
-    /** The fields of all objects are the columns, so that the objects are read twice. */
+    /** Returns a table whose columns are the fields of all objects, so the objects are read twice. */
     private static Table ofJson(String path, Dataset<Map<String, Object>> objects) {
         List<String> columns =
                 objects.flatMap(Map::keySet).distinct().sortBy(name -> name).collect();
@@ -59,7 +59,7 @@ record Table(String path, List<String> columns, Function<List<String>, Dataset<L
         return new Table(path, columns, numbers -> rows);
     }
 
-    @SuppressWarnings("NullAway") // rows hold null for nothing
+    @SuppressWarnings("NullAway") // rows hold null for missing values
     private static List<String> texts(Map<String, Object> object, List<String> columns) {
         List<String> texts = new ArrayList<>(columns.size());
         for (String column : columns) {
@@ -69,17 +69,17 @@ record Table(String path, List<String> columns, Function<List<String>, Dataset<L
         return Collections.unmodifiableList(texts);
     }
 
-    /** The rows as texts. */
+    /** Returns the rows as strings. */
     Dataset<List<String>> rows() {
         return reader.apply(List.of());
     }
 
-    /** The rows with the numbers of some columns as Java writes them. */
+    /** Returns the rows with the numbers of some columns in Java's format. */
     Dataset<List<String>> rows(List<String> numbers) {
         return reader.apply(numbers);
     }
 
-    /** The place of a column. */
+    /** Returns the index of a column. */
     int place(String column) {
         int place = columns.indexOf(column);
         if (place < 0) {
@@ -92,7 +92,7 @@ record Table(String path, List<String> columns, Function<List<String>, Dataset<L
         return place;
     }
 
-    /** The places of columns whose names are given with commas between them. A name may have commas itself. */
+    /** Returns the indexes of the columns in a comma-separated list. A name may itself contain commas. */
     List<Integer> places(String names) {
         String[] parts = names.split(",", -1);
         List<Integer> places = new ArrayList<>();
@@ -111,7 +111,7 @@ record Table(String path, List<String> columns, Function<List<String>, Dataset<L
         return String.join(",", Arrays.asList(parts).subList(from, to));
     }
 
-    /** Some of a row's texts. */
+    /** Returns the values of a row at the given indexes. */
     static List<@Nullable String> select(List<String> row, List<Integer> places) {
         List<@Nullable String> selected = new ArrayList<>(places.size());
         for (int place : places) {

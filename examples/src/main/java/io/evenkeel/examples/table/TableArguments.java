@@ -39,7 +39,7 @@ record TableArguments(Arguments arguments) {
         return arguments.operands().get(place);
     }
 
-    /** An option that must be given. */
+    /** Returns the value of a required option. */
     String required(String option) {
         String value = arguments.options().get(option);
         if (value == null) {
@@ -48,7 +48,7 @@ record TableArguments(Arguments arguments) {
         return value;
     }
 
-    /** An option that is one of some words. */
+    /** Returns the value of an option with fixed choices, of which the first is the default. */
     String choice(String option, List<String> choices) {
         String value = arguments.options().getOrDefault(option, choices.get(0));
         if (!choices.contains(value)) {
@@ -57,7 +57,7 @@ record TableArguments(Arguments arguments) {
         return value;
     }
 
-    /** As many partitions as were asked for, where that was asked for; the rows must come out of a shuffle. */
+    /** Returns the rows in the requested number of partitions, if any; the rows must be the output of a shuffle. */
     <T> Dataset<T> dealt(Dataset<T> rows) {
         long partitions = arguments.positive(PARTITIONS, 0);
         if (partitions > Integer.MAX_VALUE) {

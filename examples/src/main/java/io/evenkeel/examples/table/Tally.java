@@ -9,17 +9,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of one measure in some rows of a group; sums are exact, so that their order does not matter. Immutable.
+ * The partial aggregate of one measure over some rows of a group; sums are exact, so their order does not matter.
+ * Immutable.
  *
- * @param count rows in which there is a value
- * @param sum of the values; null where there is none, or it is not asked for
- * @param extreme the least or the greatest value; null likewise
+ * @param count the number of non-null values
+ * @param sum the sum of the values; null if there are none or it is not needed
+ * @param extreme the minimum or maximum; null likewise
  */
 record Tally(long count, @Nullable BigDecimal sum, @Nullable String extreme) {
 
     private static final MathContext QUOTIENT = new MathContext(25);
 
-    /** The tallies of one row, one for each measure. */
+    /** Returns the tallies of one row, one for each measure. */
     static List<Tally> of(List<String> row, List<Measure> measures) {
         List<Tally> tallies = new ArrayList<>(measures.size());
         for (Measure measure : measures) {
@@ -45,7 +46,7 @@ record Tally(long count, @Nullable BigDecimal sum, @Nullable String extreme) {
         };
     }
 
-    /** The tallies of two sets of rows together. */
+    /** Returns the merged tallies of two sets of rows. */
     static List<Tally> together(List<Tally> one, List<Tally> other, List<Measure> measures) {
         List<Tally> both = new ArrayList<>(measures.size());
         for (int i = 0; i < measures.size(); i++) {
@@ -65,7 +66,7 @@ record Tally(long count, @Nullable BigDecimal sum, @Nullable String extreme) {
         return new Tally(count + other.count, bothSums, better);
     }
 
-    /** The value of the measure, null where there is none. */
+    /** Returns the value of the measure; null if it has none. */
     @Nullable
     Object result(Measure.Kind kind) {
         return switch (kind) {

@@ -6,18 +6,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order of the texts of a column that may hold numbers: numbers come before other texts, as SQLite has it for columns of
- * numeric affinity. Numbers go by their value and, where that is equal, by length and text; other texts by their code points.
- * Stateless.
+ * The order of the strings of a column that may hold numbers: numbers come before other strings, as in SQLite's columns
+ * of numeric affinity. Numbers are ordered by value, then by length and text; other strings by code point. Stateless.
  */
 final class ValueOrder {
 
-    /** Above so many digits before or behind the point a text is no number. */
+    /** A string with more digits than this before or after the point is not a number. */
     private static final int MAX_DIGITS = 10_000;
 
     private ValueOrder() {}
 
-    /** The number that a text says, if it says one: in digits, with point and exponent if need be; spaces around it count not. */
+    /**
+     * Parses a string as a number, if it is one: digits with an optional point and exponent. Surrounding spaces are
+     * ignored.
+     */
     static Optional<BigDecimal> number(String text) {
         String stripped = text.strip();
         if (stripped.isEmpty() || !stripped.chars().allMatch(ValueOrder::mayStandInNumber)) {
@@ -72,7 +74,7 @@ final class ValueOrder {
         return Integer.compare(one.length(), other.length());
     }
 
-    /** The order as an object. */
+    /** Returns the order as a comparator. */
     static Comparator<String> comparator() {
         return ValueOrder::compare;
     }
