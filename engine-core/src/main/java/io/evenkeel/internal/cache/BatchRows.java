@@ -57,7 +57,7 @@ final class BatchRows implements Records<Object> {
         return true;
     }
 
-    /** The batch that has the next row; null at the end. */
+    /** Returns the batch that has the next row; null at the end. */
     private @Nullable ColumnRows current() {
         while ((batch == null || next == batch.size()) && batches.hasNext()) {
             batch = batches.next();

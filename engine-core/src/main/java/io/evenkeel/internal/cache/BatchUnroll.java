@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects rows in batches while there is memory for them, which is taken bit by bit as their estimated size grows.
- * Confined to one thread.
+ * Collects rows in batches while memory lasts, and acquires it incrementally as their estimated size grows. Confined to
+ * one thread.
  */
 final class BatchUnroll implements Closeable {
 
@@ -31,7 +31,7 @@ final class BatchUnroll implements Closeable {
         this.progress = progress;
     }
 
-    /** Takes rows until they end or memory does. True if they ended. */
+    /** Consumes rows until they end or memory runs out. Returns true if they ended. */
     boolean fill(Records<Object> source) throws Exception {
         return source.forEachRemaining(new Adding()) && !full;
     }
@@ -73,18 +73,18 @@ final class BatchUnroll implements Closeable {
         return memory.reserve(missing + ahead) || memory.reserve(missing);
     }
 
-    /** The rows that were taken, when not all were; closing them gives the memory back. */
+    /** Returns the rows consumed by an incomplete unroll; closing them releases the memory. */
     Records<Object> view() {
         return new BatchRows(batches.finish(), this);
     }
 
-    /** The block, when all rows were taken. Its memory is the block's from now. */
+    /** Returns the block after all rows were consumed. The block takes over the memory. */
     MemoryBlock finish() {
         List<CachedBatch> rows = batches.finish();
         return new MemoryBlock.Rows(rows, memory.keep(batches.bytes()));
     }
 
-    /** Gives the memory back. */
+    /** Releases the memory. */
     @Override
     public void close() {
         memory.close();

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a block in memory as encoded chunks, whatever form it has. Confined to one thread; whoever made it pins the form. */
+/**
+ * Reads an in-memory block as encoded chunks, whatever its representation. Confined to one thread; the creator pins the
+ * block.
+ */
 final class BlockChunks implements SerializedBatches {
 
     private final MemoryBlock form;
@@ -19,7 +22,7 @@ final class BlockChunks implements SerializedBatches {
     private boolean closed;
 
     /**
-     * @param onClose ends the pin
+     * @param onClose releases the pin
      */
     BlockChunks(MemoryBlock form, CodecRegistry codecs, int chunkBytes, Runnable onClose) {
         this.form = form;

@@ -6,16 +6,16 @@ import io.evenkeel.internal.id.CachePiece;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
-/** Names something that executors keep. Immutable. */
+/** Identifies a block that executors cache. Immutable. */
 public sealed interface BlockId extends Serializable {
 
-    /** The name, which is also the beginning of its file's name. */
+    /** Returns the name, which is also the prefix of its file name. */
     String name();
 
     /**
      * A partition of a persisted dataset.
      *
-     * @param dataset the plan node that says that it is persisted
+     * @param dataset the plan node that marks it as persisted
      * @param piece which piece of a split partition it is; null for a whole one
      */
     record DatasetBlock(

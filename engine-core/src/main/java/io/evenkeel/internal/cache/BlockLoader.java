@@ -6,7 +6,7 @@ import io.evenkeel.internal.memory.MemoryMode;
 import io.evenkeel.internal.record.Records;
 import java.io.IOException;
 
-/** Brings a block from disk back into memory, if there is room, while it is read. Confined to the task's thread. */
+/** Loads a block from disk back into memory while it is read, if there is room. Confined to the task's thread. */
 final class BlockLoader {
 
     private final BlockStore store;
@@ -21,7 +21,7 @@ final class BlockLoader {
         this.progress = new Progress(check);
     }
 
-    /** The rows of the chunks, which are closed with them; at once if they are in memory then. */
+    /** Returns the rows of the chunks. The chunks are closed with the rows, or at once if the block was loaded. */
     Records<Object> load(SerializedBatches chunks, DiskBlock disk) throws Exception {
         try {
             if (block.level().isDeserialized() && disk.parts().stream().anyMatch(this::holdsRecords)) {

@@ -34,15 +34,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What one executor keeps of persisted datasets, in memory and on disk.
+ * One executor's cached blocks of persisted datasets, in memory and on disk.
  *
- * <p>A block belongs to the attempt that made it until the driver has accepted that attempt and {@link #publish} is
- * called; nobody else sees it before (SPARK-41497). Who reads a block in memory pins it until the rows are closed; a
- * pinned block is not evicted, and one that is removed meanwhile gives its memory back afterwards. A block that can't be
- * read is forgotten and computed again.
+ * <p>A block is visible only to the attempt that created it until the driver has accepted that attempt and
+ * {@link #publish} is called (SPARK-41497). A reader pins an in-memory block until it closes the rows; a pinned block
+ * is not evicted, and if it is removed, its memory is released after the last reader. An unreadable block is dropped
+ * and recomputed.
  *
- * <p>Thread-safe. Files are written and memory is acquired outside of locks; the table's lock is taken before the memory
- * manager's where both are needed, and only to give memory back.
+ * <p>Thread-safe. Files are written and memory is acquired outside of locks; where both are needed, the table's lock is
+ * taken before the memory manager's, and only to release memory.
  */
 public final class BlockStore implements CachedBlocks {
 
@@ -65,14 +65,14 @@ public final class BlockStore implements CachedBlocks {
     private final DirectMemory slabs;
     private final ObjectSizes objectSizes = new ObjectSizes();
     private final BlockTable table = new BlockTable();
-    /** Blocks that no disk took. Who does not know it yet tries in vain once more. */
+    /** Blocks that could not be written to any disk. A writer that misses an entry only makes one more futile try. */
     private final Set<BlockId> unwritable = ConcurrentHashMap.newKeySet();
 
     private final AtomicInteger nextFile = new AtomicInteger();
     private final AtomicInteger evictions = new AtomicInteger();
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    /** Makes a store and lets it evict when tasks need the memory that blocks borrowed. */
+    /** Creates a store that evicts blocks when tasks need the memory that storage has borrowed. */
     public BlockStore(
             ExecutorId executor,
             MemoryManager manager,
@@ -93,9 +93,10 @@ public final class BlockStore implements CachedBlocks {
     }
 
     /**
-     * The rows of a partition: from here, from another executor, or computed, and then kept as the level says.
+     * Returns the rows of a partition: from this executor, from another one, or computed and then cached at the given
+     * level.
      *
-     * @param reader whose own blocks are seen too, and to whom a new one belongs
+     * @param reader the attempt that also sees its own unpublished blocks, and owns a new one
      * @param check throws if the task was cancelled
      */
     public Records<Object> readOrKeep(
@@ -105,7 +106,7 @@ public final class BlockStore implements CachedBlocks {
     }
 
     /**
-     * The same for any cache.
+     * Returns the rows of a partition of any cache, temporary or not.
      *
      * @param isTemporary whether the engine added the cache, so that rows which can't be serialized are held as objects
      */
@@ -145,7 +146,7 @@ public final class BlockStore implements CachedBlocks {
         }
     }
 
-    /** The rows as they are here; null if they are not, or can't be read. */
+    /** Returns the locally cached rows; null if they are absent or unreadable. */
     private @Nullable Records<Object> read(BlockId id, TaskAttemptId reader, Runnable check) throws Exception {
         BlockTable.Found found = table.find(id, reader);
         if (found == null) {
@@ -172,7 +173,7 @@ public final class BlockStore implements CachedBlocks {
         }
     }
 
-    /** The rows of a block in memory, which is pinned until they are closed. */
+    /** Returns the rows of an in-memory block, which is pinned until they are closed. */
     Records<Object> rowsOf(MemoryBlock memory) {
         return memory instanceof MemoryBlock.Rows rows
                 ? new BatchRows(rows.batches(), () -> unpin(memory))
@@ -212,7 +213,7 @@ public final class BlockStore implements CachedBlocks {
     }
 
     /**
-     * A block that everybody may see, as chunks; its memory is pinned until they are closed. Empty if it is not here.
+     * Returns a published block as chunks, or empty if it is absent. Its memory is pinned until they are closed.
      *
      * @throws IOException if it can't be read
      */
@@ -220,7 +221,7 @@ public final class BlockStore implements CachedBlocks {
         return chunks(id, null);
     }
 
-    /** The same; also one that only this attempt sees. */
+    /** Returns a block as chunks, including one that is visible only to this attempt. */
     public Optional<SerializedBatches> chunks(BlockId id, @Nullable TaskAttemptId reader) throws IOException {
         BlockTable.Found found = table.find(id, reader);
         if (found == null) {
@@ -260,7 +261,7 @@ public final class BlockStore implements CachedBlocks {
     }
 
     /**
-     * Takes a copy of a block from another executor; it belongs to the attempt that made the original.
+     * Stores a replica from another executor; it belongs to the attempt that created the original.
      *
      * @return false if there is no room for it
      */
@@ -273,7 +274,7 @@ public final class BlockStore implements CachedBlocks {
     }
 
     /**
-     * Adds a block and gives its rows.
+     * Adds a block and returns its rows.
      *
      * @throws EngineException with {@link ErrorCode#EXECUTOR_LOST} if the executor has ended
      */
@@ -300,7 +301,7 @@ public final class BlockStore implements CachedBlocks {
         return new UnrollMemory(manager, mode, evictor);
     }
 
-    /** Evicts blocks for something else that takes storage memory. */
+    /** Returns an evictor for other users of storage memory. */
     public StorageEvictor evictor() {
         return (mode, wanted) -> evict(mode, wanted, null, true);
     }
@@ -335,7 +336,7 @@ public final class BlockStore implements CachedBlocks {
         return freed;
     }
 
-    /** Writes a victim down; null if that fails, and then it is lost and will be computed again (SPARK-22083). */
+    /** Writes a victim to disk. Returns null on failure; the block is then lost and recomputed (SPARK-22083). */
     private @Nullable DiskBlock toDisk(BlockTable.Victim victim) {
         BlockId id = victim.block().id();
         try (DiskBlockWriter file = newFile(id, victim.block().maker());
@@ -344,7 +345,7 @@ public final class BlockStore implements CachedBlocks {
                 file.write(chunk);
             }
             return file.finish();
-        } catch (Throwable e) { // also an Error: the rows may be another job's than that which needs the memory
+        } catch (Throwable e) { // also an Error: the rows may belong to a job other than the one that needs the memory
             log().warn(
                             "{} could not be written to disk when memory was short",
                             id.name(),
@@ -362,7 +363,7 @@ public final class BlockStore implements CachedBlocks {
         return new DiskBlockWriter(files, directories, name);
     }
 
-    /** Remembers that a block could not be written, so that the next attempt does without; gives what to throw. */
+    /** Records that a block could not be written, so that the next attempt skips it. Returns the exception to throw. */
     IOException writeFailed(BlockId id, IOException problem) {
         if (!(problem instanceof ClosedChannelException)) {
             unwritable.add(id);
@@ -382,7 +383,7 @@ public final class BlockStore implements CachedBlocks {
         }
     }
 
-    /** Gives the memory of a block back that nobody uses. */
+    /** Releases the memory of an unused block. */
     void giveBack(MemoryBlock memory) {
         memory.free();
         manager.releaseStorage(memory.mode(), memory.heldBytes(), false);
@@ -454,22 +455,22 @@ public final class BlockStore implements CachedBlocks {
         return objectSizes;
     }
 
-    /** How many blocks left memory so that others had room. */
+    /** Returns the number of blocks evicted from memory. */
     public int evictions() {
         return evictions.get();
     }
 
-    /** How many blocks in memory are being read. */
+    /** Returns the number of in-memory blocks that are being read. */
     public long pinned() {
         return table.pinned();
     }
 
-    /** How many blocks there are, published or not. */
+    /** Returns the number of blocks, published or not. */
     public int size() {
         return table.size();
     }
 
-    /** Bytes of storage memory that blocks take, in use or in the making. */
+    /** Returns the bytes of storage memory that blocks hold, including blocks being unrolled. */
     public long memoryBytes(MemoryMode mode) {
         return manager.storageHeld(mode);
     }

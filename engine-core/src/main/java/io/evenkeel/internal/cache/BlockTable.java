@@ -16,17 +16,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The blocks of one executor in the order in which they were last used, with who reads them. Only bookkeeping: files are
- * written and memory is given back by whoever calls.
+ * The blocks of one executor in LRU order, with their pins. It only does bookkeeping: the caller writes files and
+ * releases memory.
  *
- * <p>Thread-safe: one lock, held for moments; under it nobody acquires, writes or waits.
+ * <p>Thread-safe: one lock, held briefly and never while acquiring memory, writing or waiting.
  */
 final class BlockTable {
 
-    /** Published blocks have no owner; the others are seen by theirs only. */
+    /** Published blocks have no owner; the others are visible only to their owner. */
     private record Key(BlockId id, @Nullable TaskAttemptId owner) {}
 
-    /** What of a block is no longer needed: memory to give back, a file to delete. */
+    /** The parts of a block that are no longer needed: memory to release, a file to delete. */
     record Leftovers(@Nullable MemoryBlock memory, @Nullable DiskBlock disk) {}
 
     /** A block as it was found; its memory is pinned. */
@@ -35,13 +35,13 @@ final class BlockTable {
             @Nullable MemoryBlock memory,
             @Nullable DiskBlock disk) {}
 
-    /** A block that is to leave memory; it is pinned, and nobody else drops it. */
+    /** A block chosen for eviction; it is pinned, and no other thread drops it. */
     record Victim(StoredBlock block, MemoryBlock memory, boolean toDisk) {}
 
     @GuardedBy("this")
     private final Map<Key, StoredBlock> blocks = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** What attempts made that is not published; some of it may have gone since. */
+    /** The unpublished blocks of each attempt; some may have been removed since. */
     @GuardedBy("this")
     private final Map<TaskAttemptId, Set<BlockId>> byMaker = new HashMap<>();
 
@@ -64,12 +64,15 @@ final class BlockTable {
         return new Found(block, memory, block.disk());
     }
 
-    /** Ends a pin. True if the memory is to be given back. */
+    /** Releases a pin. Returns true if the caller must release the memory. */
     synchronized boolean unpin(MemoryBlock memory) {
         return memory.unpin();
     }
 
-    /** Adds a block that only its maker sees, and pins its memory. False if it is too late: the executor has ended. */
+    /**
+     * Adds a block that is visible only to its creator, and pins its memory. Returns false if the executor has ended or
+     * the attempt has already added the block.
+     */
     synchronized boolean add(StoredBlock block) {
         if (closed || blocks.putIfAbsent(new Key(block.id(), block.maker()), block) != null) {
             return false;
@@ -82,8 +85,8 @@ final class BlockTable {
     }
 
     /**
-     * A block on disk lies in memory again, pinned. When it is gone, or somebody else did the same, this copy is not kept
-     * beyond its reading.
+     * Attaches a pinned in-memory copy to a block on disk. If the block was removed or already has a copy, this one is
+     * released after it is read.
      */
     synchronized void addMemory(StoredBlock block, MemoryBlock memory) {
         memory.pin();
@@ -104,10 +107,10 @@ final class BlockTable {
     }
 
     /**
-     * Chooses what leaves memory: blocks nobody reads, least recently used first.
+     * Returns the blocks to evict: unpinned ones, least recently used first.
      *
-     * @param except whose blocks stay; null if none do
-     * @param allOrNothing whether nothing is chosen when all of it would not be enough
+     * @param except the dataset whose blocks are exempt; null for none
+     * @param allOrNothing whether to return none if evicting all candidates would not free enough
      */
     synchronized List<Victim> victims(
             MemoryMode mode, long wantedBytes, @Nullable NodeId except, boolean allOrNothing) {
@@ -140,9 +143,9 @@ final class BlockTable {
     }
 
     /**
-     * A victim leaves memory.
+     * Removes a victim from memory.
      *
-     * @param disk what was written of it; null if nothing was
+     * @param disk its copy on disk; null if none was written
      */
     synchronized Leftovers dropped(Victim victim, @Nullable DiskBlock disk) {
         StoredBlock block = victim.block();
@@ -163,13 +166,13 @@ final class BlockTable {
         return new Leftovers(free ? memory : null, present ? null : disk);
     }
 
-    /** A victim stays in memory after all: it could not be written, and nothing could make it again. */
+    /** Leaves a victim in memory because it could not be written and can't be recomputed. */
     synchronized @Nullable MemoryBlock spared(Victim victim) {
         victim.memory().setDropping(false);
         return victim.memory().unpin() ? victim.memory() : null;
     }
 
-    /** A block's file is lost or damaged. */
+    /** Drops a block's missing or corrupt file. */
     synchronized @Nullable DiskBlock damaged(StoredBlock block) {
         DiskBlock disk = block.disk();
         if (disk == null || !isPresent(block)) {
@@ -182,7 +185,7 @@ final class BlockTable {
         return disk;
     }
 
-    /** The blocks that an attempt made and nobody else sees yet. */
+    /** Returns the unpublished blocks of an attempt. */
     synchronized List<BlockId> unpublished(TaskAttemptId maker) {
         List<BlockId> found = new ArrayList<>();
         for (BlockId id : byMaker.getOrDefault(maker, Set.of())) {
@@ -193,7 +196,7 @@ final class BlockTable {
         return found;
     }
 
-    /** Lets everybody see a block, unless there is one already. */
+    /** Makes a block visible to all tasks, unless one with its id is already published. */
     synchronized void publish(BlockId id, TaskAttemptId maker) {
         StoredBlock block = blocks.get(new Key(id, maker));
         if (block != null && !blocks.containsKey(new Key(id, null))) {
@@ -203,7 +206,7 @@ final class BlockTable {
         }
     }
 
-    /** Takes out what an attempt made and nobody else saw. */
+    /** Removes the unpublished blocks of an attempt. */
     synchronized List<Leftovers> discard(TaskAttemptId maker) {
         Set<BlockId> made = byMaker.remove(maker);
         if (made == null) {
@@ -229,7 +232,7 @@ final class BlockTable {
         return blocks.containsKey(new Key(id, null));
     }
 
-    /** What is published of a dataset: bytes in memory, then bytes on disk. */
+    /** Returns the size of a dataset's published blocks: bytes in memory, then bytes on disk. */
     synchronized long[] keptBytes(NodeId dataset) {
         long[] bytes = new long[2];
         for (StoredBlock block : blocks.values()) {
@@ -243,7 +246,7 @@ final class BlockTable {
         return bytes;
     }
 
-    /** Takes blocks out; those that are being read keep their memory until that ends. */
+    /** Removes blocks; those that are being read retain their memory until the read ends. */
     synchronized List<Leftovers> remove(Predicate<StoredBlock> unwanted) {
         List<Leftovers> leftovers = new ArrayList<>();
         blocks.values().removeIf(block -> {
@@ -256,13 +259,13 @@ final class BlockTable {
         return leftovers;
     }
 
-    /** Takes everything out, and nothing in any more. */
+    /** Removes all blocks and rejects new ones. */
     synchronized List<Leftovers> close() {
         closed = true;
         return remove(block -> true);
     }
 
-    /** How many blocks in memory are being read. */
+    /** Returns the number of in-memory blocks that are being read. */
     synchronized long pinned() {
         return blocks.values().stream()
                 .map(StoredBlock::memory)
@@ -271,7 +274,7 @@ final class BlockTable {
                 .count();
     }
 
-    /** How many blocks there are, published or not. */
+    /** Returns the number of blocks, published or not. */
     synchronized int size() {
         return blocks.size();
     }

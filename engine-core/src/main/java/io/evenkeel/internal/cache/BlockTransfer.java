@@ -11,39 +11,39 @@ import java.util.Optional;
 /** Reaches the blocks of other executors. Thread-safe. */
 public interface BlockTransfer {
 
-    /** Whether the program still wants this dataset to be kept. */
+    /** Returns whether the dataset is still persisted. */
     boolean isKept(NodeId dataset);
 
-    /** Whether a dataset's blocks can be computed again when they are lost. */
+    /** Returns whether a dataset's lost blocks can be recomputed. */
     boolean canRepeat(NodeId dataset);
 
-    /** The other executors that hold a block for everybody to read, in the order in which to ask them. */
+    /** Returns the other executors that have published a block, in the order in which to try them. */
     List<ExecutorId> holders(BlockId block);
 
-    /** The other executors that live, in the order in which a copy of the block is offered to them. */
+    /** Returns the other live executors, in the order in which a replica of the block is offered to them. */
     List<ExecutorId> peers(BlockId block);
 
-    /** The chunks of a block; empty if that executor does not hold it any more. The caller closes them. */
+    /** Returns the chunks of a block; empty if that executor no longer has it. The caller closes them. */
     Optional<SerializedBatches> fetch(ExecutorId from, BlockId block) throws IOException;
 
     /**
-     * Gives another executor a copy, which belongs to the same attempt as the original.
+     * Sends another executor a replica, which belongs to the same attempt as the original.
      *
      * @param chunks which the caller closes
-     * @return false if it can't keep it
+     * @return false if it can't store it
      */
     boolean replicate(ExecutorId to, BlockId block, StorageLevel level, TaskAttemptId owner, SerializedBatches chunks)
             throws Exception;
 
-    /** A block that was held here for everybody to read may be so no more. */
+    /** Reports that a block published on this executor may be lost. */
     default void lost(BlockId block) {}
 
-    /** An executor that has no others. */
+    /** Returns the transfer of an executor without peers. */
     static BlockTransfer alone() {
         return new NoTransfer(true);
     }
 
-    /** An executor that keeps no datasets, since somebody else does. */
+    /** Returns the transfer of an executor that caches no datasets, because they are cached elsewhere. */
     static BlockTransfer keepingNothing() {
         return new NoTransfer(false);
     }

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the rows of one block and gives them on. As much as fits is collected in memory; what does not goes to disk with
- * all of the block, or, where the level has no disk, is given on without being kept. Confined to the task's thread.
+ * Stores the rows of one block and passes them on. It unrolls the block in memory; a block that does not fit goes to
+ * disk as a whole or, if the level has no disk, is passed on uncached. Confined to the task's thread.
  */
 final class BlockWriter {
 
@@ -32,7 +32,7 @@ final class BlockWriter {
         this.codecs = store.codecs();
     }
 
-    /** Stores the rows and gives the same ones; if it fails, the caller closes the rows. */
+    /** Stores the rows and returns the same rows; on failure, the caller closes the input. */
     Records<Object> keep(Records<Object> rows) throws Exception {
         if (level.usesMemory() && level.isDeserialized()) {
             return keepObjects(rows);
@@ -85,7 +85,7 @@ final class BlockWriter {
         }
     }
 
-    /** Encodes rows into memory; gives the chunk that did not fit, or null if all did. */
+    /** Encodes rows into memory; returns the chunk that did not fit, or null if all did. */
     private @Nullable SerializedBatch collect(Records<Object> rows, BatchSerializer encoder, ChunkUnroll unroll)
             throws Exception {
         List<SerializedBatch> tooMuch = new ArrayList<>(1);
@@ -97,7 +97,7 @@ final class BlockWriter {
         return new ListedChunks(List.of(chunk));
     }
 
-    /** The rows that were encoded already, then the others. */
+    /** Returns the rows that are already encoded, followed by the rest. */
     private Records<Object> unkept(
             List<SerializedBatches> begun, BatchSerializer encoder, ChunkUnroll unroll, Records<Object> rest)
             throws IOException {
@@ -112,7 +112,7 @@ final class BlockWriter {
         return new ConcatenatedRows(encoded, rest);
     }
 
-    /** Writes the block to disk: chunks that are there, what the encoder holds, the rows; and reads it from there. */
+    /** Writes the block to disk (existing chunks, the encoder's buffer, the remaining rows) and reads it back. */
     private Records<Object> onDisk(Records<Object> rows, List<SerializedBatches> begun, BatchSerializer encoder)
             throws Exception {
         DiskBlock disk;

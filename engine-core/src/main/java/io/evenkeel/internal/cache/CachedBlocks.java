@@ -4,28 +4,28 @@ import io.evenkeel.id.NodeId;
 import io.evenkeel.id.TaskAttemptId;
 import java.util.List;
 
-/** What one executor keeps of persisted datasets, as the driver deals with it wherever the executor runs. Thread-safe. */
+/** The driver's view of one executor's cached blocks, wherever the executor runs. Thread-safe. */
 public interface CachedBlocks extends AutoCloseable {
 
-    /** The blocks that an attempt made there and that are not published. */
+    /** Returns the unpublished blocks of an attempt. */
     List<BlockId> unpublished(TaskAttemptId maker);
 
-    /** Lets everybody see a block of an attempt that was accepted. */
+    /** Makes a block of an accepted attempt visible to all tasks. */
     void publish(BlockId id, TaskAttemptId maker);
 
-    /** Whether a block is there for everybody to read. */
+    /** Returns whether a block is published. */
     boolean isPublished(BlockId id);
 
-    /** Removes what an attempt made there and what is not published. */
+    /** Removes the unpublished blocks of an attempt. */
     void discard(TaskAttemptId maker);
 
-    /** Removes the blocks of a dataset; tasks that read them go on. */
+    /** Removes the blocks of a dataset; tasks that read them continue. */
     void remove(NodeId dataset);
 
-    /** What is published of a dataset there: bytes in memory, then bytes on disk. */
+    /** Returns the size of a dataset's published blocks: bytes in memory, then bytes on disk. */
     long[] keptBytes(NodeId dataset);
 
-    /** Removes everything, and keeps nothing any more. Idempotent. */
+    /** Removes all blocks and rejects new ones. Idempotent. */
     @Override
     void close();
 }

@@ -18,22 +18,22 @@ abstract class ChunkUnroll implements Closeable {
         this.memory = memory;
     }
 
-    /** Takes the memory of a block of known size at once; false if it can't be had. */
+    /** Reserves the memory for a block of known size at once; returns false if it is unavailable. */
     abstract boolean reserve(List<DiskBlock.Part> parts);
 
-    /** Takes a chunk; false if there is no memory for it, and then it is not taken. */
+    /** Adds a chunk; returns false, without adding it, if there is no memory for it. */
     abstract boolean add(SerializedBatch chunk);
 
-    /** What was taken so far, to be read before this is closed. */
+    /** Returns the chunks added so far, which must be read before this is closed. */
     abstract MemoryBlock view();
 
-    /** The block. Its memory is the block's from now. */
+    /** Returns the block, which takes over the memory. */
     abstract MemoryBlock finish();
 
-    /** Keeps the chunks' own arrays. */
+    /** Retains the chunks' own arrays. */
     static final class OnHeap extends ChunkUnroll {
 
-        /** A chunk's objects beside its bytes. */
+        /** The object overhead of a chunk. */
         private static final long OVERHEAD_BYTES = 64;
 
         private final List<SerializedBatch> chunks = new ArrayList<>();
@@ -115,7 +115,9 @@ abstract class ChunkUnroll implements Closeable {
             return true;
         }
 
-        /** The JVM may have less than was granted: then the block does not fit, and what it took goes back at the close. */
+        /**
+         * The JVM may have less memory than was granted: the block then does not fit, and closing releases its slabs.
+         */
         private boolean take(long wanted) {
             try {
                 for (long i = 0; i < wanted; i++) {

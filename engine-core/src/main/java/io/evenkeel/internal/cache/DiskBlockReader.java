@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a block's chunks from its file and checks each before it is given out. Confined to one thread. */
+/** Reads a block's chunks from its file and verifies each before returning it. Confined to one thread. */
 final class DiskBlockReader implements SerializedBatches {
 
     private final BlockId block;
@@ -20,7 +20,7 @@ final class DiskBlockReader implements SerializedBatches {
 
     /**
      * @param file which it closes
-     * @param ownArrays whether every chunk gets an array of its own, to be kept
+     * @param ownArrays whether every chunk gets an array of its own that the caller may retain
      */
     DiskBlockReader(BlockId block, DiskBlock form, ReadableFile file, boolean ownArrays) {
         this.block = block;

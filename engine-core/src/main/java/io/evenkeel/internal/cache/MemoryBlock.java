@@ -8,8 +8,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * A block as it lies in memory. Its content never changes; who reads it pins it, and its memory is given back when it is
- * retired and nobody has it pinned. The counts are guarded by the lock of the {@link BlockStore}.
+ * A block in memory. Its content never changes; readers pin it, and its memory is released when it is retired and
+ * unpinned. The counts are guarded by the lock of the {@link BlockTable}.
  */
 abstract class MemoryBlock {
 
@@ -18,7 +18,7 @@ abstract class MemoryBlock {
     private int pins;
     private boolean retired;
 
-    /** Whether somebody is about to drop it. */
+    /** Whether a thread is about to drop it. */
     private boolean dropping;
 
     MemoryBlock(MemoryMode mode, long heldBytes) {
@@ -30,7 +30,7 @@ abstract class MemoryBlock {
         return mode;
     }
 
-    /** What the memory manager granted for it. */
+    /** Returns the bytes that the memory manager granted for it. */
     final long heldBytes() {
         return heldBytes;
     }
@@ -51,20 +51,20 @@ abstract class MemoryBlock {
         pins++;
     }
 
-    /** Ends a pin. True if the memory is to be given back now. */
+    /** Releases a pin. Returns true if the caller must release the memory now. */
     final boolean unpin() {
         pins--;
         return retired && pins == 0;
     }
 
-    /** Nobody will pin it any more. True if the memory is to be given back now. */
+    /** Marks that it will not be pinned again. Returns true if the caller must release the memory now. */
     final boolean retire() {
         boolean first = !retired;
         retired = true;
         return first && pins == 0;
     }
 
-    /** Gives native memory back, once, after the last reader. */
+    /** Frees native memory, once, after the last reader. */
     void free() {}
 
     /** Rows in batches. */
@@ -100,7 +100,7 @@ abstract class MemoryBlock {
     /** Encoded rows outside the heap: chunk after chunk, over slabs. */
     static final class Slabs extends MemoryBlock {
 
-        /** A chunk's place. */
+        /** A chunk's location. */
         record Part(String codec, int rows, long offset, int length) {}
 
         private final DirectMemory pool;

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * No other executors. Immutable.
  *
- * @param keeps whether datasets are kept at all
+ * @param keeps whether datasets are cached at all
  */
 record NoTransfer(boolean keeps) implements BlockTransfer {
 

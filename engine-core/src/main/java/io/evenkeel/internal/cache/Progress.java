@@ -1,6 +1,6 @@
 package io.evenkeel.internal.cache;
 
-/** Looks now and then whether the task was cancelled while rows are stored. Confined to one thread. */
+/** Checks periodically whether the task was cancelled while rows are stored. Confined to one thread. */
 final class Progress {
 
     private static final int CHECK_EVERY = 1 << 12;

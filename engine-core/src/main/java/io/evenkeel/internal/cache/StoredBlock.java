@@ -4,7 +4,10 @@ import io.evenkeel.id.TaskAttemptId;
 import io.evenkeel.storage.StorageLevel;
 import org.jspecify.annotations.Nullable;
 
-/** A block that an executor keeps: who made it, and the forms it has now. Guarded by the lock of the {@link BlockTable}. */
+/**
+ * A cached block: the attempt that created it, and its current copies in memory and on disk. Guarded by the lock of the
+ * {@link BlockTable}.
+ */
 final class StoredBlock {
 
     private final BlockId id;
@@ -35,7 +38,7 @@ final class StoredBlock {
         return level;
     }
 
-    /** The attempt that made it; until it is published, nobody else sees it. */
+    /** Returns the attempt that created it, which alone sees it until it is published. */
     TaskAttemptId maker() {
         return maker;
     }

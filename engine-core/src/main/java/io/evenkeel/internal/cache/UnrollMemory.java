@@ -5,7 +5,10 @@ import io.evenkeel.internal.memory.MemoryMode;
 import io.evenkeel.internal.memory.StorageEvictor;
 import java.io.Closeable;
 
-/** The storage memory of one block in the making. Confined to one thread; closed without {@link #keep}, it gives all back. */
+/**
+ * The storage memory of a block that is being unrolled. Confined to one thread; closing it without {@link #keep}
+ * releases all of it.
+ */
 final class UnrollMemory implements Closeable {
 
     private final MemoryManager manager;
@@ -23,7 +26,7 @@ final class UnrollMemory implements Closeable {
         return held;
     }
 
-    /** Takes so many more; false if they can't be had. */
+    /** Reserves more bytes; returns false if they are unavailable. */
     boolean reserve(long bytes) {
         if (!manager.acquireStorage(mode, bytes, true, evictor)) {
             return false;
@@ -32,7 +35,7 @@ final class UnrollMemory implements Closeable {
         return true;
     }
 
-    /** The block is stored and takes so much, which is not more than is held. */
+    /** Transfers the given bytes, at most those held, to the stored block, and releases the rest. */
     long keep(long bytes) {
         long kept = Math.min(bytes, held);
         manager.unrolled(mode, kept);

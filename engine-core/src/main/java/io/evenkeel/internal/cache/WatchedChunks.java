@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one chunk ahead, so that a block whose file is lost or damaged at once shows before any row of it is used, and
- * tells when it shows later. Confined to one thread.
+ * Reads one chunk ahead, to detect a missing file or a corrupt first chunk before any row is used, and reports later
+ * corruption. Confined to one thread.
  */
 final class WatchedChunks implements SerializedBatches {
 
@@ -29,7 +29,7 @@ final class WatchedChunks implements SerializedBatches {
     /**
      * Reads the first chunk.
      *
-     * @param onDamage is told when a later one can't be read
+     * @param onDamage is called when a later one can't be read
      * @throws IOException if the first can't be read; the chunks are closed then
      */
     static SerializedBatches of(BlockId block, SerializedBatches chunks, Consumer<Exception> onDamage)

@@ -1,4 +1,4 @@
-/** What executors keep in memory and on disk for later: partitions of datasets, with who holds them and who reads them. */
+/** The executors' cache of dataset partitions in memory and on disk, with their owners and readers. */
 @NullMarked
 package io.evenkeel.internal.cache;
 

@@ -10,8 +10,8 @@ import io.evenkeel.record.Pair;
 import java.io.IOException;
 
 /**
- * The pairs of one bucket, each of which is checked to lie where its key's hash says: what follows relies on it. Confined to
- * the task's thread.
+ * The pairs of one bucket. It checks that each key hashes to this bucket, because downstream operators rely on that.
+ * Confined to the task's thread.
  */
 record BucketRows(Records<Object> rows, FilePath file, int bucket, int buckets) implements Records<Object> {
 

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the chunks of one file of a checkpoint, and checks each before it is given out. Confined to one thread. */
+/** Reads the chunks of one file of a checkpoint, and verifies each before returning it. Confined to one thread. */
 final class CheckpointChunks implements Closeable {
 
     private final FilePath path;

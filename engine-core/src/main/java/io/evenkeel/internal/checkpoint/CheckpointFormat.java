@@ -28,8 +28,8 @@ import java.util.zip.CRC32C;
 final class CheckpointFormat {
 
     /**
-     * The format that is written, and the newest that is read. It is raised when versions before would read something else
-     * from a file, or not know that they can't; codecs are within chunks, and may be added without that.
+     * The format version that is written, and the newest that is read. It is raised when older readers would misread a
+     * file or fail to reject it; codecs are named within chunks and may be added without raising it.
      */
     static final int VERSION = 1;
 
@@ -42,10 +42,10 @@ final class CheckpointFormat {
     private CheckpointFormat() {}
 
     /**
-     * What a file says of itself at its end, which whoever reads it checks against its rows.
+     * Returns the metadata in a file's footer, which the reader checks against the rows.
      *
-     * @param place how many parts there are before it
-     * @throws EngineException if the file is no such part, or has lost its end
+     * @param place the index of the part
+     * @throws EngineException if the file is not such a part, or is truncated
      */
     static WrittenPart part(FilePiece file, int place) {
         byte[] start = new byte[Long.BYTES];
@@ -80,15 +80,15 @@ final class CheckpointFormat {
         return new WrittenPart(partition, name, words.getLong(Integer.BYTES), file.size());
     }
 
-    /** The first eight bytes of a file that is written. */
+    /** Returns the first eight bytes of a new file. */
     static long start() {
         return NAME | (DIGIT + VERSION);
     }
 
     /**
-     * Whether a file that starts with these eight bytes can be read.
+     * Returns whether a file that starts with these eight bytes can be read.
      *
-     * @throws EngineException if it can't yet
+     * @throws EngineException if it has a newer format version
      */
     static boolean isReadable(long start, FilePath file) {
         int version = (int) (start & 0xFF) - DIGIT;

@@ -15,8 +15,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes a partition to its file of a checkpoint: to one of this attempt first, which takes its place by a rename when the
- * driver agrees. An attempt that fails or is not chosen leaves no file. Immutable.
+ * Writes a partition to its checkpoint file: first to a file of this attempt, which is renamed when the driver
+ * authorizes the commit. An attempt that fails or is not chosen leaves no file. Immutable.
  */
 public final class CheckpointOutput implements PartitionAction<Object, WrittenPart> {
 
@@ -29,7 +29,7 @@ public final class CheckpointOutput implements PartitionAction<Object, WrittenPa
         this.target = target;
     }
 
-    /** The same for one whose files on the local disk only their owner can read. */
+    /** Returns the action for an output whose local files only their owner can read. */
     public static CheckpointOutput of(JobOutput output) {
         return new CheckpointOutput(output.target(OutputFiles.ofTheOwner()));
     }
@@ -53,7 +53,7 @@ public final class CheckpointOutput implements PartitionAction<Object, WrittenPa
         }
     }
 
-    /** Gives how many rows there were. */
+    /** Writes the rows and returns their number. */
     private static long write(Records<Object> rows, CountedStream out, TaskContext context) throws Exception {
         RowChunkEncoder encoder = new RowChunkEncoder(context.codecs().forFiles());
         long[] count = {0};

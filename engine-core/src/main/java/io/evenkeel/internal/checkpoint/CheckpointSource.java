@@ -36,7 +36,7 @@ public final class CheckpointSource implements RowSource<Object> {
     private final transient List<WrittenPart> parts;
 
     /**
-     * A checkpoint that was written whole.
+     * Creates the source of a complete checkpoint.
      *
      * @param parts one for each partition
      * @param schema that of the rows; null if it is unknown
@@ -59,9 +59,9 @@ public final class CheckpointSource implements RowSource<Object> {
     }
 
     /**
-     * What an earlier program wrote whole to a directory.
+     * Returns the complete checkpoint that an earlier program wrote to a directory.
      *
-     * @throws EngineException if it is not there or not whole
+     * @throws EngineException if it is missing or incomplete
      */
     public static CheckpointSource ofDirectory(String path) {
         List<WrittenPart> parts = new ArrayList<>();
@@ -93,12 +93,12 @@ public final class CheckpointSource implements RowSource<Object> {
         }
     }
 
-    /** The same rows, which are pairs that lie by the hash of their keys; that is checked as they are read. */
+    /** Returns the same rows as pairs that are hash-partitioned by key, which is verified as they are read. */
     public CheckpointSource asBuckets() {
         return new CheckpointSource(FilePath.of(directory), parts, null, true);
     }
 
-    /** Whether the rows are pairs that lie by the hash of their keys. */
+    /** Returns whether the rows are pairs that are hash-partitioned by key. */
     public boolean isBucketed() {
         return bucketed;
     }
@@ -108,7 +108,7 @@ public final class CheckpointSource implements RowSource<Object> {
         return (bucketed ? "buckets " : "checkpoint ") + FilePath.of(directory);
     }
 
-    /** The time of the commit: a directory that is saved again may have other rows in files of the same sizes. */
+    /** Returns the commit time: a directory that is saved again may have other rows in files of the same sizes. */
     @Override
     public long[] boundaries() {
         return successMarker(FilePath.of(directory)).stream()

@@ -11,10 +11,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands where a local checkpoint has cut the plan: its rows are kept by executors, and when they are lost there nothing can
- * make them again. Immutable.
+ * Replaces the lineage that a local checkpoint has truncated: executors cache the rows, and lost rows can't be
+ * recomputed. Immutable.
  *
- * @param partitions how many there are
+ * @param partitions the number of partitions
  * @param madeAt the call that made the checkpoint
  * @param columns the schema of the rows; null if it is unknown
  */

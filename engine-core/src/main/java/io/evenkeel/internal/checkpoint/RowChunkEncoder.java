@@ -6,8 +6,8 @@ import io.evenkeel.internal.codec.CodecRegistry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes rows into chunks: by the codec of the first row's class, and from the first row on that this codec does not take
- * by the one that takes anything. A chunk ends after the row that fills it.
+ * Encodes rows into chunks: with the codec of the first row's class and, from the first row that this codec rejects,
+ * with the tagged codec, which accepts any row. A chunk ends after the row that fills it.
  *
  * <p>Confined to one thread.
  */
@@ -25,7 +25,7 @@ final class RowChunkEncoder {
         this.codecs = codecs;
     }
 
-    /** Whether the row can be added to the present chunk; if not, {@link #finish} comes first. */
+    /** Returns whether the row can be added to the current chunk; if not, call {@link #finish} first. */
     boolean takes(@Nullable Object row) {
         return rows == 0 || (out.position() < CHUNK_BYTES && codec != null && codec.accepts(row));
     }
@@ -44,12 +44,12 @@ final class RowChunkEncoder {
         rows++;
     }
 
-    /** Whether the present chunk holds no row. */
+    /** Returns whether the current chunk is empty. */
     boolean isEmpty() {
         return rows == 0;
     }
 
-    /** Ends the present chunk, which must hold a row. */
+    /** Ends the current chunk, which must hold a row. */
     RowChunk finish() {
         Codec<Object> written = codec;
         if (written == null || rows == 0) {

@@ -1,4 +1,4 @@
-/** Datasets written down whole, so that what made them need not be kept or done again. */
+/** Checkpoints: datasets written in full, so that their lineage need not be retained or recomputed. */
 @NullMarked
 package io.evenkeel.internal.checkpoint;
 

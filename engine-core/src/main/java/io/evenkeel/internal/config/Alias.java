@@ -22,36 +22,39 @@ public final class Alias {
         this.readings = List.copyOf(readings);
     }
 
-    /** A name under which a value is written as it is under the setting's key. */
+    /** Returns an alias whose values have the same syntax as under the setting's key. */
     public static Alias of(String name) {
         return new Alias(name, "", false, List.of());
     }
 
-    /** The same, where a number without a unit is in this one, whatever the key's is. */
+    /** Returns a copy with this default unit, whatever the key's is. */
     public Alias in(String itsUnit) {
         return new Alias(name, itsUnit, givesWay, readings);
     }
 
-    /** The same as an older or a wider name, which does not count where another name of the setting stands beside it. */
+    /**
+     * Returns a copy that is a fallback (an older or broader name): it is ignored if the same layer has another name of
+     * the setting.
+     */
     public Alias givingWay() {
         return new Alias(name, unit, true, readings);
     }
 
     /**
-     * The same, where a value of this form means another under the key.
+     * Returns a copy that translates values matching a pattern.
      *
-     * @param form a regular expression for the whole value; case does not count
-     * @param value what it means; may hold {@code $1} and so on
+     * @param form a case-insensitive regular expression for the whole value
+     * @param value the replacement; may contain {@code $1} and so on
      */
     public Alias meaning(String form, String value) {
         return with(new Reading(Pattern.compile(form, Pattern.CASE_INSENSITIVE), value, ""));
     }
 
     /**
-     * The same, where a value of this form has no equal: the setting stays as it is without it, and the user is told.
+     * Returns a copy that ignores values matching a pattern, which have no equivalent, and notifies the user.
      *
-     * @param form a regular expression for the whole value; case does not count
-     * @param advice what holds instead, and what to do
+     * @param form a case-insensitive regular expression for the whole value
+     * @param advice the behaviour that applies instead, and what to do
      */
     public Alias ignoring(String form, String advice) {
         return with(new Reading(Pattern.compile(form, Pattern.CASE_INSENSITIVE), "", advice));
@@ -67,7 +70,7 @@ public final class Alias {
         return name;
     }
 
-    /** The unit of a number without one; empty if it is that of the key. */
+    /** Returns the default unit; empty if it is the key's. */
     public String unit() {
         return unit;
     }
@@ -76,7 +79,7 @@ public final class Alias {
         return givesWay;
     }
 
-    /** The value as it is written under the key. */
+    /** Returns the value translated to the key's syntax. */
     String underTheKey(String value) {
         if (!unit.isEmpty() && BARE_NUMBER.matcher(value).matches()) {
             return value.strip() + unit;
@@ -86,7 +89,7 @@ public final class Alias {
                 .orElse(value);
     }
 
-    /** What holds instead of this value, and what to do; empty if it has an equal. */
+    /** Returns the advice for a value that is ignored; empty if the value has an equivalent. */
     Optional<String> advice(String value) {
         return readingOf(value).map(Reading::advice).filter(advice -> !advice.isEmpty());
     }
@@ -97,6 +100,6 @@ public final class Alias {
                 .findFirst();
     }
 
-    /** What a form of value means: another value, or nothing and an advice. */
+    /** The translation of a value pattern: another value, or no value and advice. */
     private record Reading(Pattern form, String value, String advice) {}
 }

@@ -3,11 +3,11 @@ package io.evenkeel.internal.config;
 import io.evenkeel.config.Configuration;
 
 /**
- * What a program says about itself as a whole. Immutable.
+ * The application-wide settings. Immutable.
  *
  * @param name its name in reports and messages
  * @param master where its jobs run
- * @param defaultParallelism how many partitions a shuffle makes when nothing else says it; 0 means by rule
+ * @param defaultParallelism the default number of shuffle partitions; 0 means automatic
  */
 public record ApplicationSettings(String name, JobMaster master, int defaultParallelism) {
 

@@ -13,7 +13,7 @@ public final class ClassPathLines {
 
     private ClassPathLines() {}
 
-    /** The lines of all files of this name, without blank ones. */
+    /** Returns the lines of all files of this name, without blank ones. */
     public static Set<String> of(ClassLoader loader, String name) throws IOException {
         Set<String> lines = new LinkedHashSet<>();
         for (URL file : Collections.list(loader.getResources(name))) {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Raw settings of one origin: keys and aliases as someone wrote them. Immutable.
+ * Raw settings of one origin: keys and aliases as the user wrote them. Immutable.
  *
  * @param origin where they were written, for messages, such as {@code --conf} or the path of a file
  * @param values values by key or alias, sorted
@@ -23,7 +23,7 @@ public record ConfigurationLayer(String origin, Map<String, String> values) {
 
     private static final String OWN_FAMILY = "evenkeel.";
     private static final String SPARK_FAMILY = "spark.";
-    /** What the build tells its tests: no settings. */
+    /** Properties that the build passes to its tests; they are not settings. */
     private static final String TEST_FAMILY = "evenkeel.test.";
 
     private static final String TEST_ROOT = "evenkeel.root";
@@ -37,8 +37,8 @@ public record ConfigurationLayer(String origin, Map<String, String> values) {
     }
 
     /**
-     * What a file in the format of {@link Properties} says, in UTF-8: {@code key=value}, {@code key: value} or
-     * {@code key value}, a {@code #} before comments. White space at the end of values is dropped.
+     * Returns the settings of a UTF-8 file in the format of {@link Properties}: {@code key=value}, {@code key: value}
+     * or {@code key value}, a {@code #} before comments. White space at the end of values is dropped.
      *
      * @throws EngineException with {@link ErrorCode#INVALID_CONFIGURATION} if it can't be read
      */
@@ -63,10 +63,10 @@ public record ConfigurationLayer(String origin, Map<String, String> values) {
     }
 
     /**
-     * What {@code spark-submit} tells the program that it started, or had started on the cluster: the engine's settings, which it
-     * takes with {@code spark.} before them, and the master. Nothing in other processes.
+     * Returns the settings that {@code spark-submit} passes to a program that it starts, locally or on the cluster: the
+     * engine's settings, prefixed with {@code spark.}, and the master. The layer is empty in other processes.
      *
-     * @param runsOn whether jobs can run where a master says
+     * @param runsOn whether jobs can run on a given master
      */
     public static ConfigurationLayer ofSparkSubmit(Properties properties, Predicate<String> runsOn) {
         Map<String, String> values = new TreeMap<>();
@@ -101,8 +101,9 @@ public record ConfigurationLayer(String origin, Map<String, String> values) {
     }
 
     /**
-     * The system properties that begin with {@code evenkeel.}: how the launcher hands settings to the program it starts.
-     * What the build tells its tests, {@code evenkeel.root} and names under {@code evenkeel.test.}, is left out.
+     * Returns the system properties that begin with {@code evenkeel.}: this is how the launcher passes settings to the
+     * program it starts. The build's test properties, {@code evenkeel.root} and names under {@code evenkeel.test.}, are
+     * omitted.
      */
     public static ConfigurationLayer ofSystemProperties(Properties properties) {
         Map<String, String> values = new TreeMap<>();

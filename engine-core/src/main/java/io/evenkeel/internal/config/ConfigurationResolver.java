@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Makes one configuration of raw settings from several origins: replaces aliases by keys, refuses what no component
- * declares, checks every value, and lets the higher origin win. What only Spark has is told, not refused, where the result
- * is the same without it. Immutable.
+ * Merges raw settings from several origins into one configuration: replaces aliases by keys, rejects undeclared names,
+ * validates every value, and gives the higher origin precedence. A Spark-only setting that does not affect results
+ * causes a notice, not an error. Immutable.
  */
 public final class ConfigurationResolver {
 
@@ -24,10 +24,10 @@ public final class ConfigurationResolver {
     }
 
     /**
-     * Resolves layers, the one that wins first.
+     * Resolves layers, highest precedence first.
      *
      * @throws EngineException with {@link ErrorCode#INVALID_CONFIGURATION} for an unknown key (naming the nearest known
-     *     one), a value that its setting refuses, or two names of one setting with different values in one layer
+     *     one), a value that its setting rejects, or two names of one setting with different values in one layer
      */
     public ResolvedConfiguration resolve(List<ConfigurationLayer> layers) {
         Map<String, String> values = new TreeMap<>();
@@ -53,7 +53,7 @@ public final class ConfigurationResolver {
         return catalog.find(name).isEmpty() && SparkOnly.isOfStores(name);
     }
 
-    /** What one layer says, by key. */
+    /** Returns the values of one layer, by key. */
     private Map<String, String> canonical(ConfigurationLayer layer, Notices notices) {
         Map<String, String> values = new TreeMap<>();
         Map<String, String> writtenAs = new HashMap<>();
@@ -97,7 +97,7 @@ public final class ConfigurationResolver {
         return values;
     }
 
-    /** The names of a layer, those that give way to others behind these. */
+    /** Returns the names of a layer, with fallback aliases last. */
     private List<String> inOrder(ConfigurationLayer layer) {
         return layer.values().keySet().stream()
                 .sorted(Comparator.comparing(name -> catalog.find(name)
@@ -123,7 +123,7 @@ public final class ConfigurationResolver {
         }
     }
 
-    /** Why a name of Spark's that no setting here has may be left out. */
+    /** Returns why a Spark setting without an equivalent can be ignored. */
     private String withoutEqual(String name, ConfigurationLayer layer) {
         if (!name.startsWith(SettingCatalog.SPARK_FAMILY) || catalog.isNearlyKnown(name)) {
             throw unknown(name, layer);

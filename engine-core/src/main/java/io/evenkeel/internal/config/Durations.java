@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Times as people write them in settings. */
+/** Parses and formats durations in settings. */
 final class Durations {
 
     private static final Pattern FORM = Pattern.compile("(\\d+)\\s*(us|ms|s|m|min|h|d)?");

@@ -6,7 +6,10 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** How many letters have to be changed, added, dropped or swapped to make one word from another; case does not count. */
+/**
+ * The case-insensitive edit distance: the number of substitutions, insertions, deletions and transpositions between two
+ * words.
+ */
 public final class EditDistance {
 
     private static final int SHORTEST_BEGINNING = 3;
@@ -14,7 +17,7 @@ public final class EditDistance {
 
     private EditDistance() {}
 
-    /** The number of such changes, by the method of Damerau and Levenshtein (restricted form). */
+    /** Returns the restricted Damerau-Levenshtein distance. */
     public static int between(String one, String other) {
         String from = one.toLowerCase(Locale.ROOT);
         String to = other.toLowerCase(Locale.ROOT);
@@ -42,9 +45,8 @@ public final class EditDistance {
     }
 
     /**
-     * The word that was probably meant: one that begins so, else the one with the smallest distance; the first in alphabetical
-     * order of several. Empty if none is near: a third of the letters may differ, of those that follow a common beginning
-     * such as {@code spark.shuffle.}.
+     * Returns the word that was probably meant: one with this prefix, else the nearest; ties are broken alphabetically.
+     * Empty if none is near: a third of the letters after a common prefix such as {@code spark.shuffle.} may differ.
      */
     public static Optional<String> nearest(String word, Collection<String> words) {
         return words.stream()

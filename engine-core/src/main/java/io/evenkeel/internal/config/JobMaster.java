@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where jobs run: in the program's own JVM, in processes of this machine, or on a cluster of Apache Spark, as Spark names it. Immutable.
+ * The master, which runs jobs in the program's own JVM, in processes of this machine, or on a cluster of Apache Spark,
+ * as Spark names it. Immutable.
  *
  * @param local how many tasks run at a time in this JVM
  * @param spark the cluster; empty for none
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record JobMaster(
         Master local, String spark, @Nullable LocalCluster cluster) {
 
-    /** What can be written, in words. */
+    /** The accepted syntax, for messages. */
     public static final String FORM = Master.FORM.replace(", or ", ", ") + ", " + LocalCluster.FORM
             + ", or a Spark cluster: spark://HOST:PORT, yarn, k8s://URL";
 

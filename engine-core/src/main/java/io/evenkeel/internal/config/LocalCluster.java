@@ -6,22 +6,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Executors that are processes of this machine: {@code local-cluster[N,CORES,MEMORY]} as in Spark, or {@code local-cluster}, where
- * settings say how many there are. Immutable.
+ * Executors that are processes of this machine: {@code local-cluster[N,CORES,MEMORY]} as in Spark, or
+ * {@code local-cluster}, where settings specify their number. Immutable.
  *
- * @param executors how many; 0 if settings say it
+ * @param executors their number; 0 if settings specify it
  * @param cores how many tasks each runs at a time
  * @param memory the heap of each
  */
 public record LocalCluster(int executors, int cores, ByteSize memory) {
 
-    /** What can be written, in words. */
+    /** The accepted syntax, for messages. */
     static final String FORM = "local-cluster[N,CORES,MEMORY]";
 
     private static final Pattern TEXT = Pattern.compile(
             "local-cluster(?:\\[\\s*(\\d{1,3})\\s*,\\s*(\\d{1,3})\\s*,\\s*(\\d{1,7})\\s*([mgMG]?)[bB]?\\s*\\])?");
 
-    /** Megabytes, as for a heap of a JVM that can do something. */
+    /** The smallest usable heap, in megabytes. */
     private static final long LEAST_MEMORY = 64;
 
     /** Reads one of the forms; empty for another master. */
@@ -43,7 +43,7 @@ public record LocalCluster(int executors, int cores, ByteSize memory) {
         return Optional.of(new LocalCluster(executors, cores, ByteSize.ofMib(megabytes)));
     }
 
-    /** Whether settings say how many executors there are, and how large. */
+    /** Returns whether settings specify the number and size of the executors. */
     public boolean isAsSet() {
         return executors == 0;
     }

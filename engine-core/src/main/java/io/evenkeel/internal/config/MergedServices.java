@@ -9,8 +9,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Finds out whether a jar that was put together from others has kept one file of several under {@code META-INF/services}: parts of the
- * engine would be missing in silence. Stateless.
+ * Detects an uber jar that retained only one of several files of the same name under {@code META-INF/services}, which
+ * would silently drop parts of the engine. Stateless.
  */
 public final class MergedServices {
 
@@ -22,9 +22,10 @@ public final class MergedServices {
     private MergedServices() {}
 
     /**
-     * Looks only where all modules lie in one place.
+     * Checks the providers, but only if all modules are in one class path entry.
      *
-     * @throws EngineException with {@link ErrorCode#INVALID_CONFIGURATION} if a provider's class is there, and no file names it
+     * @throws EngineException with {@link ErrorCode#INVALID_CONFIGURATION} if a provider's class is present, but no
+     *     file names it
      */
     public static void requireAll(ClassLoader loader) {
         try {

@@ -27,7 +27,7 @@ final class Notices {
         writtenByReason.computeIfAbsent(reason, absent -> new TreeSet<>()).add(written);
     }
 
-    /** A line for each reason. */
+    /** Returns a line for each reason. */
     List<String> lines() {
         return writtenByReason.entrySet().stream()
                 .map(entry -> entry.getKey().prefix() + ": " + String.join(", ", entry.getValue()) + " ("

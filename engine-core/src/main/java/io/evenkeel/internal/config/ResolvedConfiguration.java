@@ -12,13 +12,13 @@ import java.util.TreeMap;
  *
  * @param configuration the values, by key
  * @param origins the origin of the layer that won, by key
- * @param stores settings of Hadoop's for the stores that files may be in, as they were written; some are secret
+ * @param stores Hadoop's file system settings, as they were written; some are secret
  * @param notices the settings that are ignored or that fail a later operation, a line for each reason
  */
 public record ResolvedConfiguration(
         Configuration configuration, Map<String, String> origins, Map<String, String> stores, List<String> notices) {
 
-    /** How settings of Hadoop's begin. */
+    /** The prefix of Hadoop settings. */
     public static final String STORES = "spark.hadoop.";
 
     /** Copies the origins and notices. */
@@ -28,12 +28,14 @@ public record ResolvedConfiguration(
         notices = List.copyOf(notices);
     }
 
-    /** Where the value of a setting came from; empty if it has its default. */
+    /** Returns the origin of a setting's value; empty if it has its default. */
     public Optional<String> originOf(Setting<?> setting) {
         return Optional.ofNullable(origins.get(setting.key()));
     }
 
-    /** How files in other places are reached, as a session has left it in system properties, for other processes. */
+    /**
+     * Returns the file system settings that a session has stored in system properties, for passing to other processes.
+     */
     public static Map<String, String> storesOfThisJvm() {
         Map<String, String> stores = new TreeMap<>();
         for (String name : System.getProperties().stringPropertyNames()) {

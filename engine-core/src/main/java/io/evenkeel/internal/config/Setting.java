@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * One thing that can be set: its key, default, form, bounds and description, declared once beside the component that
- * uses it. Immutable.
+ * A setting: its key, default, syntax, bounds and description, declared once beside the component that uses it.
+ * Immutable.
  *
  * @param <T> the type of its values
  */
@@ -52,17 +52,17 @@ public final class Setting<T> {
     }
 
     /**
-     * A value of any other form.
+     * Returns a setting with a custom parser.
      *
-     * @param form what a value looks like, in words
-     * @param parser reads a value; throws {@link IllegalArgumentException} when it can't
+     * @param form the accepted syntax, in words
+     * @param parser parses a value; throws {@link IllegalArgumentException} if it is invalid
      */
     public static <T> Setting<T> of(
             String key, String defaultText, String form, String description, Function<String, T> parser) {
         return new Setting<>(key, defaultText, form, description, parser);
     }
 
-    /** A whole number between two bounds, both included. */
+    /** Returns an integer setting with inclusive bounds. */
     public static Setting<Integer> integer(String key, int defaultValue, int min, int max, String description) {
         String form = max == Integer.MAX_VALUE ? "integer from " + min : "integer from " + min + " to " + max;
         return new Setting<>(key, Integer.toString(defaultValue), form, description, text -> {
@@ -74,7 +74,7 @@ public final class Setting<T> {
         });
     }
 
-    /** A number between two bounds, both included. */
+    /** Returns a floating-point setting with inclusive bounds. */
     public static Setting<Double> fraction(
             String key, double defaultValue, double min, double max, String description) {
         return new Setting<>(
@@ -97,12 +97,12 @@ public final class Setting<T> {
                 });
     }
 
-    /** Any text. */
+    /** Returns a string setting. */
     public static Setting<String> text(String key, String defaultValue, String form, String description) {
         return new Setting<>(key, defaultValue, form, description, text -> text);
     }
 
-    /** One of the constants of an enum, written in lower case with hyphens. */
+    /** Returns an enum setting, whose constants are written in lower case with hyphens. */
     public static <E extends Enum<E>> Setting<E> choice(String key, E defaultValue, String description) {
         E[] constants = defaultValue.getDeclaringClass().getEnumConstants();
         String form = Arrays.stream(constants).map(Setting::word).collect(Collectors.joining(", ", "one of ", ""));
@@ -117,7 +117,7 @@ public final class Setting<T> {
         });
     }
 
-    /** A size between two bounds; a number without a unit is in {@code unit} ({@code b}, {@code k}, {@code m}). */
+    /** Returns a bounded size setting; a number without a unit is in {@code unit} ({@code b}, {@code k}, {@code m}). */
     public static Setting<ByteSize> size(
             String key, ByteSize defaultValue, String unit, ByteSize min, ByteSize max, String description) {
         String upTo = max.bytes() == Long.MAX_VALUE ? "" : " to " + max;
@@ -131,7 +131,7 @@ public final class Setting<T> {
         });
     }
 
-    /** A time, such as {@code 5s} or {@code 100ms}; a number without a unit is in seconds. */
+    /** Returns a duration setting, such as {@code 5s} or {@code 100ms}; a number without a unit is in seconds. */
     public static Setting<Duration> duration(String key, Duration defaultValue, String description) {
         return new Setting<>(
                 key,
@@ -144,17 +144,17 @@ public final class Setting<T> {
                 Durations::parse);
     }
 
-    /** The same setting, also found under names of Spark's where values are written as under the key. */
+    /** Returns a copy with Spark aliases whose values have the same syntax as under the key. */
     public Setting<T> withAliases(String... names) {
         return withAliases(Arrays.stream(names).map(Alias::of).toArray(Alias[]::new));
     }
 
-    /** The same setting, also found under names of Spark's, the one that it has today first. */
+    /** Returns a copy with Spark aliases, the current name first. */
     public Setting<T> withAliases(Alias... names) {
         return new Setting<>(key, defaultText, form, description, unit, List.of(names), idleInLocalMode, parser);
     }
 
-    /** The same setting, marked as one that is accepted but changes nothing in {@code local[N]}. */
+    /** Returns a copy that is marked as accepted but without effect in {@code local[N]}. */
     public Setting<T> withoutEffectInLocalMode() {
         return new Setting<>(key, defaultText, form, description, unit, aliases, true, parser);
     }
@@ -171,7 +171,7 @@ public final class Setting<T> {
         return defaultText;
     }
 
-    /** What a value looks like, in words. */
+    /** Returns the accepted syntax, in words. */
     public String form() {
         return form;
     }
@@ -184,17 +184,17 @@ public final class Setting<T> {
         return aliases;
     }
 
-    /** The alias with this name; empty for the key. */
+    /** Returns the alias with this name; empty for the key. */
     Optional<Alias> alias(String name) {
         return aliases.stream().filter(alias -> alias.name().equals(name)).findFirst();
     }
 
-    /** A value of this setting in which the unit of a number is written, so that it means the same under every name. */
+    /** Returns the value with an explicit unit, so that it means the same under every name. */
     public String withUnit(String value) {
         return Alias.of(key).in(unit).underTheKey(value);
     }
 
-    /** Whether it is accepted but changes nothing in {@code local[N]}. */
+    /** Returns whether it is accepted but has no effect in {@code local[N]}. */
     public boolean idleInLocalMode() {
         return idleInLocalMode;
     }

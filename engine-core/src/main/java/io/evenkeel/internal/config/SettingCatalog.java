@@ -16,7 +16,7 @@ public final class SettingCatalog {
     private static final String OWN_FAMILY = "evenkeel.";
     static final String SPARK_FAMILY = "spark.";
 
-    /** How many letters may be wrong in a name that is taken for a known one; fewer in a short one. */
+    /** The maximum edit distance at which a name counts as a misspelling of a known one; less for short names. */
     private static final int MAX_WRONG_LETTERS = 2;
 
     private final Map<String, List<Setting<?>>> groups;
@@ -28,8 +28,8 @@ public final class SettingCatalog {
     }
 
     /**
-     * The catalog of some groups; a composition root passes what {@code ServiceLoader} finds. Groups are ordered by name,
-     * and groups of one name are joined.
+     * Returns the catalog of some groups; a composition root passes what {@code ServiceLoader} finds. Groups are
+     * ordered by name, and groups of one name are joined.
      *
      * @throws IllegalArgumentException if two settings share a key or an alias, or a key is outside {@code evenkeel.}
      */
@@ -62,17 +62,17 @@ public final class SettingCatalog {
         }
     }
 
-    /** The setting with this key or alias. */
+    /** Returns the setting with this key or alias. */
     public Optional<Setting<?>> find(String name) {
         return Optional.ofNullable(byName.get(name));
     }
 
-    /** Every setting, by the name of its group. */
+    /** Returns every setting, by the name of its group. */
     public Map<String, List<Setting<?>>> groups() {
         return groups;
     }
 
-    /** Every setting, by key. */
+    /** Returns every setting, by key. */
     public List<Setting<?>> settings() {
         return groups.values().stream()
                 .flatMap(Collection::stream)
@@ -80,7 +80,7 @@ public final class SettingCatalog {
                 .toList();
     }
 
-    /** For the message that a name is not known: the one that was probably meant, if one is near, and where all are listed. */
+    /** Returns the hint for an unknown name: the nearest known one, if any is near, and how to list all. */
     public String hint(String name) {
         String nearest = nearest(name);
         boolean isNear = EditDistance.nearest(withoutFamily(name), List.of(withoutFamily(nearest)))
@@ -89,8 +89,8 @@ public final class SettingCatalog {
     }
 
     /**
-     * The known key or alias that looks most like a name; for a name of Spark's family an alias of that family if one is
-     * as near as any key. Whether the family was written does not count.
+     * Returns the key or alias nearest to a name, ignoring the family prefix. For a Spark name, a Spark alias wins a
+     * tie with a key.
      */
     private String nearest(String name) {
         String family = name.startsWith(SPARK_FAMILY) ? SPARK_FAMILY : OWN_FAMILY;
@@ -102,7 +102,7 @@ public final class SettingCatalog {
                 .orElseThrow(() -> new IllegalStateException("the catalog is empty"));
     }
 
-    /** Whether a name looks like a known one with a slip. */
+    /** Returns whether a name looks like a misspelling of a known one. */
     public boolean isNearlyKnown(String name) {
         String wanted = withoutFamily(name);
         return EditDistance.between(wanted, withoutFamily(nearest(name)))

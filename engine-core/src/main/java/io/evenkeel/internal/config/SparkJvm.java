@@ -3,12 +3,12 @@ package io.evenkeel.internal.config;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What Apache Spark's own scripts tell a JVM. Stateless. */
+/** The JVM options that Apache Spark's own scripts pass. Stateless. */
 public final class SparkJvm {
 
     private SparkJvm() {}
 
-    /** The options that open the JDK's packages to Spark. */
+    /** Returns the options that open the JDK's packages to Spark. */
     public static List<String> opened() {
         return Stream.of(
                         "java.lang",

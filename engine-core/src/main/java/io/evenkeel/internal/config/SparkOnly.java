@@ -8,18 +8,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Settings of Spark's that have no equal here: what holds instead, and what to do. They are left out with a notice, so that
- * a {@code spark-defaults.conf} can be used as it is. Those that change results are in {@link SparkResultSettings}.
+ * Spark settings that have no equivalent here, with advice on what applies instead. They are ignored with a notice, so
+ * that a {@code spark-defaults.conf} can be used as it is. Those that change results are in
+ * {@link SparkResultSettings}.
  */
 public final class SparkOnly {
 
-    /** Of a name that neither this engine nor the table has. */
+    /** The advice for a name that neither this engine nor the table knows. */
     static final String UNHEARD_OF =
             "no such setting is known; give a program its own settings as arguments or system properties";
 
     private static final String ALL_THAT_BEGIN_SO = "*";
 
-    /** An advice, and below it the names that it is for, without {@code spark.}. The longest that fits a name counts. */
+    /** Each advice, followed by the names that it applies to, without {@code spark.}. The longest match wins. */
     private static final String TABLE = """
         jobs run on this machine, without a cluster manager
           acls* admin* akka* authenticate* barrier* blacklist* block* core.* dead* decommission* deploy* driver.bind*
@@ -95,7 +96,7 @@ public final class SparkOnly {
         return advice;
     }
 
-    /** What holds instead of a setting, and what to do; empty if the name is not known. */
+    /** Returns the advice for a setting; empty if the name is unknown. */
     public static Optional<String> advice(String name) {
         String known = ADVICE.get(name);
         for (int length = name.length(); known == null && length > 0; length--) {
@@ -104,12 +105,12 @@ public final class SparkOnly {
         return Optional.ofNullable(known);
     }
 
-    /** Whether a setting of Hadoop's is for the stores that files may be in, and not for what only Hadoop or Spark do. */
+    /** Returns whether a Hadoop setting configures file systems, rather than a feature of Hadoop or Spark only. */
     public static boolean isOfStores(String name) {
         return name.startsWith(ResolvedConfiguration.STORES) && advice(name).isEmpty();
     }
 
-    /** The names that each advice is for, in the order of the table; a star stands for any end. */
+    /** Returns the names for each advice, in table order; a star matches any suffix. */
     public static Map<String, List<String>> namesByAdvice() {
         Map<String, List<String>> names = new LinkedHashMap<>();
         ADVICE.forEach((name, advice) ->

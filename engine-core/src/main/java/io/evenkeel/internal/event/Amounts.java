@@ -2,7 +2,7 @@ package io.evenkeel.internal.event;
 
 import java.util.Locale;
 
-/** Amounts as people read them. Stateless. */
+/** Formats amounts for people. Stateless. */
 final class Amounts {
 
     private static final String[] BYTES = {" B", " KB", " MB", " GB", " TB"};
@@ -15,17 +15,17 @@ final class Amounts {
         return count + " " + noun + (count == 1 ? "" : "s");
     }
 
-    /** A size in powers of 1024, such as {@code 5.0 MB}. */
+    /** Returns a size in powers of 1024, such as {@code 5.0 MB}. */
     static String size(long bytes) {
         return scaled(bytes, 1024, BYTES);
     }
 
-    /** A count, such as {@code 12.3 million}. */
+    /** Returns a count, such as {@code 12.3 million}. */
     static String count(long count) {
         return scaled(count, 1000, COUNTS);
     }
 
-    /** A time, such as {@code 6.4 s}, {@code 12 min 5 s} or {@code 3 h 20 min}. */
+    /** Returns a duration, such as {@code 6.4 s}, {@code 12 min 5 s} or {@code 3 h 20 min}. */
     static String time(long nanos) {
         long seconds = Math.round(nanos / 1e9);
         if (seconds < 60) {

@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Tells a person how far jobs are: on a terminal in one line that is written over and over, in a log by a line now and then;
- * and at the end what was done. Confined to the event bus, and to the thread that closes the session at the end.
+ * Prints job progress, as one repainted line on a terminal or as periodic lines in a log, and a summary at the end.
+ * Confined to the event bus, and to the thread that closes the session at the end.
  */
 public final class ConsoleReport implements EventListener, AutoCloseable {
 
@@ -27,7 +27,7 @@ public final class ConsoleReport implements EventListener, AutoCloseable {
     private static final int BAR_CELLS = 16;
     private static final String CLEAR_LINE = "\r\u001b[K";
 
-    /** A line that is too long is cut at the terminal's edge: on two, it could not be written over. */
+    /** Truncates a long line at the terminal's edge: a wrapped line could not be repainted. */
     private static final String NO_WRAP = "\u001b[?7l";
 
     private static final String WRAP = "\u001b[?7h";
@@ -46,10 +46,10 @@ public final class ConsoleReport implements EventListener, AutoCloseable {
     private boolean painted;
 
     /**
-     * Makes a report.
+     * Creates a report.
      *
-     * @param out where a person reads; not the stream of the job's output
-     * @param level how much is told; {@code PROGRESS} only on a terminal, on which a line can be written over
+     * @param out the console; not the stream of the job's output
+     * @param level the verbosity; {@code PROGRESS} only on a terminal, on which a line can be repainted
      * @param columns the width of the terminal; details are omitted from a progress line that would not fit
      */
     public ConsoleReport(PrintStream out, ConsoleSettings.Level level, LongSupplier nanoClock, int columns) {
@@ -150,7 +150,7 @@ public final class ConsoleReport implements EventListener, AutoCloseable {
         return running.size() == 1 ? "" : "  (and " + Amounts.counted(running.size() - 1, "more stage") + ")";
     }
 
-    /** The longer it has run, the longer between two lines. */
+    /** Prints a progress line at intervals that grow with the elapsed time. */
     private void tellNowAndThen() {
         long now = nanoClock.getAsLong();
         long between = Math.max(FIRST_LINE_NANOS, Math.min(MOST_BETWEEN_LINES_NANOS, (toldNanos - startNanos) / 4));

@@ -2,10 +2,10 @@ package io.evenkeel.internal.event;
 
 import io.evenkeel.internal.config.Setting;
 
-/** What is told on standard error while jobs run. */
+/** The settings of the progress output on standard error. */
 public final class ConsoleSettings {
 
-    /** How much is told. */
+    /** The verbosity. */
     public enum Level {
         NONE,
         SUMMARY,

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings every event to every listener, in one order. The engine's own listeners are told at once, those of the program by
- * {@link ProgramListeners}: what these do, or fail to do, holds nothing up.
+ * Delivers every event to every listener, in one order. The engine's own listeners are called synchronously, the
+ * program's through {@link ProgramListeners}, so that a slow or failing one does not stall the engine.
  *
- * <p>Thread-safe: one lock, held while own listeners run.
+ * <p>Thread-safe: one lock, held while the engine's listeners run.
  */
 public final class EventBus implements AutoCloseable {
 
-    /** How long a listener may take for one event before the engine goes on without it. */
+    /** How long a listener may take for one event before the engine continues without it. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     @GuardedBy("this")
@@ -32,22 +32,24 @@ public final class EventBus implements AutoCloseable {
         this(PATIENCE);
     }
 
-    /** @param patience how long a listener of the program may take for one event before nobody waits for it any more */
+    /**
+     * @param patience how long a listener of the program may take for one event before the engine stops waiting for it
+     */
     EventBus(Duration patience) {
         this.program = new ProgramListeners(patience);
     }
 
-    /** From now on a listener of the program is told of everything. */
+    /** Adds a listener of the program, which receives all later events. */
     public void add(EventListener listener) {
         program.add(listener);
     }
 
-    /** The listener is told of nothing that happens from now on. */
+    /** Removes a listener, which receives no later events. */
     public void remove(EventListener listener) {
         program.remove(listener);
     }
 
-    /** From now on a part of the engine is told of everything, by the thread on which it happens. */
+    /** Adds a listener of the engine, which receives all later events on the publishing thread. */
     public synchronized void addOwn(EventListener listener) {
         own.add(listener);
     }
@@ -68,7 +70,7 @@ public final class EventBus implements AutoCloseable {
         program.publish(event);
     }
 
-    /** Tells one listener; what it throws is a warning. */
+    /** Calls one listener, and logs anything that it throws as a warning. */
     static void tell(EventListener listener, EngineEvent event) {
         try {
             listener.on(event);
@@ -78,18 +80,18 @@ public final class EventBus implements AutoCloseable {
         }
     }
 
-    /** Returns when the program's listeners know of all that has happened, or one takes too long. */
+    /** Waits until the program's listeners have received all events so far, or one of them times out. */
     public void awaitTold() {
         program.awaitTold();
     }
 
-    /** Whether a listener of the program makes this call. */
+    /** Returns whether the caller is a listener of the program. */
     public boolean isTelling() {
         return program.isTelling();
     }
 
     /**
-     * Refuses what a listener of the program must not call, since jobs wait for listeners.
+     * Rejects a call from a listener of the program, since jobs wait for listeners.
      *
      * @param call for the message
      * @throws EngineException with {@link ErrorCode#INVALID_ARGUMENT}
@@ -102,7 +104,7 @@ public final class EventBus implements AutoCloseable {
         }
     }
 
-    /** Tells the program's listeners of what has happened, and ends their thread. Idempotent. */
+    /** Delivers pending events to the program's listeners, and ends their thread. Idempotent. */
     @Override
     public void close() {
         program.close();

@@ -12,7 +12,7 @@ public final class PlainLogging {
 
     private PlainLogging() {}
 
-    /** Makes them what SLF4J logs with, if nothing else is there and nobody has logged yet. */
+    /** Installs them as SLF4J's provider, if there is no other and SLF4J is not initialized yet. */
     public static synchronized void useIfNothingIsChosen() {
         ClassLoader loader = LoggerFactory.class.getClassLoader();
         if (loader == null
@@ -24,7 +24,7 @@ public final class PlainLogging {
         }
         String verbosity = System.getProperty(Reporter.SLF4J_INTERNAL_VERBOSITY_KEY);
         System.setProperty(LoggerFactory.PROVIDER_PROPERTY_KEY, PlainLoggers.class.getName());
-        System.setProperty(Reporter.SLF4J_INTERNAL_VERBOSITY_KEY, "WARN"); // It would tell of the line above.
+        System.setProperty(Reporter.SLF4J_INTERNAL_VERBOSITY_KEY, "WARN"); // SLF4J would otherwise report the provider property.
         try {
             ILoggerFactory unused = LoggerFactory.getILoggerFactory();
         } finally {

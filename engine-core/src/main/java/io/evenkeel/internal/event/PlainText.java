@@ -2,12 +2,14 @@ package io.evenkeel.internal.event;
 
 import java.util.Locale;
 
-/** Makes texts of programs and logs harmless on a terminal: control and direction characters are shown, not obeyed. */
+/**
+ * Sanitizes strings from programs and logs for a terminal: control and direction characters are shown, not interpreted.
+ */
 public final class PlainText {
 
     private PlainText() {}
 
-    /** One line without control characters. */
+    /** Returns one line without control characters. */
     public static String line(String text) {
         StringBuilder safe = new StringBuilder(text.length());
         text.codePoints().forEach(character -> {
@@ -22,7 +24,7 @@ public final class PlainText {
         return safe.toString();
     }
 
-    /** One line without control characters, cut with an ellipsis. */
+    /** Returns one line without control characters, truncated with an ellipsis. */
     public static String line(String text, int width) {
         String safe = line(text.length() > 4 * width ? text.substring(0, 4 * width) : text);
         return safe.length() <= width ? safe : safe.substring(0, Math.max(0, width - 1)) + "…";

@@ -14,11 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the program's listeners of events, in order, one at a time, on a thread that is there while there is something to
- * tell. Where very many events wait, who publishes waits too. A listener that does not return is waited for only so long;
- * until it returns, events that find no place are dropped.
+ * Delivers events to the program's listeners in order, one at a time, on a thread that exists only while there are
+ * events. A full queue blocks the publisher. The wait for a listener that does not return is bounded; until it returns,
+ * events that do not fit in the queue are dropped.
  *
- * <p>Thread-safe: one lock, which nobody holds while a listener runs.
+ * <p>Thread-safe: one lock, which is not held while a listener runs.
  */
 final class ProgramListeners implements AutoCloseable {
 
@@ -27,7 +27,7 @@ final class ProgramListeners implements AutoCloseable {
     /** How long the thread waits for another event before it ends. */
     private static final long IDLE_MILLIS = 1_000;
 
-    /** An event, and who was there when it happened. */
+    /** An event, and the listeners registered when it was published. */
     private record Entry(EngineEvent event, List<EventListener> listeners) {}
 
     private final long patienceNanos;
@@ -51,14 +51,14 @@ final class ProgramListeners implements AutoCloseable {
     @GuardedBy("this")
     private long dropped;
 
-    /** What runs now, and since when. */
+    /** The listener that is running, and since when. */
     @GuardedBy("this")
     private @Nullable EventListener running;
 
     @GuardedBy("this")
     private long runningSinceNanos;
 
-    /** Whether that has taken too long. */
+    /** Whether that listener has timed out. */
     @GuardedBy("this")
     private boolean isHeldUp;
 
@@ -75,7 +75,7 @@ final class ProgramListeners implements AutoCloseable {
         listeners = List.copyOf(more);
     }
 
-    /** It is told of what has happened, and of nothing else. */
+    /** Removes a listener after delivering the events so far. */
     void remove(EventListener listener) {
         awaitTold();
         List<EventListener> known;
@@ -142,7 +142,7 @@ final class ProgramListeners implements AutoCloseable {
         }
     }
 
-    /** Waits for an event; null if none comes, and then this thread is to end. */
+    /** Returns the next event; null if none arrives in time, and this thread then ends. */
     private synchronized @Nullable Entry next() {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
         while (waiting.isEmpty() && !closed && end - System.nanoTime() > 0) {
@@ -160,7 +160,7 @@ final class ProgramListeners implements AutoCloseable {
         return next;
     }
 
-    /** False if the listener was removed meanwhile. */
+    /** Returns false if the listener was removed meanwhile. */
     private synchronized boolean begin(EventListener listener) {
         running = listener;
         runningSinceNanos = System.nanoTime();
@@ -175,7 +175,7 @@ final class ProgramListeners implements AutoCloseable {
             lost = dropped;
             dropped = 0;
         }
-        boolean ignored = Thread.interrupted(); // a listener's own business
+        boolean ignored = Thread.interrupted(); // clears an interrupt that the listener left
         if (lost > 0) {
             log().warn("Dropped {} listener events, because a listener was too slow", lost);
         }
@@ -195,7 +195,7 @@ final class ProgramListeners implements AutoCloseable {
         warnIf(isLate);
     }
 
-    /** Waits until so many events were told; true if a listener has just turned out to take too long for that. */
+    /** Waits until this many events are delivered. Returns true if a listener timed out during the wait. */
     @GuardedBy("this")
     private boolean await(long wanted) {
         boolean interrupted = false;

@@ -16,7 +16,7 @@ final class RunTotals implements EventListener {
     private int skippedStages;
     private TaskMetrics metrics = TaskMetrics.none();
 
-    /** Rows and lines that were left out or repaired by tasks that succeeded, and how many of them were left out. */
+    /** The rows and lines that successful tasks skipped or repaired, and how many of them were skipped. */
     private long malformed;
 
     private long leftOut;
@@ -42,7 +42,7 @@ final class RunTotals implements EventListener {
         }
     }
 
-    /** One line: what ran, what moved, what spilled. */
+    /** Returns a one-line summary of jobs, tasks, data volumes and spills. */
     String summary(long nanos) {
         StringBuilder line = new StringBuilder();
         line.append(Amounts.counted(jobs, "job"));

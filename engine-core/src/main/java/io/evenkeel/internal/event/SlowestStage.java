@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Which stage took longest, and what uneven tasks cost, over a whole session. Confined to the event bus. */
+/** Tracks a session's slowest stage and the cost of uneven tasks. Confined to the event bus. */
 final class SlowestStage {
 
     private static final long TELLING_NANOS = 1_000_000_000;
@@ -28,7 +28,7 @@ final class SlowestStage {
 
     private final Map<StageId, List<StageId>> parents = new Latest<>();
 
-    /** The hottest key of what a stage wrote, in words. */
+    /** A description of the hottest key in each stage's output. */
     private final Map<StageId, String> hotKeys = new Latest<>();
 
     private String slowest = "";
@@ -43,7 +43,7 @@ final class SlowestStage {
         }
     }
 
-    /** Gives the hottest key in words. */
+    /** Records the hottest key and returns its description. */
     String found(EngineEvent.HotKeysFound found) {
         HotKey key = found.keys().get(0);
         String text = "'" + PlainText.line(key.sample(), KEY_CHARS) + "' has " + 100 * key.atLeast() / found.records()
@@ -76,7 +76,7 @@ final class SlowestStage {
         return "";
     }
 
-    /** One line; empty if nothing took long. */
+    /** Returns a one-line summary; empty if no stage took long. */
     String summary() {
         if (slowestNanos < TELLING_NANOS) {
             return "";

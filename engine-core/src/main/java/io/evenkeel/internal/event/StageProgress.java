@@ -7,15 +7,15 @@ import io.evenkeel.stats.TaskMetrics;
 import java.util.HashMap;
 import java.util.Map;
 
-/** How far an attempt of a stage is. Confined to the event bus. */
+/** The progress of a stage attempt. Confined to the event bus. */
 final class StageProgress {
 
-    /** A task that takes so many times as long as those that are done is told of. */
+    /** A task that runs this many times as long as the finished ones is reported. */
     private static final int LONG = 2;
 
     private static final long TELLING_NANOS = 1_000_000_000;
 
-    /** A task attempt that runs, and what it counted so far. */
+    /** A running task attempt and its metrics so far. */
     private record Running(long startNanos, TaskMetrics metrics) {}
 
     private final StageId stage;
@@ -54,7 +54,7 @@ final class StageProgress {
         }
     }
 
-    /** Stage and place in the program, such as {@code stage 3, reduceByKey at Main.java:12}. */
+    /** Returns the stage and its call site, such as {@code stage 3, reduceByKey at Main.java:12}. */
     String label() {
         return stage + ", " + name;
     }
@@ -67,7 +67,7 @@ final class StageProgress {
         return name;
     }
 
-    /** The part of its tasks that is done, from 0 to 1. */
+    /** Returns the fraction of its tasks that are done. */
     double share() {
         return tasks == 0 ? 1 : Math.min(1, done / (double) tasks);
     }
@@ -76,7 +76,7 @@ final class StageProgress {
         return now - startNanos;
     }
 
-    /** How much longer its longest task took than all would have taken if they were alike, on so many slots. */
+    /** Returns how much longer its longest task took than evenly sized tasks would have taken on this many slots. */
     long unevenNanos(int slots) {
         int atOnce = Math.max(1, Math.min(slots, done));
         return Math.max(0, longestNanos - doneNanos / atOnce);
@@ -87,7 +87,7 @@ final class StageProgress {
         return done + "/" + tasks + " tasks" + left(now);
     }
 
-    /** How far it is, in words. */
+    /** Returns its progress as text. */
     String text(long now) {
         TaskMetrics sum = ended;
         for (Running task : running.values()) {
@@ -105,7 +105,7 @@ final class StageProgress {
         return text.append(left(now)).toString();
     }
 
-    /** How long it will take from now on, by the tasks that are done; or which task holds it up. */
+    /** Returns the remaining time, estimated from the finished tasks, or names the straggler. */
     private String left(long now) {
         if (done == 0 || running.isEmpty()) {
             return "";

@@ -8,12 +8,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * What an event log says of the application as a whole. Immutable.
+ * The application-wide facts in an event log. Immutable.
  *
- * @param name for people
+ * @param name the display name
  * @param master where its jobs run
  * @param startMillis since 1970
- * @param settings what was set, by key and by Spark's names
+ * @param settings the explicit settings, by key and by Spark's names
  * @param systemProperties of the JVM
  */
 public record ApplicationFacts(
@@ -29,7 +29,7 @@ public record ApplicationFacts(
         systemProperties = Map.copyOf(systemProperties);
     }
 
-    /** Takes over the system properties that are text. */
+    /** Returns the facts, with those system properties that are strings. */
     public static ApplicationFacts of(
             String name, String master, long startMillis, Map<String, String> settings, Properties properties) {
         Map<String, String> texts = new TreeMap<>();
@@ -43,7 +43,7 @@ public record ApplicationFacts(
         return systemProperties.getOrDefault(key, "");
     }
 
-    /** The parts of the class path. */
+    /** Returns the class path entries. */
     List<String> classPath() {
         String separator = systemProperties.getOrDefault("path.separator", ":");
         return Arrays.stream(property("java.class.path").split(Pattern.quote(separator), -1))

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import tools.jackson.core.JsonGenerator;
 
-/** Writes what the log says of the application as a whole. Immutable. */
+/** Writes the log's application events. Immutable. */
 record ApplicationLines(String id, ApplicationFacts facts, Redaction redaction) {
 
     /** The version of Apache Spark whose format the log has. */

@@ -31,10 +31,8 @@ final class EventLines {
     private boolean eventsMissing;
 
     /**
-     * Makes lines.
-     *
-     * @param tellsProgress whether there are lines on how far tasks are
-     * @param out what they are appended to
+     * @param tellsProgress whether to write task progress lines
+     * @param out the buffer to which lines are appended
      */
     EventLines(ApplicationLines application, OwnLines own, boolean tellsProgress, ByteArrayOutputStream out) {
         this.application = application;
@@ -43,7 +41,7 @@ final class EventLines {
         this.out = out;
     }
 
-    /** What every log begins with. */
+    /** Writes the opening lines of a log. */
     void begin(String version) {
         line(ApplicationLines::logStart);
         line(json -> OwnLines.logStart(json, version));
@@ -55,7 +53,7 @@ final class EventLines {
         line(json -> ApplicationLines.applicationEnd(json, millis));
     }
 
-    /** So many events were not written. */
+    /** Records the number of dropped events. */
     void missing(long millis, long events) {
         eventsMissing = true;
         line(json -> OwnLines.missing(json, millis, events));
@@ -96,7 +94,7 @@ final class EventLines {
         }
         line(json -> StageLines.jobEnded(json, millis, job, failure, own));
         if (eventsMissing && stages.isIdle()) {
-            tasks.clear(); // their ends may be among what is missing
+            tasks.clear(); // their end events may be among the dropped ones
             rows.clear();
         }
     }
@@ -160,7 +158,7 @@ final class EventLines {
         });
     }
 
-    /** An attempt whose start is among the missing events. */
+    /** Returns an attempt whose start event was dropped. */
     private RunningTask unseen(long millis, EngineEvent.TaskEnded ended) {
         long launched = millis - ended.metrics().runNanos() / 1_000_000;
         return new RunningTask(nextTask++, ended.task(), ended.executor(), false, launched);

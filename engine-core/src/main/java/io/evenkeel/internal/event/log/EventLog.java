@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes what happens to an event log in the format of Apache Spark, on a thread of its own. The engine never waits for
- * it: events that the log can't take are counted, and the log, its reader and a warning say that they are missing. When
- * the log can't be written any more, the job goes on without.
+ * Writes an event log in Apache Spark's format, on its own thread. The engine never waits for it: events that do not
+ * fit in the queue are dropped and counted, which the log, its reader and a warning report. If the log becomes
+ * unwritable, the job continues without it.
  *
  * <p>{@link #on} is called by the event bus, {@link #close} by any thread; everything else belongs to the log's thread.
  */
@@ -37,7 +37,7 @@ public final class EventLog implements EventDetail.Listener, AutoCloseable {
     private static final int BATCH_BYTES = 64 << 10;
     private static final int ID_TRIES = 1_000;
 
-    /** How long a line may wait for others before it is in the file. */
+    /** How long a line may be buffered before it is flushed. */
     private static final long LINGER_NANOS = 200_000_000;
 
     /** An event and when it happened; without an event it only wakes the log's thread. */
@@ -47,7 +47,7 @@ public final class EventLog implements EventDetail.Listener, AutoCloseable {
             @Nullable EventDetail detail) {}
 
     private final LineSink sink;
-    /** What messages call it. */
+    /** The log's name in messages. */
     private final String place;
 
     private final EventLines lines;
@@ -56,7 +56,7 @@ public final class EventLog implements EventDetail.Listener, AutoCloseable {
     private final LongSupplier clock;
     private final String version;
     private final String id;
-    /** Counted by the threads that tell and by the log's own; each event once, by who loses it. */
+    /** The dropped events, each counted once by the thread that drops it: a publisher or the log's own. */
     private final AtomicLong missing = new AtomicLong();
 
     private final AtomicInteger runningJobs = new AtomicInteger();
@@ -119,7 +119,7 @@ public final class EventLog implements EventDetail.Listener, AutoCloseable {
     }
 
     /**
-     * Begins a log that a page reads while it is written, with how far tasks are.
+     * Begins a log with task progress, which the web UI reads while it is written.
      *
      * @param id the application's
      */
@@ -147,12 +147,12 @@ public final class EventLog implements EventDetail.Listener, AutoCloseable {
                 e);
     }
 
-    /** The application's id, as the log says it. */
+    /** Returns the application id in the log. */
     public String id() {
         return id;
     }
 
-    /** The log's file or directory, as it is called once the log is closed. */
+    /** Returns the final path of the log's file or directory. */
     public Path place() {
         return Path.of(place);
     }
@@ -203,7 +203,7 @@ public final class EventLog implements EventDetail.Listener, AutoCloseable {
         }
     }
 
-    /** Takes one event, or what there is to flush when none comes. */
+    /** Processes one event, or flushes if none arrives. */
     private void take() throws IOException {
         EngineEvent event = null;
         Entry entry = next();
@@ -225,11 +225,11 @@ public final class EventLog implements EventDetail.Listener, AutoCloseable {
         try {
             return queue.poll(LINGER_NANOS, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
-            return null; // nobody interrupts this thread to end it; the loop looks again
+            return null; // an interrupt does not end this thread; the loop checks again
         }
     }
 
-    /** Events after which a person may look into the log. */
+    /** Returns whether a user may read the log after this event. */
     private static boolean isTelling(EngineEvent event) {
         return !(event instanceof EngineEvent.TaskStarted || event instanceof EngineEvent.TaskEnded);
     }
@@ -263,18 +263,18 @@ public final class EventLog implements EventDetail.Listener, AutoCloseable {
         }
     }
 
-    /** Writes what is left, and the end of the application. Idempotent. */
+    /** Writes the remaining events, and the end of the application. Idempotent. */
     @Override
     public void close() {
         finish();
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // the JVM is going down, and the hook runs or has run
+            // the JVM is shutting down, and the hook runs or has run
         }
     }
 
-    /** The JVM goes down: the runner, on a thread of its own, ends the jobs that run, which the log is to tell. */
+    /** At JVM shutdown, waits for the runner's thread to end the running jobs, so that the log records their ends. */
     private void finishWithTheJvm() {
         waitForThread(JOB_PATIENCE, () -> runningJobs.get() > 0);
         finish();
@@ -282,7 +282,7 @@ public final class EventLog implements EventDetail.Listener, AutoCloseable {
 
     private void finish() {
         closing.set(true);
-        queue.offer(new Entry(0, null, null)); // wakes the thread, as an event does that takes the last place
+        queue.offer(new Entry(0, null, null)); // wakes the thread; if the queue is full, its events do
         waitForThread(PATIENCE, () -> true);
         if (thread.isAlive()) {
             log().warn("The event log {} is incomplete: writing it takes too long", place);

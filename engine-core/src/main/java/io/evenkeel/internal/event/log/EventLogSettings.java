@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 /**
  * Whether and how a session writes an event log. Immutable.
  *
- * @param directory where logs lie
+ * @param directory the directory of the logs
  * @param rolling whether a log is a directory of files
  * @param maxFileSize how large such a file may become
- * @param redaction settings whose key or value has this in it are not written
+ * @param redaction settings whose key or value matches this are not written
  * @param redactKeys whether samples of hot keys are written as hashes
  * @param queueCapacity how many events may wait to be written
  */

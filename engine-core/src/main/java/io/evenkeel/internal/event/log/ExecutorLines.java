@@ -4,13 +4,13 @@ import io.evenkeel.event.EngineEvent;
 import io.evenkeel.id.ExecutorId;
 import tools.jackson.core.JsonGenerator;
 
-/** Writes what the log says of executors. Stateless. */
+/** Writes the log's executor events. Stateless. */
 final class ExecutorLines {
 
     /** Executors are in the driver's own process. */
     static final String HOST = "localhost";
 
-    /** Spark's reader refuses an address without a port; nothing listens there. */
+    /** Spark's reader rejects an address without a port; nothing listens there. */
     private static final int NO_PORT = 1;
 
     private ExecutorLines() {}

@@ -21,12 +21,12 @@ final class KnownStages {
     private record Run(StageId stage, StageAttempt attempt) {}
 
     private final Map<JobId, List<StageDescription>> jobs = new LinkedHashMap<>();
-    /** Of stages whose output later jobs may use again. */
+    /** The next attempt numbers of stages whose output later jobs may reuse. */
     private final Map<StageId, Integer> nextAttempts = new HashMap<>();
 
     private final Map<Run, StageRun> runs = new LinkedHashMap<>();
 
-    /** Of datasets that are kept. */
+    /** The storage levels of cached datasets. */
     private final Map<NodeId, StorageLevel> levels = new HashMap<>();
 
     void persisted(EngineEvent.DatasetPersisted dataset) {
@@ -37,14 +37,14 @@ final class KnownStages {
         levels.remove(dataset.dataset());
     }
 
-    /** Where datasets are kept now. */
+    /** Returns the current storage levels of cached datasets. */
     Map<NodeId, StorageLevel> levels() {
         return Map.copyOf(levels);
     }
 
     /**
-     * Under which attempt a job that starts lists a stage: the one that runs, else the next one. Readers take a stage that
-     * is listed anew under an attempt that has run for one that has not.
+     * Returns the attempt under which a starting job lists a stage: the running one, else the next. Readers would treat
+     * a finished attempt that is listed again as one that has not run.
      */
     int listedAttempt(StageId stage) {
         return runs.values().stream()
@@ -58,7 +58,7 @@ final class KnownStages {
         jobs.put(job.job(), job.stages());
     }
 
-    /** Forgets a job; gives the attempts of its stages that no other job has and whose end was not told. */
+    /** Removes a job, and returns the attempts of its stages that no other job shares and whose end was not logged. */
     List<StageRun> remove(JobId job) {
         List<StageDescription> left = jobs.remove(job);
         List<StageRun> open = new ArrayList<>();
@@ -76,7 +76,7 @@ final class KnownStages {
         return jobs.isEmpty();
     }
 
-    /** The description that a running job gave; empty if that event is missing. */
+    /** Returns the stage's description from a running job; empty if that event was dropped. */
     Optional<StageDescription> description(StageId stage) {
         return jobs.values().stream()
                 .flatMap(List::stream)

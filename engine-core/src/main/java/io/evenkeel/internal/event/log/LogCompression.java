@@ -7,7 +7,7 @@ import java.io.OutputStream;
 import net.jpountz.lz4.LZ4BlockOutputStream;
 import net.jpountz.xxhash.XXHashFactory;
 
-/** How an event log is packed; in streams that Apache Spark reads, told by the end of the file's name. */
+/** The compression of an event log: stream formats that Apache Spark reads, identified by the file extension. */
 public enum LogCompression {
     NONE(""),
     LZ4(".lz4"),
@@ -23,12 +23,12 @@ public enum LogCompression {
         this.extension = extension;
     }
 
-    /** What the name of a file ends with. */
+    /** Returns the file extension. */
     String extension() {
         return extension;
     }
 
-    /** A stream that packs what it is given; what was flushed can be unpacked without what follows. */
+    /** Returns a compressing stream whose flushed output can be decompressed without later bytes. */
     OutputStream pack(OutputStream out) throws IOException {
         return switch (this) {
             case NONE -> out;

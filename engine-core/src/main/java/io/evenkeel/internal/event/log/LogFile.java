@@ -8,8 +8,8 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 
 /**
- * One file of an event log. It gets whole batches of lines only: at whatever time the process is killed, the file ends
- * with a line that can be unpacked. Confined to the log's thread.
+ * One file of an event log. It receives complete batches of lines only: at whatever time the process is killed, the
+ * file ends with a line that can be decompressed. Confined to the log's thread.
  */
 final class LogFile {
 
@@ -23,12 +23,12 @@ final class LogFile {
         file = files.create(path);
     }
 
-    /** Takes some lines, the last one with its line feed. */
+    /** Appends lines, including the last one's line feed. */
     void write(byte[] lines, int length) throws IOException {
         packing.write(lines, 0, length);
     }
 
-    /** Everything taken so far is in the file when this returns. */
+    /** Writes all buffered lines to the file. */
     void flush() throws IOException {
         packing.flush();
         byte[] bytes = packed.toByteArray();
@@ -36,12 +36,12 @@ final class LogFile {
         file.write(bytes, 0, bytes.length);
     }
 
-    /** How large the file is. */
+    /** Returns the file's size. */
     long bytes() {
         return file.position();
     }
 
-    /** Flushes, ends the packed stream and closes the file. */
+    /** Flushes, ends the compressed stream and closes the file. */
     void close() throws IOException {
         try (file) {
             packing.close();
@@ -60,7 +60,7 @@ final class LogFile {
         try {
             file.close();
         } catch (IOException e) {
-            // The failure before this one has been told already.
+            // The earlier failure has already been reported.
             packed.reset();
         }
     }

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where an event log lies, named as Apache Spark names it: one file, or a directory with numbered files and an empty one
- * that tells its state. A name ends in {@code .inprogress} until the log is finished.
+ * The files of an event log, named as in Apache Spark: one file, or a directory with numbered files and an empty one
+ * that marks its state. A name ends in {@code .inprogress} until the log is finished.
  *
  * <pre>
  * local-1700000000000.zstd.inprogress     eventlog_v2_local-1700000000000/
@@ -55,7 +55,7 @@ final class LogFiles implements LineSink {
         }
     }
 
-    /** Readers tell logs apart by the application, however they are packed. */
+    /** Readers identify a log by its application id, whatever its compression. */
     private void requireNew() throws IOException {
         List<String> names = new ArrayList<>(List.of("eventlog_v2_" + application));
         for (LogCompression compression : LogCompression.values()) {
@@ -69,7 +69,7 @@ final class LogFiles implements LineSink {
         }
     }
 
-    /** The file or directory as it is called when the log is finished. */
+    /** Returns the path of the finished log's file or directory. */
     Path place() {
         return place;
     }

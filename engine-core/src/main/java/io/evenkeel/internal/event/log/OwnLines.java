@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
 /**
- * Writes what Spark's format has no event for. The names are those of no class, so that Spark's reader passes them over.
+ * Writes the events that Spark's format lacks. Their names match no class, so Spark's reader skips them.
  *
  * @param redactKeys whether keys are written as hashes
  */

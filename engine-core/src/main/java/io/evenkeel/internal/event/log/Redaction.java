@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Takes out of pairs of keys and values what must not be seen: a value is replaced if the key or the value itself, such as
- * a command line with a password in it, has the pattern. Settings of Hadoop's, many of which are secret under names of their
- * own, are never shown; nor is the token of the web UI, whatever the pattern. Immutable.
+ * Redacts key-value pairs: a value is replaced if the pattern matches the key or the value itself, such as a command
+ * line with a password. Hadoop settings, many of which hold secrets under other names, are never shown; nor is the
+ * token of the web UI, whatever the pattern. Immutable.
  *
  * @param uiToken empty if none is set
  */
@@ -21,8 +21,9 @@ record Redaction(Pattern pattern, String uiToken) {
     private static final String REPLACEMENT = Credentials.REDACTED;
 
     /**
-     * What precedes a secret, and the secret: a Hadoop setting on a command line, the password in {@code scheme://user:password@host}
-     * or in Oracle's {@code user/password@host}, and the parameters {@code pwd} and {@code passwd} of a connection string.
+     * Patterns of a prefix and a secret: a Hadoop setting on a command line, the password in
+     * {@code scheme://user:password@host} or in Oracle's {@code user/password@host}, and the parameters {@code pwd} and
+     * {@code passwd} of a connection string.
      */
     private static final List<Pattern> EMBEDDED = Stream.of(
                     "(spark\\.hadoop\\.[^\\s=]+=)\\S+",

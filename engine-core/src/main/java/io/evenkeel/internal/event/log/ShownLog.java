@@ -1,6 +1,6 @@
 package io.evenkeel.internal.event.log;
 
-/** A page, and the log that it reads. Immutable. */
+/** The web UI and the log that it reads. Immutable. */
 public record ShownLog(LivePage page, EventLog log) implements AutoCloseable {
 
     @Override

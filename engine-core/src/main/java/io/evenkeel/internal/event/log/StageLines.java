@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
-/** Writes what the log says of jobs and stages. Stateless. */
+/** Writes the log's job and stage events. Stateless. */
 final class StageLines {
 
     private StageLines() {}

@@ -42,7 +42,7 @@ final class StageRun {
         return attempt;
     }
 
-    /** How many partitions this attempt is to compute. */
+    /** Returns the number of partitions that this attempt computes. */
     int tasks() {
         return tasks;
     }
@@ -51,12 +51,12 @@ final class StageRun {
         return submittedMillis;
     }
 
-    /** Where datasets were kept when it began. */
+    /** Returns the storage levels of cached datasets at its start. */
     Map<NodeId, StorageLevel> levels() {
         return levels;
     }
 
-    /** A task succeeded; the first of its partition counts. */
+    /** Adds the updates of a successful task; only the first task of each partition counts. */
     void add(int partition, List<EventDetail.Update> added) {
         if (added.isEmpty() || counted.get(partition)) {
             return;

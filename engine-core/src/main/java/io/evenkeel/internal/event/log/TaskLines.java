@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
-/** Writes what the log says of task attempts. Stateless. */
+/** Writes the log's task events. Stateless. */
 final class TaskLines {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -22,7 +22,7 @@ final class TaskLines {
         info(json, task, 0, null, List.of(), null);
     }
 
-    /** What an attempt counted so far. Spark writes no such line. */
+    /** Writes an attempt's metrics so far. Spark writes no such line. */
     static void progressed(JsonGenerator json, RunningTask task, TaskMetrics metrics) {
         json.writeStringProperty("Event", "io.evenkeel.event.TaskProgress");
         stage(json, task.attempt());
@@ -33,7 +33,7 @@ final class TaskLines {
     }
 
     /**
-     * The end of an attempt.
+     * Writes the end of an attempt.
      *
      * @param isMapTask whether its stage writes a shuffle
      * @param run the attempt of its stage, with what accumulators hold so far; null if it has ended before

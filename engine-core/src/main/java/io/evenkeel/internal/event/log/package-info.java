@@ -1,4 +1,4 @@
-/** The event log: what happened, in Apache Spark's JSON format. */
+/** The event log, in Apache Spark's JSON format. */
 @NullMarked
 package io.evenkeel.internal.event.log;
 
