@@ -3,7 +3,7 @@ package io.evenkeel.internal.format.compression;
 import java.io.Closeable;
 import java.io.IOException;
 
-/** Bytes in order. Confined to the task's thread; whoever opened it closes it. */
+/** A sequential stream of bytes. Confined to the task's thread; the caller that opened it closes it. */
 public interface ByteFeed extends Closeable {
 
     /**
@@ -14,8 +14,8 @@ public interface ByteFeed extends Closeable {
     int read(byte[] target, int offset, int length) throws IOException;
 
     /**
-     * How many bytes of what is read belong to the piece, where the piece is one of a packed file; the largest number while
-     * that is not known, which is as long as no byte behind them was read.
+     * Returns how many of the bytes belong to the split, for a split of a compressed file. The value is
+     * {@code Long.MAX_VALUE} until a byte after the split has been read.
      */
     default long boundary() {
         return Long.MAX_VALUE;

@@ -23,6 +23,6 @@ public final class BytesFeed implements ByteFeed {
 
     @Override
     public void close() {
-        // The bytes stay where they are.
+        // There is nothing to release.
     }
 }

@@ -9,17 +9,17 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The blocks of a bzip2 file. A block begins at any bit, with 48 bits that say so; behind the last one of a stream stand 48
- * others and a checksum, then maybe another stream from the next whole byte on.
+ * The blocks of a bzip2 file. A block starts at any bit offset with a 48-bit magic number. The last block of a stream
+ * is followed by another magic number and a checksum, and possibly by another stream at the next byte boundary.
  *
  * <pre>
  * BZh9 | 0x314159265359, checksum, ... | 0x314159265359, ... | 0x177245385090, checksum, bits to a whole byte | BZh9 ...
  * </pre>
  *
- * The 48 bits may also stand within a block, though hardly ever: what can't be unpacked up to the next such place is tried up
- * to the one behind it. A block is unpacked as a stream of its own, made of its bits and its own checksum. That nothing is
- * missing between blocks is checked behind each one, also behind the last of a piece. Confined to the task's thread; closes the
- * file.
+ * The magic number may, rarely, also occur inside a block: if the data up to the next occurrence can't be decompressed,
+ * it is tried again up to the one after. Each block is decompressed as a stream of its own, built from its bits and its
+ * checksum. The absence of a gap is checked after each block, including the last of a split. Confined to the task's
+ * thread; closes the file.
  */
 final class Bzip2Blocks implements CompressedBlocks {
 
@@ -30,13 +30,13 @@ final class Bzip2Blocks implements CompressedBlocks {
     private static final int CHECKSUM_BITS = 32;
     private static final int HEADER_BYTES = 4;
 
-    /** No block is longer, even of bytes that can't be packed: 900,000 bytes, tables and some more. */
+    /** No block is longer, even of incompressible data: 900,000 bytes, tables and some more. */
     private static final long MAX_BLOCK_BITS = 8L * 1_500_000;
 
     private final CompressedFile file;
     private final long fileBits;
 
-    /** Where the next block is looked for. */
+    /** The bit offset at which the search for the next block starts. */
     private long position;
 
     private boolean isEnd;
@@ -71,7 +71,7 @@ final class Bzip2Blocks implements CompressedBlocks {
         return null;
     }
 
-    /** The first bit of the next mark of a block, or also of the end of a stream; -1 if there is none. */
+    /** Returns the bit offset of the next block magic or, optionally, end-of-stream magic; -1 if there is none. */
     private long find(long from, boolean alsoEnd) throws IOException {
         long window = 0;
         int filled = 0;
@@ -90,7 +90,7 @@ final class Bzip2Blocks implements CompressedBlocks {
         return -1;
     }
 
-    /** So many bits from a place on, the first one highest. */
+    /** Returns {@code count} bits from a bit offset, most significant first. */
     private long bits(long from, int count) throws IOException {
         long bits = 0;
         for (long bit = from; bit < from + count; bit++) {
@@ -99,7 +99,10 @@ final class Bzip2Blocks implements CompressedBlocks {
         return bits;
     }
 
-    /** At a place where a block may begin, one does, or the stream ends; then the file does, or another stream begins. */
+    /**
+     * Checks that a block starts at this bit offset, or that the stream ends there and is followed by the end of the
+     * file or by another stream.
+     */
     private void requireMark(long from) throws IOException {
         long place = from;
         while (bits(place, MARK_BITS) == END) {
@@ -131,7 +134,7 @@ final class Bzip2Blocks implements CompressedBlocks {
         file.close();
     }
 
-    /** A block between two places. */
+    /** A block between two bit offsets. */
     private final class Block implements Unit {
 
         private final long mark;

@@ -8,30 +8,30 @@ import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a packed file that can be unpacked each by itself, in order: blocks of bzip2, frames of Zstandard, frames or
- * blocks of LZ4. Confined to the task's thread; whoever opened them closes them.
+ * The independently decompressible units of a compressed file, in order: bzip2 blocks, Zstandard frames, LZ4 frames or
+ * blocks. Confined to the task's thread; the caller that opened them closes them.
  */
 interface CompressedBlocks extends Closeable {
 
     /**
-     * The next part; null behind the last one.
+     * Returns the next unit; null after the last one.
      *
-     * @throws DamagedFileException if the file is not whole
+     * @throws DamagedFileException if the file is corrupt or truncated
      */
     @Nullable
     Unit next() throws IOException;
 
-    /** One part. */
+    /** One unit. */
     interface Unit {
 
-        /** Where in the packed file it begins. */
+        /** Returns its offset in the compressed file. */
         long start();
 
-        /** Its bytes, unpacked. */
+        /** Returns its decompressed bytes. */
         InputStream open() throws IOException;
     }
 
-    /** The parts of a file from the first that begins at a position or behind it. */
+    /** Returns the units of a file that start at or after an offset. */
     static CompressedBlocks of(StoredFile stored, Packing packing, long from) throws IOException {
         CompressedFile file = CompressedFile.open(stored);
         try {
@@ -49,8 +49,8 @@ interface CompressedBlocks extends Closeable {
     }
 
     /**
-     * Whether a file can be cut: it has more than one part. A file that is not whole can't, so that whoever reads it says what
-     * is wrong with it.
+     * Returns whether a file is splittable, that is, has more than one unit. A corrupt file is not, so that its reader
+     * reports the error.
      */
     static boolean several(StoredFile stored, Packing packing) throws IOException {
         if (packing != Packing.BZIP2 && packing != Packing.ZSTD && packing != Packing.LZ4) {
@@ -64,7 +64,7 @@ interface CompressedBlocks extends Closeable {
         }
     }
 
-    /** Those that begin at a position or behind it, where all before must be stepped over to find them. */
+    /** The units at or after an offset, for formats in which all earlier units must be skipped to find them. */
     record SkippedUnits(CompressedBlocks all, long from) implements CompressedBlocks {
 
         @Override

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystemException;
 
-/** A packed file that is read at any place. Confined to the task's thread; whoever opened it closes it. */
+/** A compressed file with random access. Confined to the task's thread; the caller that opened it closes it. */
 final class CompressedFile implements Closeable {
 
     private static final int BUFFER_BYTES = 1 << 16;
@@ -30,7 +30,7 @@ final class CompressedFile implements Closeable {
         return file.size();
     }
 
-    /** The byte at a position, as a number without a sign. */
+    /** Returns the unsigned byte at a position. */
     int at(long position) throws IOException {
         if (position < bufferStart || position >= bufferStart + bufferBytes) {
             if (position >= size()) {
@@ -42,7 +42,7 @@ final class CompressedFile implements Closeable {
         return buffer[(int) (position - bufferStart)] & 0xFF;
     }
 
-    /** The number that so many bytes at a position are, the lowest one first. */
+    /** Returns the little-endian number of the given width at a position. */
     long number(long position, int bytes) throws IOException {
         long number = 0;
         for (int i = bytes - 1; i >= 0; i--) {
@@ -51,7 +51,7 @@ final class CompressedFile implements Closeable {
         return number;
     }
 
-    /** The bytes of a stretch, which must fit into memory. */
+    /** Returns the bytes of a range, which must fit into memory. */
     byte[] bytes(long from, long to) throws IOException {
         if (to > size()) {
             throw new DamagedFileException("ends too early, at byte " + size());
@@ -70,7 +70,7 @@ final class CompressedFile implements Closeable {
         } catch (FileSystemException e) {
             throw e;
         } catch (IOException e) {
-            // So that it is told apart from what unpackers throw.
+            // Distinguishes an I/O failure from a decompressor's exceptions.
             throw (IOException) new FileSystemException(file.path().toString(), null, e.getMessage()).initCause(e);
         }
         if (read <= 0) {
@@ -79,7 +79,7 @@ final class CompressedFile implements Closeable {
         return read;
     }
 
-    /** The bytes of a stretch, one after the other. */
+    /** Returns a range as a stream. */
     InputStream stream(long from, long to) {
         return new InputStream() {
 

@@ -2,7 +2,7 @@ package io.evenkeel.internal.format.compression;
 
 import java.io.IOException;
 
-/** A packed file that is not whole: it was read well, and what it holds is wrong. */
+/** A compressed file was read successfully, but its content is corrupt or truncated. */
 public final class DamagedFileException extends IOException {
 
     DamagedFileException(String message) {

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.tukaani.xz.MemoryLimitException;
 
 /**
- * The bytes that a library's stream unpacks. Tells a file that can't be read from one whose content is wrong. Confined to
- * the task's thread.
+ * The bytes that a library's stream decompresses. It distinguishes I/O failures from corrupt content. Confined to the
+ * task's thread.
  */
 final class DecompressedFeed implements ByteFeed {
 
@@ -78,7 +78,7 @@ final class DecompressedFeed implements ByteFeed {
         }
     }
 
-    /** The packed bytes as a stream that remembers what its file did. */
+    /** The compressed bytes as a stream that records the failures of its file. */
     private static final class PackedBytes extends InputStream {
 
         private final ByteFeed feed;

@@ -8,12 +8,12 @@ import org.apache.commons.compress.compressors.z.ZCompressorInputStream;
 import org.tukaani.xz.LZMAInputStream;
 import org.tukaani.xz.XZInputStream;
 
-/** Unpacks what is packed in any way. A packed file may be several packed ones put together. Stateless. */
+/** Decompresses all supported formats. A file may be a concatenation of compressed streams. Stateless. */
 public final class Decompression {
 
     private Decompression() {}
 
-    /** The unpacked bytes; they take over the packed ones and close them. */
+    /** Returns the decompressed bytes, which own and close the compressed input. */
     public static ByteFeed unpack(Packing packing, ByteFeed packed, int bufferBytes) {
         return switch (packing) {
             case NONE -> packed;
@@ -24,9 +24,9 @@ public final class Decompression {
     }
 
     /**
-     * A stream over the packed bytes, which it can mark, that unpacks those of the formats for which a library has one.
+     * Returns a library's decompressing stream, for the formats that have one. The input must support mark.
      *
-     * @param memoryBytes how much memory there is
+     * @param memoryBytes the memory limit
      */
     static InputStream stream(Packing packing, InputStream packed, long memoryBytes) throws IOException {
         int memoryKib = (int) Math.min(Integer.MAX_VALUE, memoryBytes >> 10);

@@ -5,8 +5,8 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * The unpacked bytes of one or more deflate streams (RFC 1951), with the header and checksum of zlib (RFC 1950), as Hadoop
- * writes them, or without. The first two bytes tell: as a stream of its own no encoder writes what zlib's header is. Confined
+ * The decompressed bytes of one or more deflate streams (RFC 1951), raw or with the zlib header and checksum (RFC 1950)
+ * that Hadoop writes. The first two bytes determine which: no encoder starts a raw stream with a zlib header. Confined
  * to the task's thread.
  */
 final class DeflateFeed implements ByteFeed {
@@ -17,7 +17,7 @@ final class DeflateFeed implements ByteFeed {
     private Inflater inflater = new Inflater();
     private boolean started;
 
-    /** Takes over the packed bytes and closes them. */
+    /** Takes ownership of the compressed input. */
     DeflateFeed(ByteFeed packed, int bufferBytes) {
         this.packed = packed;
         this.buffer = new byte[Math.max(2, bufferBytes)];
@@ -53,7 +53,7 @@ final class DeflateFeed implements ByteFeed {
 
     private void start() throws IOException {
         while (limit < 2 && fill(limit)) {
-            // A read may give fewer bytes than there are.
+            // A read may return fewer bytes than are available.
         }
         if (limit == 0) {
             throw new DamagedFileException("ends before its first byte");
@@ -66,19 +66,19 @@ final class DeflateFeed implements ByteFeed {
         started = true;
     }
 
-    /** Whether bytes begin with the header of zlib. */
+    /** Returns whether the bytes start with a zlib header. */
     static boolean hasHeader(byte[] head, int length) {
         return length > 1 && (head[0] & 0x8F) == 8 && (((head[0] & 0xFF) << 8) + (head[1] & 0xFF)) % 31 == 0;
     }
 
-    /** Whether a stream may begin with these bytes: unpacking them comes upon nothing wrong. */
+    /** Returns whether a stream may start with these bytes, that is, they decompress without an error. */
     static boolean mayBegin(byte[] head) {
         Inflater trial = new Inflater(!hasHeader(head, head.length));
         try {
             trial.setInput(head);
             byte[] unpacked = new byte[1 << 12];
             while (trial.inflate(unpacked) > 0) {
-                // What is unpacked is not looked at.
+                // The output is discarded.
             }
             return true;
         } catch (DataFormatException e) {
@@ -96,7 +96,7 @@ final class DeflateFeed implements ByteFeed {
         }
     }
 
-    /** Reads more behind the first bytes of the buffer; false at the end. */
+    /** Reads more input after the first {@code kept} bytes of the buffer; returns false at the end. */
     private boolean fill(int kept) throws IOException {
         int read = packed.read(buffer, kept, buffer.length - kept);
         limit = kept + Math.max(0, read);

@@ -3,7 +3,7 @@ package io.evenkeel.internal.format.compression;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Bytes as libraries want them. Confined to the task's thread; closes the bytes. */
+/** An input stream over a feed, for libraries. Confined to the task's thread; closes the feed. */
 public final class FeedStream extends InputStream {
 
     private final ByteFeed bytes;

@@ -6,8 +6,8 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * The unpacked bytes of a gzip file of one or more members (RFC 1952). Unlike the JDK's stream, bytes behind a member
- * that are neither a member nor zero padding are an error: they may be a member that was damaged. Confined to the task's
+ * The decompressed bytes of a gzip file of one or more members (RFC 1952). Unlike the JDK's stream, bytes after a
+ * member that are neither a member nor zero padding are an error: they may be a corrupt member. Confined to the task's
  * thread.
  */
 final class GzipFeed implements ByteFeed {
@@ -28,7 +28,7 @@ final class GzipFeed implements ByteFeed {
     private boolean inMember;
     private boolean ended;
 
-    /** Takes over the packed bytes and closes them. */
+    /** Takes ownership of the compressed input. */
     GzipFeed(ByteFeed packed, int bufferBytes) {
         this.packed = packed;
         this.buffer = new byte[bufferBytes];
@@ -142,7 +142,7 @@ final class GzipFeed implements ByteFeed {
 
     private void skipText() throws IOException {
         while (require() != 0) {
-            // The text's end is its first zero byte.
+            // The string is zero-terminated.
         }
     }
 

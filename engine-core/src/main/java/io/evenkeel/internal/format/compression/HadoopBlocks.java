@@ -5,18 +5,18 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * What Hadoop's codecs for block formats write: blocks that say how long they are unpacked, in chunks that say how long they
- * are packed; both as numbers of four bytes, the highest one first.
+ * The framing of Hadoop's block codecs: blocks prefixed with their uncompressed length, made of chunks prefixed with
+ * their compressed length. Lengths are four bytes, big-endian.
  *
  * <pre>
- * unpacked length of the block | packed length, chunk | packed length, chunk | unpacked length of the next block | ...
+ * uncompressed length of the block | compressed length, chunk | compressed length, chunk | next block | ...
  * </pre>
  *
- * Confined to the task's thread; closes the packed bytes.
+ * Confined to the task's thread; closes the compressed input.
  */
 final class HadoopBlocks extends InputStream {
 
-    /** No codec makes longer ones: they would have to fit into its buffer. */
+    /** No codec writes longer blocks: they would have to fit into its buffer. */
     private static final int MAX_BLOCK_BYTES = 1 << 28;
 
     private final InputStream packed;
@@ -25,10 +25,10 @@ final class HadoopBlocks extends InputStream {
     private byte[] unpacked = new byte[0];
     private int next;
 
-    /** How a chunk is unpacked. */
+    /** Decompresses chunks. */
     interface Chunk {
 
-        /** Its bytes, no more than {@code most}. */
+        /** Returns the decompressed bytes, at most {@code most}. */
         byte[] unpack(byte[] chunk, int most) throws IOException;
     }
 
@@ -37,7 +37,7 @@ final class HadoopBlocks extends InputStream {
         this.format = format;
     }
 
-    /** Whether a file may begin so, by its first eight bytes; one without content has just a block of length 0. */
+    /** Returns whether a file may start with these eight bytes; an empty one has only a block of length 0. */
     static boolean mayBegin(byte[] head) {
         if (head.length == Integer.BYTES) {
             return number(head, 0) == 0;
@@ -69,7 +69,7 @@ final class HadoopBlocks extends InputStream {
         return given;
     }
 
-    /** Makes sure that a byte is there; false at the end. */
+    /** Makes a byte available; returns false at the end. */
     private boolean advance() throws IOException {
         while (next == unpacked.length) {
             while (leftOfBlock == 0) {

@@ -13,8 +13,8 @@ import net.jpountz.xxhash.XXHashFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a file of LZ4 frames: blocks, where they do not need each other and have checksums of their own, else whole
- * frames, so that no checksum is passed over. Confined to the task's thread; closes the file.
+ * The units of a file of LZ4 frames: blocks if they are independent and have their own checksums, else whole frames, so
+ * that no checksum is skipped. Confined to the task's thread; closes the file.
  */
 final class Lz4Blocks implements CompressedBlocks {
 
@@ -27,7 +27,7 @@ final class Lz4Blocks implements CompressedBlocks {
     private final CompressedFile file;
     private long position;
 
-    /** Of the frame whose blocks are given one by one; 0 where none is. */
+    /** The flags of the frame whose blocks are being returned individually; 0 if there is none. */
     private int flags;
 
     private int blockSizes;
@@ -64,7 +64,7 @@ final class Lz4Blocks implements CompressedBlocks {
         return null;
     }
 
-    /** The checksum of a frame's descriptor, which is one byte. */
+    /** Returns the one-byte checksum of a frame descriptor. */
     private static int checksum(byte[] descriptor) {
         return XXHashFactory.safeInstance().hash32().hash(descriptor, 0, descriptor.length, 0) >>> 8 & 0xFF;
     }
@@ -73,7 +73,7 @@ final class Lz4Blocks implements CompressedBlocks {
         return start + 4 + (size & 0x7FFFFFFFL) + ((flags & BLOCK_CHECKSUM) != 0 ? 4 : 0);
     }
 
-    /** Steps over a frame's header, and gives the frame if its blocks are not given one by one. */
+    /** Skips a frame's header, and returns the frame unless its blocks are returned individually. */
     private @Nullable Unit frame() throws IOException {
         long start = position;
         int magic = (int) file.number(start, 4);
@@ -100,7 +100,7 @@ final class Lz4Blocks implements CompressedBlocks {
         return new Frame(file, start, position);
     }
 
-    /** A frame of the legacy format, whose end is that of the file or where another frame begins. */
+    /** Returns a legacy frame, which ends at the end of the file or at the next frame. */
     private Unit legacyFrame(long start) throws IOException {
         position = start + Integer.BYTES;
         while (position < file.size() && !Lz4Stream.isMagic((int) file.number(position, 4))) {
@@ -123,8 +123,8 @@ final class Lz4Blocks implements CompressedBlocks {
     }
 
     /**
-     * A block, which is unpacked as a frame of its own. Whether it is packed at all is a bit that its checksum does not cover:
-     * what would be longer if it were packed is not taken as it is.
+     * A block, which is decompressed as a frame of its own. Its checksum does not cover the "uncompressed" bit, so a
+     * block with that bit is rejected if it decompresses to more bytes than it has.
      */
     private record Block(CompressedFile file, long start, long end, int blockSizes) implements Unit {
 
@@ -154,7 +154,7 @@ final class Lz4Blocks implements CompressedBlocks {
             try {
                 unpackedLength = Lz4.decompressor().decompress(block, SIZE_BYTES, length, unpacked, 0, unpacked.length);
             } catch (LZ4Exception e) {
-                return; // as it should be
+                return; // expected for an uncompressed block
             }
             if (unpackedLength > length) {
                 throw new DamagedFileException(

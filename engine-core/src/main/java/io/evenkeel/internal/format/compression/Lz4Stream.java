@@ -11,8 +11,8 @@ import org.apache.commons.compress.compressors.lz4.FramedLZ4CompressorInputStrea
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unpacked bytes of LZ4 frames, one after the other: with blocks that need each other or not, of the legacy format, and
- * some that are to be skipped. Confined to the task's thread; closes the packed bytes.
+ * The decompressed bytes of concatenated LZ4 frames: with linked or independent blocks, legacy, or skippable. Confined
+ * to the task's thread; closes the compressed input.
  */
 final class Lz4Stream extends InputStream {
 
@@ -21,10 +21,10 @@ final class Lz4Stream extends InputStream {
     static final int SKIPPED = 0x184D2A50;
     static final int SKIPPED_MASK = 0xFFFFFFF0;
 
-    /** The flag of frames whose blocks can be unpacked each by itself. */
+    /** The flag of frames whose blocks are independent. */
     static final int INDEPENDENT = 0x20;
 
-    /** How much a block of the legacy format holds at most. */
+    /** The maximum uncompressed size of a legacy block. */
     static final int LEGACY_BLOCK_BYTES = 8 << 20;
 
     private static final int HEAD_BYTES = 8;
@@ -36,7 +36,7 @@ final class Lz4Stream extends InputStream {
         this.packed = packed;
     }
 
-    /** The unpacked bytes of a stream that can be marked; what it begins with tells how blocks are put together. */
+    /** Returns the decompressed bytes of a stream that supports mark; its first bytes determine the framing. */
     static InputStream open(InputStream packed) throws IOException {
         byte[] head = look(packed);
         if (head.length > 0 && head[0] == 'L') {
@@ -58,7 +58,7 @@ final class Lz4Stream extends InputStream {
         return head;
     }
 
-    /** The number of four bytes, the lowest one first. */
+    /** Returns a four-byte little-endian number. */
     private static int number(byte[] bytes, int at) {
         return (bytes[at] & 0xFF) | (bytes[at + 1] & 0xFF) << 8 | (bytes[at + 2] & 0xFF) << 16 | bytes[at + 3] << 24;
     }
@@ -120,7 +120,7 @@ final class Lz4Stream extends InputStream {
         packed.close();
     }
 
-    /** The packed bytes as a frame sees them, which does not close them. */
+    /** A frame's view of the compressed input, which it does not close. */
     private static final class Kept extends FilterInputStream {
 
         Kept(InputStream packed) {
@@ -133,7 +133,7 @@ final class Lz4Stream extends InputStream {
         }
     }
 
-    /** Blocks with their packed lengths before them, up to the end of the file or another frame. */
+    /** Blocks prefixed with their compressed lengths, up to the end of the file or another frame. */
     private static final class LegacyFrame extends InputStream {
 
         private final InputStream packed;
@@ -183,7 +183,7 @@ final class Lz4Stream extends InputStream {
         }
     }
 
-    /** Whether a number begins a frame, which no length of a legacy block does. */
+    /** Returns whether a number is a frame's magic number, which the length of a legacy block never is. */
     static boolean isMagic(int number) {
         return number == MAGIC || number == LEGACY || (number & SKIPPED_MASK) == SKIPPED;
     }

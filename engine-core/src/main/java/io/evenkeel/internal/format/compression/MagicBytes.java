@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tells how files are packed, by the marks that they begin with. Stateless.
+ * Detects the compression of files from their magic bytes. Stateless.
  *
  * <pre>
  * gzip      1F 8B 08                        zstd    28 B5 2F FD
- * bzip2     B Z h 1..9, a block's mark      lz4     04 22 4D 18; legacy 02 21 4C 18; of lz4-java L Z 4 B l o c k
+ * bzip2     B Z h 1..9, a block magic       lz4     04 22 4D 18; legacy 02 21 4C 18; of lz4-java L Z 4 B l o c k
  * xz        FD 7 z X Z 00                   snappy  FF 06 00 00 s N a P p Y
  * zlib      8 in the low half, 31 divides both bytes
- * compress  1F 9D, bits of the codes        skipped 50..5F 2A 4D 18, length: frames of zstd and lz4 that say nothing
+ * compress  1F 9D, bits of the codes        skipped 50..5F 2A 4D 18, length: skippable frames of zstd and lz4
  * </pre>
  */
 public final class MagicBytes {
@@ -46,7 +46,7 @@ public final class MagicBytes {
     private static final byte[] UTF_16_BIG = {(byte) 0xFE, (byte) 0xFF};
     private static final byte[] UTF_16_LITTLE = {(byte) 0xFF, (byte) 0xFE};
 
-    /** Escape begins the colours of terminals. */
+    /** Escape starts terminal colour codes. */
     private static final String TEXT_CONTROLS = "\t\n\r\f\33";
 
     private MagicBytes() {}
@@ -55,7 +55,7 @@ public final class MagicBytes {
         return Arrays.stream(hexadecimal).map(HexFormat.of()::parseHex).toList();
     }
 
-    /** How a file of this name should be packed. */
+    /** Returns the compression that a file name indicates. */
     public static Packing ofName(String fileName) {
         int point = fileName.lastIndexOf('.');
         String ending = fileName.substring(point + 1).toLowerCase(Locale.ROOT);
@@ -67,10 +67,10 @@ public final class MagicBytes {
     }
 
     /**
-     * How a file is packed. What it begins with counts; its name does so where that can't tell: raw deflate, lzma and the
-     * blocks of Hadoop have no mark of their own, and a mark may be damaged.
+     * Returns a file's compression. The magic bytes decide, and the name is the fallback: raw deflate, lzma and
+     * Hadoop's blocks have no magic bytes, and magic bytes may be corrupt.
      *
-     * @param head its first bytes, at least ten of them if there are as many
+     * @param head its first bytes, at least ten unless the file is shorter
      */
     public static Packing of(byte[] head, String fileName) {
         Optional<Packing> marked = find(head);
@@ -81,12 +81,12 @@ public final class MagicBytes {
         return named != Packing.NONE && mayBe(named, head) ? named : Packing.NONE;
     }
 
-    /** Whether what a file begins with speaks against it being packed as was said. */
+    /** Returns whether a file's first bytes contradict the configured compression. */
     public static boolean contradict(Packing said, byte[] head) {
         return find(head).map(found -> found != said).orElse(said != Packing.NONE && isText(head));
     }
 
-    /** The packing whose mark a file begins with. */
+    /** Returns the compression whose magic bytes start the file. */
     private static Optional<Packing> find(byte[] head) {
         long from = behindSkipped(head);
         if (from > 0 && from >= head.length) {
@@ -101,12 +101,12 @@ public final class MagicBytes {
                 .or(() -> isZlib(start) ? Optional.of(Packing.DEFLATE) : Optional.empty());
     }
 
-    /** The header of zlib is two bytes that a text may begin with, too. */
+    /** Text may also start with the two bytes of a zlib header. */
     private static boolean isZlib(byte[] head) {
         return DeflateFeed.hasHeader(head, head.length) && !isText(head) && DeflateFeed.mayBegin(head);
     }
 
-    /** Where the first frame begins that is not to be skipped. */
+    /** Returns the offset after the leading skippable frames. */
     private static long behindSkipped(byte[] head) {
         long at = 0;
         while (at + SKIPPED_HEADER_BYTES <= head.length
@@ -123,7 +123,7 @@ public final class MagicBytes {
         return at;
     }
 
-    /** A mark with a zero in the fourth place of bzip2 stands for any digit there. */
+    /** The zero in the fourth byte of the bzip2 magic matches the digits 1 to 9. */
     private static boolean begins(byte[] head, byte[] mark, int length) {
         if (head.length < length) {
             return false;
@@ -137,7 +137,7 @@ public final class MagicBytes {
         return true;
     }
 
-    /** Short marks are held against what stands behind them. */
+    /** Validates short magic bytes against the bytes that follow them. */
     private static boolean isMeant(Packing packing, byte[] head) {
         if (packing != Packing.COMPRESS) {
             return head[0] != 'L' || !isText(head);
@@ -146,14 +146,19 @@ public final class MagicBytes {
         return codeBits >= 9 && codeBits <= 16 && (head[2] & 0x60) == 0;
     }
 
-    /** Whether a file that its name says to be packed may be, though it has no mark: that may be cut, or there is none. */
+    /**
+     * Returns whether a file may have the compression that its name indicates, although its magic bytes are truncated
+     * or absent.
+     */
     private static boolean mayBe(Packing named, byte[] head) {
         boolean isCut = MARKS.getOrDefault(named, List.of()).stream()
                 .anyMatch(mark -> head.length < mark.length && begins(head, mark, head.length));
         return head.length == 0 || isCut || !isText(head) || (named == Packing.DEFLATE && DeflateFeed.mayBegin(head));
     }
 
-    /** Whether bytes look like text of any charset: none is a control character but those that texts have. */
+    /**
+     * Returns whether bytes look like text in any charset: they have no control characters other than the usual ones.
+     */
     public static boolean isText(byte[] head) {
         if (begins(head, UTF_16_BIG, 2) || begins(head, UTF_16_LITTLE, 2)) {
             return true;

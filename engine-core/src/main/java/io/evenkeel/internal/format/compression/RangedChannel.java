@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.NonWritableChannelException;
 import java.nio.channels.SeekableByteChannel;
 
-/** A stored file as the library for archives reads it. Confined to one thread; closes the file. */
+/** A stored file as a channel for the archive library. Confined to one thread; closes the file. */
 final class RangedChannel implements SeekableByteChannel {
 
     private final RangedFile file;

@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.apache.commons.compress.compressors.snappy.FramedSnappyCompressorInputStream;
 
-/** The forms in which blocks of Snappy are put together, told by their first bytes. Stateless. */
+/** The framings of Snappy blocks, detected from the first bytes. Stateless. */
 final class SnappyStream {
 
     private static final int HEAD_BYTES = 8;
 
     private SnappyStream() {}
 
-    /** The unpacked bytes of a stream that can be marked. */
+    /** Returns the decompressed bytes of a stream that supports mark. */
     static InputStream open(InputStream packed) throws IOException {
         packed.mark(HEAD_BYTES);
         byte[] head = packed.readNBytes(HEAD_BYTES);

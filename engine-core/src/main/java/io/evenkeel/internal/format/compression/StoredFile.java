@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A file as it was when the input was listed. Immutable.
  *
- * @param place as a URI, which keeps file names exact that are no text in the machine's charset
+ * @param place as a URI, which preserves file names that are invalid in the machine's charset
  * @param size in bytes
  * @param modifiedMicros when it was last changed
  */
@@ -75,7 +75,7 @@ public record StoredFile(URI place, long size, long modifiedMicros) implements S
                 cause);
     }
 
-    /** What to throw when the file has become another one. */
+    /** Returns the exception for a file that has changed. */
     public EngineException changed(long sizeNow) {
         String what = sizeNow == size ? "was modified" : "changed from " + size + " to " + sizeNow + " bytes";
         return new EngineException(

@@ -10,8 +10,8 @@ import java.nio.file.FileSystemException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unpacked bytes of the parts of a packed file that begin in a piece of it, and those behind it as far as they are asked
- * for; {@link #boundary} says where these begin. Confined to the task's thread.
+ * The decompressed bytes of the units that start in a split of a compressed file, followed by later units on demand;
+ * {@link #boundary} returns where those start. Confined to the task's thread.
  */
 public final class UnitFeed implements ByteFeed {
 
@@ -27,12 +27,12 @@ public final class UnitFeed implements ByteFeed {
         this.end = end;
     }
 
-    /** Whether a file has more than one part, so that it can be cut between them. */
+    /** Returns whether a file has more than one unit, and is therefore splittable. */
     public static boolean canCut(StoredFile file, Packing packing) throws IOException {
         return CompressedBlocks.several(file, packing);
     }
 
-    /** The parts that begin from one place in the packed file to below another. */
+    /** Opens the units that start in {@code [from, to)} of the compressed file. */
     public static UnitFeed open(StoredFile file, Packing packing, long from, long to) throws IOException {
         return new UnitFeed(CompressedBlocks.of(file, packing, from), to);
     }
@@ -63,7 +63,7 @@ public final class UnitFeed implements ByteFeed {
         }
     }
 
-    /** Opens the next part. The first one behind the piece is opened only when it is asked for once more. */
+    /** Opens the next unit. The first unit after the split is opened only if more bytes are requested. */
     private boolean advance() throws IOException {
         Unit unit = ahead == null ? units.next() : ahead;
         ahead = null;

@@ -2,7 +2,7 @@ package io.evenkeel.internal.format.compression;
 
 import java.io.IOException;
 
-/** A packed file that can't be unpacked here though it is not damaged: it needs more memory than there is, or a dictionary. */
+/** A valid compressed file that can't be decompressed here: it needs more memory than is available, or a dictionary. */
 public final class UnsupportedCompressionException extends IOException {
 
     UnsupportedCompressionException(String message) {

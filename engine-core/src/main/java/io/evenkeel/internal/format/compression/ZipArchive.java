@@ -12,7 +12,7 @@ import java.util.zip.CRC32;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
-/** An archive of the zip format. Confined to one thread; whoever opened it closes it. */
+/** A zip archive. Confined to one thread; the caller that opened it closes it. */
 public final class ZipArchive implements Closeable {
 
     private final ZipFile zip;
@@ -21,7 +21,7 @@ public final class ZipArchive implements Closeable {
         this.zip = zip;
     }
 
-    /** Whether a file that begins with these bytes is one. */
+    /** Returns whether these are the first bytes of a zip archive. */
     public static boolean begins(byte[] head) {
         return head.length > 3
                 && head[0] == 'P'
@@ -32,7 +32,7 @@ public final class ZipArchive implements Closeable {
     /**
      * Opens a file that {@link #begins} as one.
      *
-     * @throws DamagedFileException if it is not whole
+     * @throws DamagedFileException if it is corrupt or truncated
      */
     public static ZipArchive open(StoredFile file) throws IOException {
         RangedChannel bytes = new RangedChannel(file.open(), file.size());
@@ -48,7 +48,7 @@ public final class ZipArchive implements Closeable {
         }
     }
 
-    /** The names of all its files, with their directories, in the archive's order. */
+    /** Returns the names of all its files, with their directories, in the archive's order. */
     public List<String> files() {
         List<String> names = new ArrayList<>();
         for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
@@ -60,9 +60,9 @@ public final class ZipArchive implements Closeable {
     }
 
     /**
-     * The bytes of a file, unpacked; closing them closes the archive.
+     * Returns the decompressed bytes of an entry; closing them closes the archive.
      *
-     * @throws UnsupportedCompressionException if it is encrypted or packed in a way that is not known
+     * @throws UnsupportedCompressionException if it is encrypted or uses an unknown compression method
      */
     public ByteFeed read(String name) throws IOException {
         ZipArchiveEntry entry = zip.getEntry(name);

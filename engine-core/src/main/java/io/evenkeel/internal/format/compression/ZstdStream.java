@@ -8,12 +8,13 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * The unpacked bytes of Zstandard frames. Unpacking keeps a window of what came before, outside of the heap; a frame that wants
- * a larger one than the heap is refused, since that is what the process was given. Confined to the task's thread.
+ * The decompressed bytes of Zstandard frames. The decompressor holds its window off-heap; a frame that needs a window
+ * larger than the heap is rejected, because the heap size is the process's memory budget. Confined to the task's
+ * thread.
  */
 final class ZstdStream extends FilterInputStream {
 
-    /** Every reader of the format takes windows up to this size. */
+    /** Every reader of the format accepts windows up to this size. */
     private static final int USUAL_WINDOW_LOG = 27;
 
     private static final int MAX_WINDOW_LOG = 31;
@@ -27,7 +28,7 @@ final class ZstdStream extends FilterInputStream {
         this.memoryBytes = memoryBytes;
     }
 
-    /** The unpacked bytes of a stream that can be marked. */
+    /** Returns the decompressed bytes of a stream that supports mark. */
     static InputStream open(InputStream packed, long memoryBytes) throws IOException {
         packed.mark(HEADER_BYTES);
         long window = window(packed.readNBytes(HEADER_BYTES));
@@ -54,7 +55,7 @@ final class ZstdStream extends FilterInputStream {
                 + " or less";
     }
 
-    /** The window that the frame with this header wants (RFC 8878, 3.1.1.1); 0 if no frame begins here. */
+    /** Returns the window size of the frame with this header (RFC 8878, 3.1.1.1); 0 if no frame begins here. */
     private static long window(byte[] header) {
         boolean isFrame = header.length > 5
                 && header[0] == 0x28

@@ -1,4 +1,4 @@
-/** Bytes of stored files: telling how they are packed, unpacking them, and the parts that can be unpacked each by itself. */
+/** Reading stored files: compression detection, decompression, and the independent units of splittable formats. */
 @NullMarked
 package io.evenkeel.internal.format.compression;
 
