@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What an object of a class takes by itself, and the fields that lead on from it. Fields that reflection may not read (of
- * the JDK's own classes) are counted, but not followed. Immutable.
+ * The shallow size of a class's objects, and its reference fields. Fields that reflection may not read (of the JDK's
+ * own classes) are counted, but not followed. Immutable.
  *
- * @param bytes the object without what it refers to
+ * @param bytes the shallow size
  * @param references the fields to follow
  */
 record ClassShell(long bytes, List<Field> references) {

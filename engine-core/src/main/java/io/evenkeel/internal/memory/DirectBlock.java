@@ -4,14 +4,14 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A block of memory outside the heap that is lent by {@link DirectMemory}. Nobody uses it any more once it was given back:
- * it may be another's then. Immutable; what it holds is its borrower's.
+ * An off-heap block allocated from {@link DirectMemory}. It must not be used after it is freed, because it may be
+ * reused. Immutable; its content belongs to the borrower.
  */
 public final class DirectBlock {
 
     private final ByteBuffer buffer;
 
-    /** What it was cut from; null if it has a buffer of its own. */
+    /** The segment that contains it; null if it has its own buffer. */
     private final @Nullable DirectSegment segment;
 
     private final int offset;
@@ -22,7 +22,7 @@ public final class DirectBlock {
         this.offset = offset;
     }
 
-    /** Its memory, from 0 to {@link #bytes}; big-endian, of any content at first. */
+    /** Returns its memory, from 0 to {@link #bytes}; big-endian, initially with arbitrary content. */
     public ByteBuffer buffer() {
         return buffer;
     }

@@ -9,19 +9,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory outside the heap of one executor. The JVM frees such memory late and never on demand; so it is taken from the
- * JVM in segments, lent in blocks, and lent again as soon as it was given back. Who wants a block has asked
- * {@link MemoryManager} for its bytes first.
+ * The off-heap allocator of one executor. The JVM frees direct memory late and never on demand, so it is allocated in
+ * segments and lent in blocks, which are reusable as soon as they are freed. Callers first acquire a block's bytes from
+ * the {@link MemoryManager}.
  *
- * <p>Blocks are powers of two. Segments are kept, so many as make up what may be used; one more is taken only where
- * blocks that are lent leave no room in one piece for a block that can't be smaller. A block larger than a segment is a
- * buffer of its own, which the JVM frees when it is collected.
+ * <p>Block sizes are powers of two. Segments are retained up to the memory limit; an extra one is allocated only if
+ * fragmentation leaves no room for a block of the minimum requested size. A block larger than a segment has its own
+ * buffer, which the JVM frees at garbage collection.
  *
- * <p>Thread-safe: one lock. A block belongs to whoever took it until it is given back.
+ * <p>Thread-safe: one lock. A block belongs to its borrower until it is freed.
  */
 public final class DirectMemory {
 
-    /** What datasets that are kept outside the heap are cut into. */
+    /** The allocation unit of datasets that are cached off-heap. */
     public static final int SLAB_BYTES = 32 * 1024;
 
     private static final int LARGEST_SEGMENT = 4 * 1024 * 1024;
@@ -38,19 +38,19 @@ public final class DirectMemory {
     @GuardedBy("this")
     private long lentBytes;
 
-    /** Takes nothing from the JVM yet. */
+    /** Allocates nothing yet. */
     DirectMemory(long limitBytes) {
         long share = Long.highestOneBit(Math.max(1, limitBytes / SEGMENTS_AT_LEAST));
         this.segmentBytes = (int) Math.max(SMALLEST_SEGMENT, Math.min(LARGEST_SEGMENT, share));
         this.mostSegments = (limitBytes + segmentBytes - 1) / segmentBytes;
     }
 
-    /** How many slabs hold so many bytes. */
+    /** Returns the number of slabs that hold this many bytes. */
     public static long slabsFor(long bytes) {
         return (bytes + SLAB_BYTES - 1) / SLAB_BYTES;
     }
 
-    /** The size of the smallest block that holds so many bytes. */
+    /** Returns the size of the smallest block that holds this many bytes. */
     int blockFor(int bytes) {
         if (bytes > segmentBytes) {
             return bytes;
@@ -58,7 +58,9 @@ public final class DirectMemory {
         return Math.max(smallestBlock(), Integer.highestOneBit(Math.max(1, 2 * bytes - 1)));
     }
 
-    /** The size of the largest block of no more than so many bytes, and no more than a segment; at least the smallest. */
+    /**
+     * Returns the largest block size within both this many bytes and a segment, but at least the smallest block size.
+     */
     int blockWithin(long bytes) {
         return (int) Math.max(smallestBlock(), Long.highestOneBit(Math.min(segmentBytes, bytes)));
     }
@@ -67,16 +69,16 @@ public final class DirectMemory {
         return segmentBytes / BLOCKS_PER_SEGMENT;
     }
 
-    /** Takes a slab. Otherwise as {@link #take(int, int)}. */
+    /** Allocates a slab, like {@link #take(int, int)}. */
     public DirectBlock takeSlab() {
         return take(SLAB_BYTES, SLAB_BYTES);
     }
 
     /**
-     * Takes a block: of {@code wanted} bytes, or of fewer where there is none in one piece.
+     * Allocates a block of {@code wanted} bytes, or a smaller one if there is no contiguous room.
      *
-     * @param fewest as {@link #blockFor} says
-     * @param wanted as {@link #blockWithin} says, or {@code fewest}
+     * @param fewest a result of {@link #blockFor}
+     * @param wanted a result of {@link #blockWithin}, or {@code fewest}
      * @throws EngineException with {@link ErrorCode#OUT_OF_MEMORY} if the JVM has no such memory
      */
     synchronized DirectBlock take(int fewest, int wanted) {
@@ -107,7 +109,7 @@ public final class DirectMemory {
         return addSegment().take(fewest);
     }
 
-    /** The segment whose largest free block is the smallest that holds so many bytes: large blocks stay whole. */
+    /** Returns the segment whose largest free block is the best fit, so that large blocks stay unsplit. */
     @GuardedBy("this")
     private @Nullable DirectSegment segmentFor(int bytes) {
         DirectSegment best = null;
@@ -142,7 +144,7 @@ public final class DirectMemory {
         }
     }
 
-    /** Takes back a block; nobody may use it any more. A segment that is more than may be kept goes when it is free. */
+    /** Frees a block, which must not be used afterwards. A segment above the limit is dropped once it is empty. */
     public synchronized void give(DirectBlock block) {
         lentBytes -= block.bytes();
         DirectSegment segment = block.segment();
@@ -155,12 +157,12 @@ public final class DirectMemory {
         }
     }
 
-    /** Bytes of the blocks that are lent. */
+    /** Returns the bytes of the allocated blocks. */
     public synchronized long lentBytes() {
         return lentBytes;
     }
 
-    /** Bytes of the segments there are, lent or not. */
+    /** Returns the bytes of all segments, allocated or free. */
     public synchronized long segmentBytes() {
         return (long) segments.size() * segmentBytes;
     }

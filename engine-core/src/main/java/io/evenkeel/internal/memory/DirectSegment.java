@@ -3,8 +3,7 @@ package io.evenkeel.internal.memory;
 import java.nio.ByteBuffer;
 
 /**
- * A piece of memory outside the heap from which blocks are cut by halving: a block is a half of one twice as large, and
- * goes together with the other half again when both are free (Knowlton's buddy system).
+ * An off-heap segment that is split into blocks by halving; two free halves are merged again (Knowlton's buddy system).
  *
  * <pre>
  * largest:   a binary tree in an array; 1 is the root, 2n and 2n + 1 are the halves of n
@@ -20,7 +19,7 @@ final class DirectSegment {
     private final int order;
     private final byte[] largest;
 
-    /** Cuts a buffer; both sizes are powers of two. */
+    /** Manages a buffer; both sizes are powers of two. */
     DirectSegment(ByteBuffer buffer, int smallest) {
         this.buffer = buffer;
         this.smallest = smallest;
@@ -31,7 +30,7 @@ final class DirectSegment {
         }
     }
 
-    /** What a node says when all beneath it is free. */
+    /** Returns the value of a node whose subtree is entirely free. */
     private byte whole(int node) {
         return (byte) (1 + orderOf(node));
     }
@@ -40,7 +39,7 @@ final class DirectSegment {
         return order - (31 - Integer.numberOfLeadingZeros(node));
     }
 
-    /** Bytes of the largest block that can be taken; 0 if there is none. */
+    /** Returns the size of the largest free block; 0 if there is none. */
     int largestFree() {
         return largest[1] == 0 ? 0 : smallest << (largest[1] - 1);
     }
@@ -49,7 +48,7 @@ final class DirectSegment {
         return largest[1] == whole(1);
     }
 
-    /** Cuts a block, a power of two and no larger than {@link #largestFree}, out of as small a free block as it fits into. */
+    /** Allocates a block, a power of two and no larger than {@link #largestFree}, from the best-fitting free block. */
     DirectBlock take(int bytes) {
         int wanted = Integer.numberOfTrailingZeros(Math.max(1, bytes / smallest));
         int node = 1;
@@ -66,7 +65,7 @@ final class DirectSegment {
         return new DirectBlock(buffer.slice(offset, smallest << wanted), this, offset);
     }
 
-    /** Takes back a block that was cut here. */
+    /** Frees a block of this segment. */
     void give(DirectBlock block) {
         int depth = order - Integer.numberOfTrailingZeros(block.bytes() / smallest);
         int node = (1 << depth) + block.offset() / block.bytes();

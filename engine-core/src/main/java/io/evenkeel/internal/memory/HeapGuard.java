@@ -9,8 +9,9 @@ import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a growing structure when the heap has no room left for it, before the JVM stalls in garbage collection. The structure
- * reports its growth; once it is large, and the heap looks full, a full collection shows how much of the heap is live.
+ * Detects that the heap has no room left for a growing structure, before the JVM stalls in garbage collection. The
+ * structure reports its growth; once it is large, and the heap looks full, a full collection shows how much of the heap
+ * is live.
  *
  * <p>How far a generational heap can be filled is not known exactly, so a nearly full heap also counts as full when
  * collections take almost all the time while the structure hardly grows.
@@ -30,7 +31,7 @@ public final class HeapGuard {
 
     private static final int CHECK_EVERY_BYTES = 16 << 10;
 
-    /** Usage below which nothing else is looked at. */
+    /** Usage below which nothing else is checked. */
     private static final double NEARLY_FULL = 0.75;
 
     /** A stall is so many collections, taking this share of the time, while the structure grows by less than 1/64 of the heap. */
@@ -45,7 +46,7 @@ public final class HeapGuard {
 
     private record Progress(long grownBytes, long collections, long collectionMillis, long nanos) {}
 
-    /** Whether the structure may grow by so many bytes. */
+    /** Returns whether the structure may grow by this many bytes. */
     public boolean admits(long bytes) {
         grownBytes += bytes;
         if (grownBytes < nextCheckBytes) {
@@ -87,7 +88,10 @@ public final class HeapGuard {
         return runtime.totalMemory() - runtime.freeMemory();
     }
 
-    /** What live data can fill. Of a survivor space only the part in use counts, as nothing is allocated there. */
+    /**
+     * Returns the capacity for live data. Of a survivor space only the part in use counts, as nothing is allocated
+     * there.
+     */
     private long capacityBytes() {
         long bytes = 0;
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {

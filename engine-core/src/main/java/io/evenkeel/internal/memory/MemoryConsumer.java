@@ -3,25 +3,25 @@ package io.evenkeel.internal.memory;
 import java.io.IOException;
 
 /**
- * A structure of a task that holds execution memory and can give it back by writing what it holds to disk.
+ * A structure of a task that holds execution memory and can release it by spilling to disk.
  *
- * <p>Asked on the task's own thread only, outside any lock, also while one of its own {@link MemoryLease leases} grows; so it
- * takes memory before it changes anything, and looks at its state again afterwards. While it spills it takes nothing:
- * {@link TaskMemory} refuses that. Consumers are told apart by identity: they don't
- * override {@code equals}.
+ * <p>It is asked to spill only on the task's thread and outside any lock, but also while one of its own
+ * {@link MemoryLease leases} grows; so it acquires memory before it changes anything, and rechecks its state
+ * afterwards. It must not acquire memory while it spills: {@link TaskMemory} rejects that. Consumers are compared by
+ * identity: they don't override {@code equals}.
  */
 public interface MemoryConsumer {
 
-    /** What it is, for messages, such as {@code external sorter}. */
+    /** Returns its name for messages, such as {@code external sorter}. */
     String name();
 
-    /** Which kind of memory it holds; the same as long as it lives. */
+    /** Returns the kind of memory that it holds, which never changes. */
     default MemoryMode mode() {
         return MemoryMode.ON_HEAP;
     }
 
     /**
-     * Frees memory by spilling, if it can right now. What counts is what its leases have given back.
+     * Frees memory by spilling, if it can right now. Only the bytes that its leases release count.
      *
      * @param wantedBytes how much is needed; freeing more is fine
      */

@@ -7,8 +7,8 @@ import io.evenkeel.error.ErrorCode;
 /**
  * How a heap is divided between storage and execution. Immutable.
  *
- * @param mode by which rule
- * @param managed what storage and execution have together; the rest of the heap is for user code and the engine
+ * @param mode the rule of the division
+ * @param managed the total of storage and execution; the rest of the heap is for user code and the engine
  * @param storage the storage region
  * @param unroll the part of the storage region for blocks that are being stored
  * @param execution the execution region
@@ -21,7 +21,7 @@ public record MemoryLayout(Mode mode, ByteSize managed, ByteSize storage, ByteSi
     private static final double SHUFFLE_SAFETY = 0.8;
     private static final double UNROLL_SHARE = 0.2;
 
-    /** By which rule a heap is divided. */
+    /** The rule by which a heap is divided. */
     public enum Mode {
         /** One amount with a soft boundary: each side may use what the other leaves free. */
         UNIFIED,
@@ -72,13 +72,13 @@ public record MemoryLayout(Mode mode, ByteSize managed, ByteSize storage, ByteSi
                 new ByteSize(execution));
     }
 
-    /** The same in bytes, as the memory manager works with it. */
+    /** Returns this layout in bytes, for the memory manager. */
     public PoolLayout pool() {
         return new PoolLayout(
                 managed.bytes(), storage.bytes(), unroll.bytes(), execution.bytes(), mode == Mode.UNIFIED);
     }
 
-    /** What execution may hold while storage holds nothing. */
+    /** Returns the memory available to execution while storage is empty. */
     public ByteSize executionLimit() {
         return switch (mode) {
             case UNIFIED -> managed;

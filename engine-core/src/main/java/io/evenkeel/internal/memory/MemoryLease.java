@@ -6,10 +6,10 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Execution memory that a structure holds for one purpose. It grows before something is made, shrinks when something is let
- * go, and gives back the rest when it is closed; closed, it is empty and can grow again.
+ * Execution memory that a structure holds for one purpose. It grows before an allocation, shrinks after a deallocation,
+ * and releases the rest when it is closed; a closed lease is empty and can grow again.
  *
- * <p>While it grows, its owner may be asked to spill, and then shrink this very lease: {@link #bytes} is looked at again
+ * <p>While it grows, its owner may be asked to spill and shrink this same lease, so {@link #bytes} must be read again
  * afterwards. Confined to the task's thread.
  */
 public final class MemoryLease implements AutoCloseable {
@@ -25,12 +25,12 @@ public final class MemoryLease implements AutoCloseable {
         this.owner = owner;
     }
 
-    /** How much it holds. */
+    /** Returns the bytes that it holds. */
     public long bytes() {
         return bytes;
     }
 
-    /** Takes all of this, or nothing. */
+    /** Acquires all of the bytes or none. */
     public boolean grow(long more) throws IOException {
         long granted = growUpTo(more);
         if (granted < more) {
@@ -41,8 +41,8 @@ public final class MemoryLease implements AutoCloseable {
     }
 
     /**
-     * Grows to a size, if half as much as its limit is left for others then, or some megabytes: for an owner that
-     * can't spill, and can do without. Takes nothing otherwise.
+     * Grows to a size only if that leaves headroom for others: half the limit, at most some megabytes. This is for an
+     * owner that can't spill but can do without the memory.
      */
     public boolean growWithin(long wanted, long limit) throws IOException {
         if (wanted <= bytes) {
@@ -53,7 +53,7 @@ public final class MemoryLease implements AutoCloseable {
         return isGranted;
     }
 
-    /** Takes as much of this as can be had. */
+    /** Acquires as many of the bytes as are available, and returns their number. */
     public long growUpTo(long more) throws IOException {
         long granted = memory.acquire(more, owner);
         bytes += granted;
@@ -61,16 +61,16 @@ public final class MemoryLease implements AutoCloseable {
     }
 
     /**
-     * Takes what the owner can't do without.
+     * Acquires memory that the owner requires.
      *
-     * @throws EngineException with {@link ErrorCode#OUT_OF_MEMORY} if it can't be had; nothing is taken then
+     * @throws EngineException with {@link ErrorCode#OUT_OF_MEMORY} if it is unavailable; nothing is acquired then
      */
     public void require(long more) throws IOException {
         memory.require(more, owner);
         bytes += more;
     }
 
-    /** Gives some of it back. */
+    /** Releases some bytes. */
     public void shrink(long less) {
         if (less < 0 || less > bytes) {
             throw new IllegalArgumentException(
@@ -80,19 +80,19 @@ public final class MemoryLease implements AutoCloseable {
         memory.release(less, owner);
     }
 
-    /** Gives back what it holds above this. */
+    /** Releases the bytes above this size. */
     public void shrinkTo(long most) {
         shrink(Math.max(0, bytes - most));
     }
 
     /**
-     * Takes memory for a page and makes it. Where the heap is short in spite of the accounts, all of the task's consumers
-     * are asked to spill, the owner included, and it is tried once more. What is in it means nothing, and it belongs to the
-     * task: when that ends, others get it.
+     * Acquires memory for a page and allocates it. If the heap is exhausted despite the accounting, all of the task's
+     * consumers, including the owner, are asked to spill, and the allocation is retried once. The page has arbitrary
+     * content and is reused by other tasks after this one ends.
      *
-     * @return a page of {@code wanted} bytes, or of as many as were granted, at least {@code fewest}; null if that is not
-     *     granted. Its length is what it takes of the lease.
-     * @throws OutOfMemoryError if the heap has no room after the spills; nothing is taken then
+     * @return a page of {@code wanted} bytes, or of as many as were granted, at least {@code fewest}; null if that is
+     *     not granted. The lease grows by its length.
+     * @throws OutOfMemoryError if the heap has no room after the spills; nothing is acquired then
      */
     public byte @Nullable [] newPage(int fewest, int wanted) throws IOException {
         byte[] page = memory.allocatePage(fewest, wanted, owner);
@@ -100,7 +100,7 @@ public final class MemoryLease implements AutoCloseable {
         return page;
     }
 
-    /** Takes memory outside the heap for a block and makes it, as {@link #newPage} does; the lease is of such memory. */
+    /** Acquires and allocates an off-heap block, like {@link #newPage}; the lease must be off-heap. */
     @Nullable
     DirectBlock newBlock(int fewest, int wanted) throws IOException {
         DirectBlock block = memory.allocateBlock(fewest, wanted, owner);
@@ -108,7 +108,7 @@ public final class MemoryLease implements AutoCloseable {
         return block;
     }
 
-    /** Gives everything back. */
+    /** Releases all bytes. */
     @Override
     public void close() {
         shrink(bytes);

@@ -10,21 +10,23 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The memory of one executor, on the heap and outside it: what tasks hold to compute with, and what stored blocks take.
+ * The memory of one executor, on-heap and off-heap: execution memory for tasks and storage memory for cached blocks.
  *
- * <p>Execution: with N tasks running, a task gets at most 1/N of what there is, and waits until it has at least 1/(2N).
- * Before it waits, blocks that borrowed execution's memory are evicted, down to the storage region. Storage: a block gets
- * what is free, after blocks that were not used for long were evicted; it never takes from execution, nor the {@link
- * PoolLayout#executionReserve reserve}. Only a task that would fail otherwise {@link #acquireAsLastResort gets more}.
+ * <p>Execution: with N tasks running, a task gets at most 1/N of the pool, and waits until it has at least 1/(2N).
+ * Before it waits, blocks that borrowed execution's memory are evicted, down to the storage region. Storage: a block
+ * gets what is free, after the least recently used blocks were evicted; it never takes from execution, nor the
+ * {@link PoolLayout#executionReserve reserve}. Only a task that would fail otherwise
+ * {@link #acquireAsLastResort gets more}.
  *
- * <p>Thread-safe: one lock; nobody spills, evicts or allocates under it. Released memory wakes the waiting. Were all N
- * tasks waiting, each would hold less than 1/(2N) of what storage leaves, so more than half of that would be free, which
- * is enough for every one of them: so one of them always goes on. That holds for one kind of memory. Of two kinds, tasks
- * may each hold what another waits for; so the last one that would wait gets what there is instead, and spills.
+ * <p>Thread-safe: one lock; no thread spills, evicts or allocates under it. Released memory wakes waiting tasks. Were
+ * all N tasks waiting, each would hold less than 1/(2N) of what storage leaves, so more than half of that would be
+ * free, which is enough for every one of them: so one of them always proceeds. That holds for one kind of memory. With
+ * two kinds, tasks may each hold what another waits for; so the last one that would wait gets whatever is free instead,
+ * and spills.
  */
 public final class MemoryManager {
 
-    /** How often storage tries again when what it evicted was taken by others meanwhile. */
+    /** How often storage tries again when others have acquired the memory that it evicted. */
     private static final int STORAGE_TRIES = 8;
 
     private final MemoryPool onHeap;
@@ -39,7 +41,7 @@ public final class MemoryManager {
     @GuardedBy("this")
     private final Set<TaskAttemptId> waiting = new HashSet<>();
 
-    /** Evicts for execution; set once, before tasks run, which then see it whole. */
+    /** Evicts for execution; set once, before tasks run, which makes it safely published. */
     private volatile StorageEvictor evictor = StorageEvictor.NONE;
 
     /** Set once, before tasks run. */
@@ -56,7 +58,7 @@ public final class MemoryManager {
         this.direct = new DirectMemory(offHeap.managed());
     }
 
-    /** Says who evicts stored blocks when execution takes back what they borrowed. */
+    /** Sets the evictor that execution uses to reclaim memory that storage borrowed. */
     public void evictBy(StorageEvictor storage) {
         evictor = storage;
     }
@@ -66,17 +68,17 @@ public final class MemoryManager {
         lenders = lenderOfTask;
     }
 
-    /** Where memory outside the heap is taken that was granted. */
+    /** Returns the allocator for granted off-heap memory. */
     public DirectMemory direct() {
         return direct;
     }
 
-    /** What ended tasks have left. */
+    /** Returns the arrays that finished tasks have left for reuse. */
     SpareArrays spares() {
         return spares;
     }
 
-    /** How much memory on the heap execution has while storage holds nothing. */
+    /** Returns the heap memory available to execution while storage is empty. */
     public synchronized long executionBytes() {
         PoolLayout layout = onHeap.layout();
         return layout.soft() ? layout.managed() : layout.execution();
@@ -92,7 +94,7 @@ public final class MemoryManager {
     }
 
     /**
-     * Takes up to {@code bytes}; waits while the task has less than its lower bound and others hold the rest.
+     * Acquires up to {@code bytes}; waits while the task has less than its lower bound and others hold the rest.
      *
      * @throws EngineException with {@link ErrorCode#TASK_CANCELLED} if the thread is interrupted while it would have to
      *     wait; its interrupt status stays set
@@ -130,10 +132,10 @@ public final class MemoryManager {
     }
 
     /**
-     * Takes memory for a task that has nothing left to spill and would fail without it. Such a task may exceed its 1/N and
-     * evict blocks from the storage region too: they can be read from disk or computed again. Never waits.
+     * Acquires memory for a task that has nothing left to spill and would fail without it. Such a task may exceed its
+     * 1/N and evict blocks from the storage region too: they can be read from disk or recomputed. Never waits.
      *
-     * @return false if that is still not enough; nothing is taken then
+     * @return false if that is still not enough; nothing is acquired then
      */
     boolean acquireAsLastResort(TaskAttemptId task, MemoryMode mode, long bytes) {
         while (true) {
@@ -161,14 +163,14 @@ public final class MemoryManager {
         }
     }
 
-    /** How much storage has to give back so that the task gets what it may have. */
+    /** Returns the bytes that storage must release for the task to get its share. */
     @GuardedBy("this")
     private long missing(MemoryPool pool, TaskAttemptId task, long bytes) {
         long wanted = Math.min(bytes, pool.shareLeft(task, tasks.size()));
         return Math.min(pool.borrowed(), Math.max(0, wanted - pool.executionFree()));
     }
 
-    /** Takes what the task may have; -1 if it must wait. */
+    /** Acquires up to the task's share and returns the bytes granted; -1 if it must wait. */
     @GuardedBy("this")
     private long grant(MemoryPool pool, TaskAttemptId task, long bytes) {
         long mine = heldBy(pool, task);
@@ -183,7 +185,7 @@ public final class MemoryManager {
         return -1;
     }
 
-    /** Whether all others wait already, so that nobody is left to give memory back. */
+    /** Returns whether all other tasks are already waiting, so that none could release memory. */
     @GuardedBy("this")
     private boolean isLastToWait(TaskAttemptId task) {
         waiting.add(task);
@@ -202,7 +204,7 @@ public final class MemoryManager {
         return granted;
     }
 
-    /** Whether a task waits that was not woken since. */
+    /** Returns whether a task is waiting and has not been woken. */
     synchronized boolean anyWaits() {
         return !waiting.isEmpty();
     }
@@ -214,9 +216,9 @@ public final class MemoryManager {
     }
 
     @GuardedBy("this")
-    @SuppressWarnings("WaitNotInLoop") // the caller's loop looks at the amounts again
+    @SuppressWarnings("WaitNotInLoop") // the caller's loop rechecks the amounts
     private void waitForRelease(TaskAttemptId task) {
-        boolean wasInterrupted = Thread.interrupted(); // by a function of the program, which means nothing here
+        boolean wasInterrupted = Thread.interrupted(); // set by a user function, not by a cancellation
         try {
             wait();
             if (wasInterrupted) {
@@ -249,11 +251,11 @@ public final class MemoryManager {
     }
 
     /**
-     * Takes memory for stored blocks, all or nothing, evicting others if there is too little.
+     * Acquires storage memory, all or nothing, evicting other blocks if necessary.
      *
-     * @param unroll whether the block is still in the making; {@link #unrolled} says when it is stored
+     * @param unroll whether the block is still being unrolled; call {@link #unrolled} when it is stored
      * @param storage evicts for this block
-     * @return false if it can't be had: at once, if it is more than there could be
+     * @return false if the memory is unavailable; at once if the request could never be granted
      */
     public boolean acquireStorage(MemoryMode mode, long bytes, boolean unroll, StorageEvictor storage) {
         if (bytes < 0) {
@@ -281,7 +283,7 @@ public final class MemoryManager {
         return false;
     }
 
-    /** Where the boundary is fixed, blocks in the making may push out others only up to the unroll region. */
+    /** With a fixed boundary, unrolling blocks may evict others only up to the size of the unroll region. */
     @GuardedBy("this")
     private long evictable(MemoryPool pool, boolean unroll, long free) {
         if (pool.layout().soft() || !unroll) {
@@ -290,43 +292,43 @@ public final class MemoryManager {
         return Math.max(0, pool.layout().unroll() - pool.unrollHeld() - free);
     }
 
-    /** A block that was in the making is stored: its memory is counted as that of stored blocks from now. */
+    /** Transfers the unroll memory of a stored block to storage. */
     public synchronized void unrolled(MemoryMode mode, long bytes) {
         pool(mode).unrolled(bytes);
     }
 
-    /** Gives back memory of a stored block, or of one in the making. */
+    /** Releases the memory of a stored or unrolling block. */
     public synchronized void releaseStorage(MemoryMode mode, long bytes, boolean unroll) {
         pool(mode).giveStorage(bytes, unroll);
         wakeAll();
     }
 
-    /** Whether there is any memory of this kind. */
+    /** Returns whether there is any memory of this kind. */
     public boolean has(MemoryMode mode) {
         return pool(mode).layout().managed() > 0;
     }
 
-    /** The most that storage could hold now, if it evicted everything else. */
+    /** Returns the most that storage could hold now, if it evicted everything else. */
     public synchronized long storageMost(MemoryMode mode) {
         return pool(mode).storageMost();
     }
 
-    /** Bytes held by all tasks, of both kinds. */
+    /** Returns the bytes held by all tasks, of both kinds. */
     public synchronized long heldBytes() {
         return onHeap.executionHeld() + offHeap.executionHeld();
     }
 
-    /** Bytes held by all tasks. */
+    /** Returns the bytes held by all tasks. */
     public synchronized long executionHeld(MemoryMode mode) {
         return pool(mode).executionHeld();
     }
 
-    /** Bytes held by blocks, stored or in the making. */
+    /** Returns the bytes held by stored and unrolling blocks. */
     public synchronized long storageHeld(MemoryMode mode) {
         return pool(mode).storageHeld();
     }
 
-    /** Bytes held by blocks in the making. */
+    /** Returns the bytes held by unrolling blocks. */
     public synchronized long unrollHeld(MemoryMode mode) {
         return pool(mode).unrollHeld();
     }

@@ -1,6 +1,6 @@
 package io.evenkeel.internal.memory;
 
-/** Where memory lies. The two kinds have pools of their own: one is never taken for the other. */
+/** The kind of memory. Each kind has its own pool, and neither substitutes for the other. */
 public enum MemoryMode {
     ON_HEAP,
     OFF_HEAP;

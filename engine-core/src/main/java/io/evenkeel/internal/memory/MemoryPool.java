@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What is held of one kind of memory, and by the rules of its division how much more may be. Only arithmetic.
+ * The accounting for one kind of memory: the bytes held, and how many more its layout allows. It allocates nothing.
  *
  * <pre>
  * soft:   |---- execution held ----|.... free ....|------ storage held ------|
@@ -27,7 +27,7 @@ final class MemoryPool {
     private long storageHeld;
     private long unrollHeld;
 
-    /** What execution is about to take back from storage: freed memory that storage must not take again. */
+    /** The bytes that execution is about to reclaim from storage, which storage must not acquire again. */
     private long claimed;
 
     MemoryPool(PoolLayout layout) {
@@ -54,12 +54,12 @@ final class MemoryPool {
         return byTask.getOrDefault(task, 0L);
     }
 
-    /** What execution has if it takes back all that storage borrowed. */
+    /** Returns the size of execution memory after reclaiming all that storage borrowed. */
     long executionMost() {
         return layout.soft() ? layout.managed() - Math.min(storageHeld, layout.storage()) : layout.execution();
     }
 
-    /** How much more the task may take while this many tasks are running. */
+    /** Returns how much more the task may acquire while this many tasks are running. */
     long shareLeft(TaskAttemptId task, int tasks) {
         return Math.max(0, Math.max(executionMost() / tasks, raisedShares.getOrDefault(task, 0L)) - heldBy(task));
     }
@@ -69,7 +69,7 @@ final class MemoryPool {
         raisedShares.merge(task, heldBy(task), Math::max);
     }
 
-    /** What execution has while storage holds what it holds. */
+    /** Returns the size of execution memory at the current storage usage. */
     long executionNow() {
         return layout.soft() ? layout.managed() - storageHeld : layout.execution();
     }
@@ -78,12 +78,12 @@ final class MemoryPool {
         return executionNow() - executionHeld;
     }
 
-    /** What storage holds of execution's region. */
+    /** Returns the bytes that storage has borrowed from the execution region. */
     long borrowed() {
         return layout.soft() ? Math.max(0, storageHeld - layout.storage()) : 0;
     }
 
-    /** The most that storage could hold while execution holds what it holds. */
+    /** Returns the most that storage could hold at the current execution usage. */
     long storageMost() {
         return layout.soft() ? layout.managed() - executionHeld : layout.storage();
     }
@@ -93,7 +93,7 @@ final class MemoryPool {
         return layout.soft() ? Math.max(0, free - claimed) : free;
     }
 
-    /** The part of the execution reserve that tasks do not hold yet. */
+    /** Returns the part of the execution reserve that tasks do not hold yet. */
     long unusedReserve() {
         return Math.max(0, layout.executionReserve() - executionHeld);
     }

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * @param storageFraction unified: share of that amount that execution takes from storage only as a last resort
  * @param storageMemoryFraction static: share of the heap for storage
  * @param shuffleMemoryFraction static: share of the heap for shuffles and aggregation
- * @param offHeap how much memory outside the heap there is
- * @param notice what the user should be told about the choice of the mode
+ * @param offHeap the size of off-heap memory
+ * @param notice a message for the user about the choice of the mode
  */
 public record MemorySettings(
         MemoryLayout.Mode mode,
@@ -98,7 +98,7 @@ public record MemorySettings(
             "For tests of the engine: whether a task fails if it ends without releasing its memory."
                     + " Otherwise a warning names the memory consumer.");
 
-    /** Refuses fixed shares that together are more than the heap. */
+    /** Rejects static fractions whose sum exceeds the heap. */
     public MemorySettings {
         if (mode == MemoryLayout.Mode.STATIC && storageMemoryFraction + shuffleMemoryFraction > 1) {
             throw new EngineException(
@@ -151,7 +151,7 @@ public record MemorySettings(
         return size;
     }
 
-    /** How the memory outside the heap is divided. */
+    /** Returns the layout of off-heap memory. */
     public PoolLayout offHeapPool() {
         return PoolLayout.unified(offHeap.bytes(), storageFraction);
     }

@@ -17,14 +17,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much heap an object takes, with all that it alone refers to. What it refers to twice is counted once; enum
- * constants, classes and small cached numbers count nothing.
+ * Estimates the deep heap size of an object. An object that it references twice is counted once; enum constants,
+ * classes and small cached numbers count nothing.
  *
- * <p>Exact for HotSpot's layout with compressed references where the object is made of primitives, strings, boxes, arrays,
- * records and the application's own classes. The JDK's collections are reckoned by their number of elements, as if they
- * had no spare room, which is within half of the truth. Of an array or collection of more than {@value #SAMPLED_FROM}
- * elements {@value #SAMPLES} evenly spread ones are looked at and stand for the rest; other classes of the JDK count
- * without what they refer to.
+ * <p>Exact for HotSpot's layout with compressed references where the object is made of primitives, strings, boxes,
+ * arrays, records and the application's own classes. The JDK's collections are estimated by their number of elements,
+ * as if they had no spare room, which is within half of the true size. Of an array or collection of more than
+ * {@value #SAMPLED_FROM} elements {@value #SAMPLES} evenly spaced ones are sampled; other classes of the JDK count with
+ * their shallow size.
  *
  * <p>Thread-safe: no state but a cache of classes.
  */
@@ -43,18 +43,18 @@ public final class ObjectSizes {
         }
     };
 
-    /** The bytes of a field or an element of a type, without what it refers to. */
+    /** Returns the shallow size of a field or element of a type. */
     public static long ofField(Class<?> declared) {
         return ClassShell.bytesOf(declared);
     }
 
-    /** The bytes of an object with everything below it. */
+    /** Returns the deep size of an object. */
     public long of(@Nullable Object root) {
         long flat = flat(root);
         return flat >= 0 ? flat : new Walk().size(root);
     }
 
-    /** The bytes of an object that refers to nothing else, found without looking into it; -1 for others. */
+    /** Returns the size of an object that needs no traversal; -1 for others. */
     public static long flat(@Nullable Object value) {
         if (value == null || value instanceof Boolean || value instanceof Byte) {
             return 0;
@@ -70,7 +70,7 @@ public final class ObjectSizes {
         return -1;
     }
 
-    /** Strings take one byte a character, or two if one of them needs it: taken to show at the beginning. */
+    /** Returns whether a string needs two bytes per character, judging by its first characters. */
     private static boolean isWide(String text) {
         int end = Math.min(text.length(), CHARACTERS_LOOKED_AT);
         for (int i = 0; i < end; i++) {
@@ -81,7 +81,7 @@ public final class ObjectSizes {
         return false;
     }
 
-    /** One look at one object. Confined to a thread. */
+    /** One traversal of an object graph. Confined to a thread. */
     private final class Walk {
 
         private final IdentityHashMap<Object, Boolean> seen = new IdentityHashMap<>();
@@ -139,7 +139,7 @@ public final class ObjectSizes {
             }
         }
 
-        /** Visits elements; of many, some that stand for all. */
+        /** Visits the elements, or a sample if there are many. */
         private void visitAll(Iterator<?> elements, int count) {
             if (count <= SAMPLED_FROM) {
                 elements.forEachRemaining(this::later);

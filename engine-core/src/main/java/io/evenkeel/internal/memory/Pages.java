@@ -9,21 +9,21 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pages of one structure: arrays on the heap, or blocks outside it where memory outside the heap is enabled. What is
- * in them is found by one address, wherever it lies.
+ * The pages of one structure: heap arrays, or off-heap blocks if off-heap memory is enabled. Both kinds use the same
+ * addresses.
  *
  * <pre>
  * address:  page (13 bits) | offset in the page (51 bits)
  * </pre>
  *
- * <p>Pages hold what they were granted until {@link #clear}, under the name of their owner, which is asked to spill when
- * others need it. What is outside the heap is counted apart, so that an owner may hold memory of both kinds.
+ * <p>Pages hold their memory until {@link #clear}, under the name of their owner, which is asked to spill when others
+ * need it. Off-heap memory is accounted separately, so that an owner may hold memory of both kinds.
  *
- * <p>Confined to the task's thread. When the task is over, pages that are still there are taken away: an access fails.
+ * <p>Confined to the task's thread. When the task is over, remaining pages are freed, and an access fails.
  */
 public final class Pages {
 
-    /** How many pages an address can tell apart. */
+    /** The number of addressable pages. */
     public static final int MOST_PAGES = 1 << 13;
 
     private static final int OFFSET_BITS = 51;
@@ -34,10 +34,10 @@ public final class Pages {
     private final TaskMemory memory;
     private final MemoryLease onHeap;
 
-    /** What is held outside the heap; null if pages are made on the heap. */
+    /** The off-heap lease; null if pages are allocated on the heap. */
     private final @Nullable MemoryLease outside;
 
-    /** By page; null where it is outside the heap. */
+    /** Indexed by page; null for off-heap pages. */
     private byte[] @Nullable [] arrays = new byte[4][];
 
     /** By page; as long as it needs to be. */
@@ -53,7 +53,7 @@ public final class Pages {
         this.outside = mode == MemoryMode.OFF_HEAP ? memory.lease(new Outside(owner)) : null;
     }
 
-    /** Holds an owner's memory outside the heap, and hands on what it is asked. */
+    /** Holds an owner's off-heap memory, and forwards spill requests to it. */
     private record Outside(MemoryConsumer owner) implements MemoryConsumer {
 
         @Override
@@ -82,38 +82,38 @@ public final class Pages {
         }
     }
 
-    /** The address of a place in a page. */
+    /** Returns the address of an offset in a page. */
     public static long address(int page, int offset) {
         return (long) page << OFFSET_BITS | offset;
     }
 
-    /** The page of an address. */
+    /** Returns the page of an address. */
     public static int page(long address) {
         return (int) (address >>> OFFSET_BITS);
     }
 
-    /** The offset of an address: pages are smaller than 2 GB. */
+    /** Returns the offset of an address: pages are smaller than 2 GB. */
     public static int offset(long address) {
         return (int) address;
     }
 
-    /** How many pages there are. */
+    /** Returns the number of pages. */
     public int count() {
         return count;
     }
 
-    /** Whether there may be no more pages. */
+    /** Returns whether the page limit is reached. */
     public boolean isFull() {
         return count == MOST_PAGES;
     }
 
-    /** The bytes of a page. */
+    /** Returns the size of a page in bytes. */
     public int capacity(int page) {
         byte[] array = arrays[page];
         return array != null ? array.length : buffer(page).capacity();
     }
 
-    /** What was granted for the pages. */
+    /** Returns the bytes granted for the pages. */
     public long heldBytes() {
         return onHeap.bytes() + (outside == null ? 0 : outside.bytes());
     }
@@ -121,10 +121,10 @@ public final class Pages {
     /**
      * Adds a page. While it acquires, the owner may be asked to spill, which may {@link #clear} these pages.
      *
-     * @param fewest the bytes it has at least
-     * @param wanted the bytes it has if there are so many
-     * @return false if the memory can't be had, or there are {@link #isFull too many} pages; nothing has changed then,
-     *     except by such a spill
+     * @param fewest the minimum size in bytes
+     * @param wanted the preferred size in bytes
+     * @return false if the memory is unavailable, or there are {@link #isFull too many} pages; nothing has changed
+     *     then, except by such a spill
      */
     public boolean add(int fewest, int wanted) throws IOException {
         if (isFull()) {
@@ -160,7 +160,7 @@ public final class Pages {
         return true;
     }
 
-    /** Adds a page on the heap whose memory its owner holds already, and goes on holding. */
+    /** Adds a heap page whose memory the owner has already acquired and continues to hold. */
     public void adopt(byte[] page) {
         growTables();
         arrays[count++] = page;
@@ -180,7 +180,7 @@ public final class Pages {
         return buffer;
     }
 
-    /** The array of a page on the heap; null if it is outside. */
+    /** Returns the array of a heap page; null for an off-heap page. */
     public byte @Nullable [] array(int page) {
         return arrays[page];
     }
@@ -219,7 +219,7 @@ public final class Pages {
         }
     }
 
-    /** Forgets all pages and gives their memory back. */
+    /** Drops all pages and releases their memory. */
     public void clear() {
         clearOutside();
         onHeap.close();
@@ -239,7 +239,7 @@ public final class Pages {
         count = 0;
     }
 
-    /** The blocks go back at once; whoever still asks for them is refused. */
+    /** Frees the blocks at once; later accesses fail. */
     void dropBlocks() {
         for (int page = 0; page < Math.min(count, blocks.length); page++) {
             DirectBlock block = blocks[page];

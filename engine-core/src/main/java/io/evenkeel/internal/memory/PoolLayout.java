@@ -3,9 +3,9 @@ package io.evenkeel.internal.memory;
 /**
  * How one kind of memory is divided, in bytes. Immutable.
  *
- * @param managed all there is
+ * @param managed the total
  * @param storage the region that execution can't take from stored blocks
- * @param unroll where the boundary is fixed: how much blocks in the making may take by evicting others
+ * @param unroll with a fixed boundary, how much unrolling blocks may acquire by evicting others
  * @param execution the region of execution
  * @param soft whether each side may use what the other leaves free
  */
@@ -16,7 +16,7 @@ public record PoolLayout(long managed, long storage, long unroll, long execution
 
     private static final long MAX_EXECUTION_RESERVE = 64L << 20;
 
-    /** Refuses negative sizes, and regions that are more than the whole. */
+    /** Rejects negative sizes, and regions that exceed the total. */
     public PoolLayout {
         if (storage < 0 || unroll < 0 || execution < 0 || storage > managed - execution) {
             throw new IllegalArgumentException(
@@ -25,20 +25,20 @@ public record PoolLayout(long managed, long storage, long unroll, long execution
     }
 
     /**
-     * The memory that cached blocks never borrow. A block cannot be evicted while a task builds or reads it, so without a
-     * reserve one large block would leave nothing for the shuffle writer of that same task.
+     * Returns the memory that cached blocks never borrow. A block cannot be evicted while a task builds or reads it, so
+     * without a reserve one large block would leave nothing for the shuffle writer of that same task.
      */
     public long executionReserve() {
         return soft ? Math.min(execution / 2, MAX_EXECUTION_RESERVE) : 0;
     }
 
-    /** A pool whose boundary is soft. */
+    /** Returns a pool with a soft boundary. */
     public static PoolLayout unified(long managed, double storageFraction) {
         long storage = (long) (managed * storageFraction);
         return new PoolLayout(managed, storage, storage, managed - storage, true);
     }
 
-    /** A pool that is all for execution. */
+    /** Returns a pool for execution only. */
     public static PoolLayout ofExecution(long bytes) {
         return new PoolLayout(bytes, 0, 0, bytes, true);
     }

@@ -4,13 +4,13 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates what rows take on the heap as they come, by sampling: strings, byte arrays and boxes are measured one by one;
- * of other rows the first {@value #ALL_UP_TO} and then about one in {@value #ONE_IN}, at random distances, are measured by
+ * Estimates the heap size of a stream of rows, by sampling: strings, byte arrays and boxes are measured one by one; of
+ * other rows the first {@value #ALL_UP_TO} and then about one in {@value #ONE_IN}, at random distances, are measured by
  * {@link ObjectSizes}, and their mean stands for all of these.
  *
  * <p>Error: with s rows sampled whose sizes have the coefficient of variation c, the sum is off by less than 4c/√s of
- * itself, but for one time in sixteen (Chebyshev's inequality; for sizes that are about normal, one in fifteen thousand).
- * Rows of one size are measured exactly. Objects that several rows share are counted with each.
+ * itself, except one time in sixteen (Chebyshev's inequality; for sizes that are about normal, one in fifteen
+ * thousand). Rows of one size are measured exactly. Objects that several rows share are counted with each.
  *
  * <p>Confined to one thread.
  */
@@ -46,12 +46,12 @@ public final class RowSizes {
         }
     }
 
-    /** How many bytes the rows take that were added. */
+    /** Returns the estimated size of the rows added. */
     public long bytes() {
         return flatBytes + (sampled == 0 ? 0 : (long) ((double) sampledBytes / sampled * others));
     }
 
-    /** How many rows the estimate rests on, where it is one. */
+    /** Returns the number of sampled rows. */
     public long sampled() {
         return sampled;
     }

@@ -9,13 +9,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Large arrays that ended tasks have left, for the next ones: made anew, each would be filled with zeros, moved out of the young
- * generation, and make the old one fuller until all of it is collected.
+ * A pool of large arrays that finished tasks leave for later ones. A new array would be zeroed, promoted out of the
+ * young generation, and fill the old one until a full GC.
  *
- * <p>They are referred to weakly. So they cost no memory that anybody else needs: a collection of the whole heap takes them, and
- * there is one before the JVM is out of memory.
+ * <p>The references are weak, so the pool holds no memory that is needed elsewhere: a full GC clears them, and one runs
+ * before the JVM is out of memory.
  *
- * <p>With assertions on, what is in them is spoilt at once: whoever still reads there is found out.
+ * <p>With assertions on, a pooled array is poisoned at once, to expose stale readers.
  *
  * <p>Thread-safe: each array is taken out of its queue by one thread.
  */
@@ -24,29 +24,29 @@ final class SpareArrays {
     /** Smaller arrays are not worth it. */
     static final int LEAST_BYTES = 1 << 14;
 
-    /** Lengths repeat, but for those of pages that were cut to the memory there was. */
+    /** Lengths repeat, except those of pages that were shrunk to the available memory. */
     private static final int MOST_LENGTHS = 256;
 
     private final Map<Integer, Queue<WeakReference<byte[]>>> bytes = new ConcurrentHashMap<>();
     private final Map<Integer, Queue<WeakReference<long[]>>> longs = new ConcurrentHashMap<>();
 
-    /** An array of bytes that hold anything; null if there is none of this length. */
+    /** Returns an array with arbitrary content; null if there is none of this length. */
     byte @Nullable [] takeBytes(int length) {
         return take(bytes, length);
     }
 
-    /** An array of longs that hold anything; null if there is none of this length. */
+    /** Returns an array with arbitrary content; null if there is none of this length. */
     long @Nullable [] takeLongs(int length) {
         return take(longs, length);
     }
 
-    /** Takes an array that nobody uses any more. */
+    /** Adds an array that is no longer in use. */
     void give(byte[] array) {
         assert spoil(array);
         give(bytes, array.length, array);
     }
 
-    /** Takes an array that nobody uses any more. */
+    /** Adds an array that is no longer in use. */
     void give(long[] array) {
         assert spoil(array);
         give(longs, array.length, array);

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes the large arrays of one task out of those that others have left, and leaves them to the next ones when the task ends:
- * not before, since whoever reads records may still stand in an array that its structure has given up. Those that nobody can
- * reach any more are collected meanwhile, as any are.
+ * Allocates a task's large arrays from the shared pool, and returns them when the task ends. It can't return them
+ * earlier, because a reader may still be positioned in an array that its structure has released. Unreachable arrays are
+ * garbage-collected as usual.
  *
  * <p>Confined to the task's thread.
  */
@@ -16,14 +16,14 @@ final class TaskArrays {
     private final SpareArrays spares;
     private final List<WeakReference<Object>> made = new ArrayList<>();
 
-    /** When so many are known, those that were collected are forgotten. */
+    /** The list size at which garbage-collected arrays are purged. */
     private int mostKnown = 1024;
 
     TaskArrays(SpareArrays spares) {
         this.spares = spares;
     }
 
-    /** An array of bytes, which mean nothing. */
+    /** Returns an array with arbitrary content. */
     byte[] bytes(int length) {
         if (length < SpareArrays.LEAST_BYTES) {
             return new byte[length];
@@ -34,7 +34,7 @@ final class TaskArrays {
         return array;
     }
 
-    /** An array of longs, which mean nothing. */
+    /** Returns an array with arbitrary content. */
     long[] longs(int length) {
         if (length < SpareArrays.LEAST_BYTES / Long.BYTES) {
             return new long[length];
@@ -55,7 +55,7 @@ final class TaskArrays {
         made.add(new WeakReference<>(array));
     }
 
-    /** Leaves all arrays to others: the task is over, and nobody reads in them any more. */
+    /** Returns all arrays to the pool; the task has ended and no longer reads them. */
     void leave() {
         for (WeakReference<Object> known : made) {
             Object array = known.get();

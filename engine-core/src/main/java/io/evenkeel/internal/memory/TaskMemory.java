@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The execution memory of one task attempt. Structures hold it by {@link MemoryLease leases}, and take it before they
- * allocate; what the executor can't give is made free by spilling the task's own consumers, largest first.
+ * The execution memory of one task attempt. Structures hold it by {@link MemoryLease leases}, and acquire it before
+ * they allocate; a shortfall is freed by spilling the task's own consumers, largest first.
  *
  * <p>Confined to the task's thread.
  */
@@ -28,7 +28,7 @@ public final class TaskMemory implements AutoCloseable {
     private final MemoryLender lender;
     private final Map<MemoryConsumer, Long> held = new LinkedHashMap<>();
 
-    /** Pages outside the heap that are in use. */
+    /** The off-heap pages in use. */
     private final Set<Pages> outside = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private final TaskArrays arrays;
@@ -45,18 +45,19 @@ public final class TaskMemory implements AutoCloseable {
         this.arrays = new TaskArrays(manager.spares());
     }
 
-    /** What a consumer holds for one purpose; nothing yet. */
+    /** Returns a new, empty lease for a consumer. */
     public MemoryLease lease(MemoryConsumer owner) {
         return new MemoryLease(this, owner);
     }
 
     /**
-     * Takes memory for a consumer, spilling others of this task (and then the consumer itself) when there is not enough.
+     * Acquires memory for a consumer, spilling others of this task (and then the consumer itself) when there is not
+     * enough.
      *
-     * @return the bytes granted: {@code bytes}, or less when nothing more can be had
+     * @return the bytes granted: {@code bytes}, or less when nothing more is available
      * @throws IllegalStateException if it is called while a consumer spills
      * @throws EngineException with {@link ErrorCode#TASK_CANCELLED} if the task is cancelled while it waits
-     * @throws IOException if a consumer can't write; nothing is taken then
+     * @throws IOException if a consumer can't write; nothing is acquired then
      */
     long acquire(long bytes, MemoryConsumer consumer) throws IOException {
         if (spilling != null) {
@@ -80,7 +81,7 @@ public final class TaskMemory implements AutoCloseable {
         return granted;
     }
 
-    /** Takes what the pool grants, and borrows the rest if it can. */
+    /** Acquires what the pool grants, and borrows the rest if it can. */
     private long take(MemoryMode mode, long bytes) {
         long granted = manager.acquireExecution(task, mode, bytes);
         if (granted == bytes || mode != MemoryMode.ON_HEAP) {
@@ -115,9 +116,9 @@ public final class TaskMemory implements AutoCloseable {
     }
 
     /**
-     * Takes memory that the consumer can't do without.
+     * Acquires memory that the consumer requires.
      *
-     * @throws EngineException with {@link ErrorCode#OUT_OF_MEMORY} if it can't be had; nothing is taken then
+     * @throws EngineException with {@link ErrorCode#OUT_OF_MEMORY} if it is unavailable; nothing is acquired then
      */
     void require(long bytes, MemoryConsumer consumer) throws IOException {
         long granted = acquire(bytes, consumer);
@@ -143,14 +144,14 @@ public final class TaskMemory implements AutoCloseable {
         };
     }
 
-    /** Takes memory for a page and makes it: see {@link MemoryLease#newPage}. */
+    /** Acquires memory for a page and allocates it: see {@link MemoryLease#newPage}. */
     byte @Nullable [] allocatePage(int fewest, int wanted, MemoryConsumer consumer) throws IOException {
         return allocate(fewest, wanted, consumer, granted -> arrays.bytes((int) granted));
     }
 
     /**
-     * Makes an array for which the memory is taken already. What is in it means nothing. It belongs to the task: when that ends,
-     * others get it.
+     * Returns an array whose memory is already acquired. It has arbitrary content and is reused by other tasks after
+     * this one ends.
      */
     public byte[] newBytes(int length) {
         return arrays.bytes(length);
@@ -162,7 +163,7 @@ public final class TaskMemory implements AutoCloseable {
         return arrays.longs((minLength + step - 1) / step * step);
     }
 
-    /** Pages for an owner: outside the heap where there is such memory, else on the heap. */
+    /** Returns pages for an owner: off-heap if that is enabled, else on the heap. */
     public Pages pages(MemoryConsumer owner) {
         return new Pages(this, owner, hasOffHeap() ? MemoryMode.OFF_HEAP : MemoryMode.ON_HEAP);
     }
@@ -173,8 +174,7 @@ public final class TaskMemory implements AutoCloseable {
     }
 
     /**
-     * Takes memory outside the heap for a block and makes it, as {@link #allocatePage} does. What the consumer then holds for
-     * it is the size of the block.
+     * Acquires and allocates an off-heap block, like {@link #allocatePage}. The consumer is charged the block's size.
      */
     @Nullable
     DirectBlock allocateBlock(int fewest, int wanted, MemoryConsumer consumer) throws IOException {
@@ -234,7 +234,7 @@ public final class TaskMemory implements AutoCloseable {
         }
     }
 
-    /** Gives memory back. After the task's end it does nothing: everything was given back then. */
+    /** Releases memory. It does nothing after the task's end, which released everything. */
     void release(long bytes, MemoryConsumer consumer) {
         if (bytes < 0) {
             throw new IllegalArgumentException("bytes must not be negative: " + bytes);
@@ -256,17 +256,17 @@ public final class TaskMemory implements AutoCloseable {
         giveBack(consumer.mode(), bytes);
     }
 
-    /** Bytes held now, by all consumers. */
+    /** Returns the bytes that all consumers hold. */
     public long heldBytes() {
         return heldBytes;
     }
 
-    /** The most that was held at a time. */
+    /** Returns the peak of the bytes held. */
     public long peakBytes() {
         return peakBytes;
     }
 
-    /** The consumers that still hold memory, with how much: at task end, each is a leak. */
+    /** Returns the consumers that still hold memory, with how much: at task end, each is a leak. */
     public Map<String, Long> holders() {
         Map<String, Long> names = new LinkedHashMap<>();
         held.forEach((consumer, bytes) -> names.merge(consumer.name(), bytes, Long::sum));
@@ -274,9 +274,9 @@ public final class TaskMemory implements AutoCloseable {
     }
 
     /**
-     * Asks consumers, largest first and the asking one last, until one frees something. What it freed is measured, not
-     * believed: one that frees nothing and says otherwise would be asked for ever. Where other tasks wait, those that hold
-     * the other kind of memory are asked too: it may be what the others wait for, while they hold what is asked for here.
+     * Asks consumers to spill, largest first and the requester last, until one frees something. The freed bytes are
+     * measured, because a consumer that falsely reported progress would be asked forever. If other tasks are waiting,
+     * consumers of the other kind of memory are asked too: those tasks may wait for that kind while they hold this one.
      */
     private boolean spillOne(long wanted, MemoryConsumer asking) throws IOException {
         return spillAny(consumer -> consumer != asking && consumer.mode() == asking.mode(), wanted)
@@ -309,7 +309,7 @@ public final class TaskMemory implements AutoCloseable {
         return heldBytes < before;
     }
 
-    /** Gives everything back, pages outside the heap at once; the task is over. Idempotent. */
+    /** Releases all memory at the task's end, and frees off-heap pages at once. Idempotent. */
     @Override
     public void close() {
         if (closed) {

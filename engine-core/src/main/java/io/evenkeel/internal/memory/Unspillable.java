@@ -1,8 +1,8 @@
 package io.evenkeel.internal.memory;
 
 /**
- * Stands for a structure that holds memory and can't give it back when asked: its user empties it. Told apart by identity,
- * as all consumers are.
+ * Represents a structure that holds memory but can't spill on request: its user empties it. Compared by identity, like
+ * all consumers.
  */
 public final class Unspillable implements MemoryConsumer {
 

@@ -1,4 +1,4 @@
-/** Memory of tasks and of stored blocks: who may hold how much, who is asked to spill, and what is evicted. */
+/** Execution and storage memory: limits, spilling and eviction. */
 @NullMarked
 package io.evenkeel.internal.memory;
 
