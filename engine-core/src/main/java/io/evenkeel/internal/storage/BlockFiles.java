@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The door to the file system for shuffle, spill and storage files. Tests put a door in its place that fails on demand.
+ * The file system access for shuffle, spill and storage files. Tests substitute an implementation that fails on demand.
  *
  * <p>Thread-safe; the files it opens are confined to the thread that opened them.
  */
@@ -14,7 +14,7 @@ public interface BlockFiles {
     WritableFile create(Path path) throws IOException;
 
     /**
-     * Opens a file that is there, to append after its first {@code length} bytes; what lies behind them is cut off.
+     * Opens an existing file, to append after its first {@code length} bytes; the rest is truncated.
      *
      * @throws IOException also if the file is shorter
      */
@@ -23,9 +23,9 @@ public interface BlockFiles {
     /** Opens a file for reading. */
     ReadableFile open(Path path) throws IOException;
 
-    /** Gives a file its final name in one step, in place of a file that has it. */
+    /** Renames a file atomically, replacing an existing one. */
     void rename(Path from, Path to) throws IOException;
 
-    /** Deletes a file if it is there. */
+    /** Deletes a file if it exists. */
     void delete(Path path) throws IOException;
 }

@@ -7,7 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
-/** A file that is read through a channel, which may give less than it is asked for. Thread-safe as the channel is. */
+/**
+ * A file that is read through a channel, which may return fewer bytes than requested. Thread-safe as the channel is.
+ */
 record ChannelReader(Path path, FileChannel channel) implements ReadableFile {
 
     @Override

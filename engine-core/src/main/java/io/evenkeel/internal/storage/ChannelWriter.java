@@ -8,7 +8,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
-/** A file that is appended to through a channel, which may take less than it is given. Confined to one thread. */
+/** A file that is appended to through a channel, which may write fewer bytes than requested. Confined to one thread. */
 final class ChannelWriter implements WritableFile {
 
     private final Path path;

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  *
  * @param text the whole name
  * @param pid the process it belongs to
- * @param startMillis when that process started, since a pid is used again; 0 if the system doesn't tell
+ * @param startMillis when that process started, since a pid is reused; 0 if unknown
  */
 public record DirectoryName(String text, long pid, long startMillis) {
 
@@ -21,7 +21,7 @@ public record DirectoryName(String text, long pid, long startMillis) {
     /** The system derives start times from a boot time that clock adjustments move a little. */
     private static final long START_TOLERANCE_MILLIS = 2_000;
 
-    /** A new one. Its random part only has to differ from that of other directories of this process. */
+    /** Returns a new name. Its random part only has to differ from that of other directories of this process. */
     public static DirectoryName ofThisProcess(String label) {
         String random = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
         ProcessHandle process = ProcessHandle.current();
@@ -40,7 +40,10 @@ public record DirectoryName(String text, long pid, long startMillis) {
                 : Optional.empty();
     }
 
-    /** Whether the process it belongs to can be seen running. One in another container can't, and may be running. */
+    /**
+     * Returns whether the process it belongs to can be seen running. One in another container can't, and may be
+     * running.
+     */
     public boolean ownerIsSeen() {
         return ProcessHandle.of(pid)
                 .filter(ProcessHandle::isAlive)

@@ -13,11 +13,11 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A door behind which files are encrypted, so that who gets at a disk finds nothing of the rows: AES in counter mode, which is read
- * at any place, with a key that only processes of the session know. A file begins with a number of its own, from which its key
- * stream is made. That nobody has changed it is not for the cipher to tell: blocks have checksums.
+ * File access that encrypts files, so that rows can't be read from the disk: AES in counter mode, which allows random
+ * access, with a key that only the session's processes know. Each file starts with its own initialization vector. The
+ * cipher does not detect modification; blocks have checksums.
  *
- * <p>Thread-safe as the door behind it is.
+ * <p>Thread-safe if the delegate is.
  */
 public final class EncryptedFiles implements BlockFiles {
 
@@ -41,7 +41,7 @@ public final class EncryptedFiles implements BlockFiles {
         this.key = new SecretKeySpec(key, "AES");
     }
 
-    /** A key for a session; null if it wants none. */
+    /** Returns a new session key; null if encryption is disabled. */
     public static byte @Nullable [] newKey(Configuration configuration) {
         if (!configuration.get(ENABLED)) {
             return null;
@@ -51,12 +51,12 @@ public final class EncryptedFiles implements BlockFiles {
         return key;
     }
 
-    /** The door behind which files are encrypted with a key; the same door if there is none. */
+    /** Returns file access that encrypts with the key, or {@code files} itself if the key is null. */
     public static BlockFiles with(byte @Nullable [] key, BlockFiles files) {
         return key == null ? files : new EncryptedFiles(files, key);
     }
 
-    /** The cipher as it stands so many bytes behind the start. */
+    /** Returns the cipher positioned at a byte offset. */
     private Cipher cipher(byte[] start, long position) {
         byte[] counter = start.clone();
         long carry = position / BLOCK_BYTES;
@@ -67,7 +67,7 @@ public final class EncryptedFiles implements BlockFiles {
         }
         try {
             Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
-            cipher.init(Cipher.ENCRYPT_MODE, key, new IvParameterSpec(counter)); // which is its own reverse
+            cipher.init(Cipher.ENCRYPT_MODE, key, new IvParameterSpec(counter)); // in counter mode, decryption is the same operation
             int within = (int) (position % BLOCK_BYTES);
             if (within > 0) {
                 byte[] unused = cipher.update(new byte[within]);

@@ -4,7 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.util.Objects;
 
-/** A copy of a small file. Thread-safe, other than open files are; closing does nothing. */
+/** A copy of a small file. Thread-safe, unlike open files; closing does nothing. */
 public final class FileInMemory implements ReadableFile {
 
     private final byte[] bytes;

@@ -13,13 +13,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The directories that an executor's files lie in: one of its own under each root, open to its owner only, with hashed
- * subdirectories so that none gets crowded. A root that is broken is passed over while another works.
+ * The directories of an executor's files: one of its own under each root, open to its owner only, with hashed
+ * subdirectories so that none gets crowded. A root that is broken is skipped while another works.
  *
- * <p>What processes left behind that died is removed when the directories are made; everything of this executor is
- * removed when they are closed.
+ * <p>The directories of dead processes are removed at construction; everything of this executor is removed when they
+ * are closed.
  *
- * <p>Thread-safe: nothing changes after construction but the closed flag; files may be asked for while another thread
+ * <p>Thread-safe: nothing changes after construction but the closed flag; paths may be requested while another thread
  * closes, and then either get a path or an {@link IOException}.
  */
 public final class LocalDirectories implements AutoCloseable {
@@ -36,7 +36,7 @@ public final class LocalDirectories implements AutoCloseable {
     private static final int SUBDIRECTORIES = 64;
 
     private final List<OwnedDirectory> directories;
-    /** For a better message only: who does not see it yet finds that the directories are gone. */
+    /** Only for a better message: a thread that misses it finds that the directories are gone. */
     private volatile boolean closed;
 
     /**
@@ -66,7 +66,7 @@ public final class LocalDirectories implements AutoCloseable {
         directories = List.copyOf(made);
     }
 
-    /** The roots that a configuration names. */
+    /** Returns the roots that a configuration names. */
     public static List<Path> roots(Configuration configuration) {
         String text = configuration.get(ROOTS);
         List<String> names = Arrays.stream(text.split(","))
@@ -80,10 +80,10 @@ public final class LocalDirectories implements AutoCloseable {
     }
 
     /**
-     * A path for a new file with this name, in a directory that exists and can be written. The same name gives the same
-     * path as long as its directory works. Each root is tried once.
+     * Returns a path for a new file with this name, in a directory that exists and can be written. The same name gives
+     * the same path as long as its directory works. Each root is tried once.
      *
-     * @param name without separators; what belongs to an attempt carries its token
+     * @param name without separators; an attempt's files carry its token
      * @throws IOException if no directory works any more, or they are closed
      */
     public Path fileFor(String name) throws IOException {
@@ -115,17 +115,17 @@ public final class LocalDirectories implements AutoCloseable {
         throw noneWorks("no local directory works for " + name + "; see " + ROOTS.key(), problems);
     }
 
-    /** Whether a file is one of those that lie here. */
+    /** Returns whether a file is in these directories. */
     public boolean hold(Path file) {
         return directories.stream().anyMatch(directory -> file.startsWith(directory.path()));
     }
 
-    /** Where the files are, one path for each root that worked at the start. */
+    /** Returns the directories, one for each root that worked at the start. */
     public List<Path> paths() {
         return directories.stream().map(OwnedDirectory::path).toList();
     }
 
-    /** Removes everything. What can't be removed is logged. Idempotent. */
+    /** Removes everything. Failures are logged. Idempotent. */
     @Override
     public void close() {
         closed = true;

@@ -12,13 +12,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A door that keeps files open for a while after they were read. Each of thousands of reducers reads a little of the data file of
- * every map: to open and close it would take half as long as to read.
+ * File access that keeps files open for a while after they were read. Each of thousands of reducers reads a little of
+ * every map's data file, and opening and closing it would take half as long as the read.
  *
- * <p>An open file belongs to one reader at a time. What is done to files through this door is seen by those who open them later.
- * A file that failed a reader is closed at once.
+ * <p>An open file belongs to one reader at a time. Changes made through this pool are visible to later opens. A file on
+ * which a read failed is closed at once.
  *
- * <p>Thread-safe. Closing it closes the files that nobody reads; it can be used on, and then keeps nothing.
+ * <p>Thread-safe. Closing it closes the idle files; it remains usable, without pooling.
  */
 public final class OpenFilePool implements BlockFiles, Closeable {
 
@@ -27,7 +27,7 @@ public final class OpenFilePool implements BlockFiles, Closeable {
 
     private final BlockFiles files;
 
-    /** Those that nobody reads, by path; those that lie there longest come first. */
+    /** The idle files by path, longest idle first. */
     @GuardedBy("this")
     private final Map<Path, List<ReadableFile>> idle = new LinkedHashMap<>();
 
@@ -100,9 +100,9 @@ public final class OpenFilePool implements BlockFiles, Closeable {
     }
 
     /**
-     * Takes back what a reader is done with.
+     * Takes back a file that a reader has finished with.
      *
-     * @param seen how many changes there had been when it was opened: after another one it may be none of the files there are
+     * @param seen the change count when it was opened; after a later change the file may be stale
      */
     void give(Path path, long seen, ReadableFile file) throws IOException {
         ReadableFile unwanted = file;
@@ -118,7 +118,7 @@ public final class OpenFilePool implements BlockFiles, Closeable {
         }
     }
 
-    /** What was opened until now may be none of the files there are: a file changed just before. */
+    /** Records that a file has just changed, so that files opened earlier may be stale. */
     private void forget(Path path) throws IOException {
         List<ReadableFile> unwanted;
         synchronized (this) {

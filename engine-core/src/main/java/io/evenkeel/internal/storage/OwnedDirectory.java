@@ -18,11 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A directory of one process under one root. Its name tells which process, and a file in it is locked as long as that
- * process lives, so that others can see whether it is still owned. Where somebody removes it, such as a cleaner of temporary
- * files, it can be made again.
+ * A directory of one process under one root. Its name identifies the process, and a file in it is locked as long as
+ * that process lives, so that others can see whether it is still owned. If it is removed, for example by a cleaner of
+ * temporary files, it can be recreated.
  *
- * <p>Thread-safe: one lock for making it again and closing it.
+ * <p>Thread-safe: one lock for recreating and closing it.
  */
 final class OwnedDirectory {
 
@@ -65,7 +65,7 @@ final class OwnedDirectory {
         return path;
     }
 
-    /** Makes the directory again if it is gone, and its root with it. */
+    /** Recreates the directory and its root if they are gone. */
     synchronized void renew() throws IOException {
         if (closed) {
             throw new IOException(path + " is closed");
@@ -102,8 +102,8 @@ final class OwnedDirectory {
     }
 
     /**
-     * Deletes the directory in two threads, since gigabytes in the page cache take a while to be freed: of what one is at, the other
-     * sees nothing any more, and goes on to the next.
+     * Deletes the directory in two threads, since gigabytes in the page cache take a while to be freed. Each thread
+     * skips the entries that the other is already deleting.
      */
     private void deleteByTwo() {
         Thread second = new Thread(this::help, "evenkeel-delete");
@@ -171,7 +171,7 @@ final class OwnedDirectory {
         });
     }
 
-    /** The attributes that keep a new directory to its owner, where the file system knows such. */
+    /** Returns the attributes that restrict a new directory to its owner, if the file system supports them. */
     static FileAttribute<?>[] ownerOnly(Path path) {
         boolean posix = Objects.requireNonNull(path.getFileSystem())
                 .supportedFileAttributeViews()

@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file in a directory that is locked as long as the process lives that uses the directory, and until it is closed. With the
- * {@link DirectoryName name} of the directory it tells others whether anybody does. Its owner opens it once only: closing any
- * descriptor of it would drop the lock. Thread-safe.
+ * A file in a directory that is locked until it is closed or the directory's process ends. With the directory's
+ * {@link DirectoryName name}, it shows other processes whether the directory is in use. Its owner opens it once only:
+ * closing any descriptor of it would drop the lock. Thread-safe.
  */
 public final class OwnerFile implements Closeable {
 
-    /** What the file is called. */
+    /** The file's name. */
     public static final String NAME = "owner";
 
     private final FileChannel channel;
@@ -31,8 +31,8 @@ public final class OwnerFile implements Closeable {
     }
 
     /**
-     * Makes the file in a directory that this process has just made. Where a file system knows no locks, others never take the
-     * directory for abandoned.
+     * Creates the file in a directory that this process has just created. On a file system without locks, other
+     * processes never consider the directory abandoned.
      */
     public static OwnerFile create(Path directory) throws IOException {
         FileChannel channel =
@@ -52,8 +52,8 @@ public final class OwnerFile implements Closeable {
     }
 
     /**
-     * Takes over a directory whose process is gone: it can't be seen running, and nobody holds the lock, which also speaks for
-     * processes of other containers. Empty if that is not so, or can't be told.
+     * Takes over a directory whose process is gone: it is not visibly running, and the lock, which also covers
+     * processes in other containers, is free. Returns empty otherwise, or if that can't be determined.
      */
     public static Optional<OwnerFile> takeOver(Path directory) {
         Optional<DirectoryName> name = DirectoryName.parse(String.valueOf(directory.getFileName()));
@@ -79,7 +79,7 @@ public final class OwnerFile implements Closeable {
         return Optional.empty();
     }
 
-    /** The file is made first and goes last: who died before or behind that has left nothing else. */
+    /** The file is created first and deleted last, so a process that died without it left an empty directory. */
     private static void removeEmpty(Path directory) {
         try {
             Files.deleteIfExists(directory);

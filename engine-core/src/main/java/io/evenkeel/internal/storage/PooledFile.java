@@ -24,7 +24,7 @@ final class PooledFile implements ReadableFile {
         this.file = file;
     }
 
-    /** Gives away what it is read from, which is not kept then. */
+    /** Returns the underlying file, which is then not pooled. */
     ReadableFile spend() {
         isSpent = true;
         return file;

@@ -3,7 +3,7 @@ package io.evenkeel.internal.storage;
 import java.io.Closeable;
 import java.io.IOException;
 
-/** A file that is read at any place. Confined to one thread. Closing is idempotent. */
+/** A file with random access. Confined to one thread. Closing is idempotent. */
 public interface ReadableFile extends Closeable {
 
     long size() throws IOException;

@@ -13,17 +13,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds and removes the directories of processes that died. One goes only when its process can't be seen running
- * <em>and</em> nobody holds the lock on its owner file: the lock also speaks for processes of other containers.
+ * Finds and removes the directories of processes that died. One is removed only when its process can't be seen running
+ * <em>and</em> no process holds the lock on its owner file: the lock also covers processes of other containers.
  */
 final class StaleDirectories {
 
-    /** A directory without an owner file may just be in the making. */
+    /** A directory without an owner file may still be being created. */
     private static final Duration GRACE = Duration.ofHours(1);
 
     private StaleDirectories() {}
 
-    /** Removes the stale ones of a root. What can't be judged or removed stays. */
+    /** Removes the stale directories of a root. Those that can't be checked or removed stay. */
     static void removeUnder(Path root) throws IOException {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(root, "evenkeel-*")) {
             for (Path entry : entries) {

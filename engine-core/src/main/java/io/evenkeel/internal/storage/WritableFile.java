@@ -4,8 +4,8 @@ import java.io.Closeable;
 import java.io.IOException;
 
 /**
- * A file that is appended to. Confined to one thread. Closing is idempotent, and is what makes a failure to write known:
- * a file counts as written when {@link #close} returned.
+ * A file that is appended to. Confined to one thread. Closing is idempotent, and reports write failures: a file counts
+ * as written when {@link #close} returned.
  */
 public interface WritableFile extends Closeable {
 
@@ -19,6 +19,6 @@ public interface WritableFile extends Closeable {
      */
     void append(ReadableFile source, long offset, long length) throws IOException;
 
-    /** How many bytes the file holds; where the next write goes. */
+    /** Returns the file's length, which is the offset of the next write. */
     long position();
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AttemptFiles {
 
-    /** How often removing is tried; what is gone is not tried again. */
+    /** The number of tries at removal; removed files are not tried again. */
     private static final int REMOVALS = 3;
 
     private final BlockFiles files;
@@ -45,14 +45,14 @@ public final class AttemptFiles {
             open.add(file);
             return file;
         } catch (FileAlreadyExistsException e) {
-            created.remove(path); // somebody else's
+            created.remove(path); // not this attempt's file
             throw e;
         }
     }
 
     /**
-     * Opens a file to append after its first {@code length} bytes. One that this attempt did not create is cut back to
-     * where it first resumed it by {@link #discard}, unless it is {@link #release released}.
+     * Opens a file to append after its first {@code length} bytes. If this attempt did not create it, {@link #discard}
+     * truncates it to its length when first resumed, unless it is {@link #release released}.
      */
     public WritableFile resume(Path path, long length) throws IOException {
         if (!created.contains(path)) {
@@ -86,16 +86,16 @@ public final class AttemptFiles {
         created.remove(path);
     }
 
-    /** The file, as it is, is the shuffle's from now on: it stays. */
+    /** Hands the file over to the shuffle, so that it is not discarded. */
     public void release(Path path) {
         created.remove(path);
         resumed.remove(path);
     }
 
     /**
-     * Closes everything open, deletes everything created and not released, the latest first, and cuts off what was
-     * appended. Failures become suppressed exceptions of the cause; what could not be done is tried twice more. An
-     * interrupt waits until then. Idempotent.
+     * Closes everything open, deletes everything created and not released, the latest first, and truncates what was
+     * appended. Failures become suppressed exceptions of the cause; failed removals are tried twice more. An interrupt
+     * is deferred until then. Idempotent.
      *
      * @return the failures, those added to the cause too
      */
@@ -134,7 +134,7 @@ public final class AttemptFiles {
         resumed.remove(path);
     }
 
-    /** Whether something that this attempt wrote is still there, after it was discarded. */
+    /** Returns whether any of this attempt's output remains after it was discarded. */
     public boolean isLeft() {
         return !created.isEmpty() || !resumed.isEmpty();
     }

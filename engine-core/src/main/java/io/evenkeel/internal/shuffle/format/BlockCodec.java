@@ -17,7 +17,7 @@ interface BlockCodec extends Closeable {
     /**
      * Compresses a block.
      *
-     * @param room how much the target may take
+     * @param room the capacity of the target
      * @return the compressed length, or -1 if that does not fit
      */
     int compress(byte[] source, int offset, int length, byte[] target, int targetOffset, int room);
@@ -25,9 +25,9 @@ interface BlockCodec extends Closeable {
     /**
      * Decompresses a block.
      *
-     * @param room how much the target may take
+     * @param room the capacity of the target
      * @return the decompressed length
-     * @throws CorruptDataException if it is damaged, or takes more room than there is
+     * @throws CorruptDataException if it is corrupt or does not fit
      */
     int decompress(byte[] source, int offset, int length, byte[] target, int targetOffset, int room);
 

@@ -9,9 +9,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.zip.CRC32C;
 
-/**
- * Checks chunks and takes them apart again. Confined to one thread. Closing frees native memory and is idempotent.
- */
+/** Verifies and decompresses chunks. Confined to one thread. Closing frees native memory and is idempotent. */
 public final class ChunkDecoder implements Closeable {
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
@@ -22,10 +20,10 @@ public final class ChunkDecoder implements Closeable {
     /**
      * Checks a chunk against its entry.
      *
-     * @param entry what the chunk has to be
+     * @param entry the chunk's index entry
      * @param chunk its bytes on disk, from index 0
-     * @return where in the chunk its records begin, if it was left as it is; -1 if {@link #decompress} has to give them
-     * @throws CorruptDataException if it is anything else than the entry says
+     * @return the offset of its records if it is uncompressed; -1 if it needs {@link #decompress}
+     * @throws CorruptDataException if it does not match the entry
      */
     public int check(ChunkEntry entry, byte[] chunk) {
         crc.reset();
@@ -41,13 +39,13 @@ public final class ChunkDecoder implements Closeable {
     }
 
     /**
-     * Decompresses a chunk that is checked.
+     * Decompresses a verified chunk.
      *
      * @param compression of the index the entry is from
-     * @param entry what the chunk has to be
+     * @param entry the chunk's index entry
      * @param chunk its bytes on disk, from index 0
-     * @param target takes its records, from index 0; at least {@code entry.rawLength()} long
-     * @throws CorruptDataException if its blocks are anything else than the entry says
+     * @param target receives its records, from index 0; at least {@code entry.rawLength()} long
+     * @throws CorruptDataException if its blocks do not match the entry
      */
     public void decompress(Compression compression, ChunkEntry entry, byte[] chunk, byte[] target) {
         int position = 0;

@@ -11,21 +11,21 @@ import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
 /**
- * Makes chunks: whole batches of one reducer and one layout, cut into blocks that are compressed one by one, so that a
- * batch of any size needs no more memory than a block.
+ * Encodes chunks: whole batches of one reducer and one layout, split into blocks that are compressed one by one, so
+ * that a batch of any size needs no more memory than a block.
  *
  * <pre>
  * chunk: one or more blocks
  * block:  0 1                             31 32
  *        |r| length of the data, 31 bits    | data ...
- *        r = 1: the data is kept raw, since it did not shrink or compressing does not pay
+ *        r = 1: the data is uncompressed, since it did not shrink or compressing does not pay
  * </pre>
  *
  * <p>Confined to one thread; one chunk at a time. Closing frees native memory and is idempotent.
  */
 public final class ChunkEncoder implements Closeable {
 
-    /** A chunk has no more records than this, so that its count tells how many empty ones it holds. */
+    /** The maximum records per chunk; only its count determines how many zero-length records it holds. */
     public static final int MAX_RECORDS = 1 << 20;
 
     static final int RAW = 1 << 31;
@@ -52,9 +52,7 @@ public final class ChunkEncoder implements Closeable {
     private long written;
 
     /**
-     * Makes an encoder.
-     *
-     * @param raw how much is left as it is
+     * @param raw how much is left uncompressed
      */
     public ChunkEncoder(ShuffleSettings settings, RawQuota raw) {
         this.raw = raw;
@@ -64,12 +62,12 @@ public final class ChunkEncoder implements Closeable {
         compressed = new byte[HEADER_BYTES + (settings.compression() == Compression.NONE ? 0 : block.length)];
     }
 
-    /** How many bytes of heap an encoder takes. */
+    /** Returns the heap bytes that an encoder uses. */
     public static long memoryBytes(ShuffleSettings settings) {
         return 2L * blockBytes(settings) + HEADER_BYTES;
     }
 
-    /** How many bytes a chunk takes at most that holds no more than the chunk size. */
+    /** Returns the maximum encoded size of a chunk that holds at most the chunk size. */
     public static long mostBytes(ShuffleSettings settings) {
         long chunk = settings.chunkSize().bytes();
         long blocks = (chunk + blockBytes(settings) - 1) / blockBytes(settings);
@@ -80,22 +78,22 @@ public final class ChunkEncoder implements Closeable {
         return (int) Math.min(settings.chunkSize().bytes(), MAX_BLOCK_BYTES);
     }
 
-    /** Whether what is encoded next is left as it is, since there is room for it in the page cache. */
+    /** Returns whether the next data is left uncompressed, because it fits in the page cache. */
     public boolean leavesRaw() {
         return raw.allows(written);
     }
 
-    /** Whether a chunk is begun. */
+    /** Returns whether a chunk is open. */
     boolean isOpen() {
         return open;
     }
 
-    /** How many records the begun chunk holds. */
+    /** Returns the number of records in the open chunk. */
     int records() {
         return records;
     }
 
-    /** Whether the begun chunk takes another batch. */
+    /** Returns whether the open chunk accepts another batch. */
     boolean takes(int recordLayout, int length, int rows) {
         return recordLayout == layout && length <= chunkBytes - rawLength && rows <= MAX_RECORDS - records;
     }
@@ -139,7 +137,7 @@ public final class ChunkEncoder implements Closeable {
     }
 
     /**
-     * Makes a chunk of whole records that lie one after the other in an array, which is not copied first.
+     * Encodes a chunk of whole records that are contiguous in an array, which is not copied first.
      *
      * @param count how many records they are, from 1 to {@link #MAX_RECORDS}
      */
@@ -156,7 +154,9 @@ public final class ChunkEncoder implements Closeable {
         return finish(out);
     }
 
-    /** Ends the chunk. One that holds only records of no bytes has one empty block: it must not look like nothing. */
+    /**
+     * Ends the chunk. One that holds only records of no bytes has one empty block: its length on disk must not be 0.
+     */
     ChunkEntry finish(FileAppender out) throws IOException {
         if (filled > 0 || blocks == 0) {
             writeBlock(out, block, 0, filled);

@@ -1,7 +1,7 @@
 package io.evenkeel.internal.shuffle.format;
 
 /**
- * Where one chunk lies and what it holds. Immutable.
+ * The location and metadata of one chunk. Immutable.
  *
  * @param offset where it begins in its data file
  * @param length bytes on disk
@@ -12,7 +12,7 @@ package io.evenkeel.internal.shuffle.format;
  */
 public record ChunkEntry(long offset, int length, int rawLength, int records, int checksum, int layout) {
 
-    /** Refuses what no writer makes. */
+    /** Rejects values that no writer produces. */
     public ChunkEntry {
         if (offset < 0 || length < 1 || rawLength < 0 || records < 1 || layout < 0 || offset + length < 0) {
             throw new CorruptDataException("not a chunk: offset " + offset + ", length " + length + ", raw length "
@@ -20,7 +20,7 @@ public record ChunkEntry(long offset, int length, int rawLength, int records, in
         }
     }
 
-    /** Where the next chunk begins. */
+    /** Returns the offset after the chunk. */
     public long end() {
         return offset + length;
     }

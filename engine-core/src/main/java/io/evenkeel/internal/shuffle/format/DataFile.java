@@ -10,19 +10,19 @@ import io.evenkeel.internal.shuffle.FileFamily;
  */
 public record DataFile(String name, long length) {
 
-    /** Refuses names that lead out of the index's directory. */
+    /** Rejects names that lead out of the index's directory. */
     public DataFile {
         if (name.isEmpty() || name.startsWith(".") || name.indexOf('/') >= 0 || name.indexOf('\\') >= 0 || length < 0) {
             throw new CorruptDataException("not a data file: '" + name + "' of " + length + " bytes");
         }
     }
 
-    /** Whether it is one file for all reducers. */
+    /** Returns whether it is one file for all reducers. */
     boolean isShared() {
         return nameFor(0).equals(name);
     }
 
-    /** The name of the file that holds what a reducer gets. */
+    /** Returns the name of the file that holds a reducer's data. */
     public String nameFor(int reducer) {
         return FileFamily.nameOf(name, reducer);
     }

@@ -5,8 +5,8 @@ import io.evenkeel.internal.storage.WritableFile;
 import java.io.IOException;
 
 /**
- * Appends to a file through a buffer, so that small pieces cost no system call each. The file stays its owner's, who
- * closes it after {@link #flush}. Writes end at multiples of the buffer's length, which lets the page cache use whole folios.
+ * Appends to a file through a buffer, so that small pieces cost no system call each. The file's owner closes it after
+ * {@link #flush}. Writes end at multiples of the buffer's length, which lets the page cache use whole folios.
  *
  * <p>Confined to one thread.
  */
@@ -17,7 +17,7 @@ public final class FileAppender {
     private int filled;
 
     /**
-     * @param file what is appended to
+     * @param file the file to append to
      * @param buffer used by this appender alone as long as it is written to
      */
     public FileAppender(WritableFile file, byte[] buffer) {
@@ -25,7 +25,7 @@ public final class FileAppender {
         this.buffer = buffer;
     }
 
-    /** Where the next byte goes. */
+    /** Returns the offset of the next byte. */
     public long position() {
         return file.position() + filled;
     }

@@ -11,11 +11,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Writes the index of one map output. It gets its name last, in one step, and that is the commit: before, nothing can be
- * read, and afterwards everything.
+ * Writes the index of one map output. Its final atomic rename is the commit, which makes the whole output readable.
  *
- * <p>Confined to the task's thread. What it creates belongs to the {@link AttemptFiles}: when anything fails, discarding
- * those removes it.
+ * <p>Confined to the task's thread. Its files belong to the {@link AttemptFiles}: when anything fails, discarding those
+ * removes it.
  */
 public final class IndexCommit {
 
@@ -47,12 +46,12 @@ public final class IndexCommit {
         this.reducerRecords = new long[spec.reducers()];
     }
 
-    /** How many bytes of heap it takes, besides what grows with the number of reducers. */
+    /** Returns the heap bytes that it uses, excluding those per reducer. */
     public static long memoryBytes() {
         return BUFFER_BYTES;
     }
 
-    /** Takes the row of the next reducer; reducers that get nothing have an empty one. */
+    /** Adds the row of the next reducer; a reducer without data has an empty row. */
     public void row(IndexRow row) throws IOException {
         reducerBytes[reducer] = row.bytes();
         reducerRecords[reducer] = row.records();
@@ -60,7 +59,7 @@ public final class IndexCommit {
         rows.row(row);
     }
 
-    /** Refuses rows that are not what the writer was given. */
+    /** Checks that the rows have as many records as the writer received. */
     void check(long records) {
         if (rows.records() != records) {
             throw new IllegalStateException(context.attempt() + " was given " + records + " records for "
@@ -71,8 +70,8 @@ public final class IndexCommit {
     /**
      * Makes the output readable.
      *
-     * @param data the data files by the numbers that the rows have; they are closed and have their names
-     * @param records how many records the writer was given: must be those of the rows
+     * @param data the data files by the numbers that the rows have; they are closed and have their final names
+     * @param records how many records the writer received; must match the rows
      * @param layouts by the numbers that the rows' chunks have
      */
     public MapOutput commit(List<DataFile> data, long records, List<RecordLayout> layouts) throws IOException {

@@ -52,9 +52,9 @@ public final class IndexReader implements Closeable {
     }
 
     /**
-     * The same; reads all of the file into memory, and closes it, if it has no more bytes than this.
+     * Opens an index; a small one is read into memory and its file closed.
      *
-     * @param mostInMemory how many bytes it may have for that
+     * @param mostInMemory the maximum size in bytes for that
      */
     public static IndexReader open(BlockFiles files, Path path, long mostInMemory) throws IOException {
         ReadableFile file = files.open(path);
@@ -104,22 +104,22 @@ public final class IndexReader implements Closeable {
         return bytes;
     }
 
-    /** Whether no file is open: it may be kept, and used by all. */
+    /** Returns whether it is in memory, so that it may be cached and shared. */
     public boolean isInMemory() {
         return file instanceof FileInMemory;
     }
 
-    /** Where the file is. */
+    /** Returns the file's path. */
     public Path path() {
         return path;
     }
 
-    /** Everything but the rows. */
+    /** Returns everything but the rows. */
     public ShuffleIndex index() {
         return index;
     }
 
-    /** The checksum it ends with, which covers all of it. */
+    /** Returns the trailing checksum, which covers the whole file. */
     public int checksum() {
         return checksum;
     }
@@ -157,14 +157,14 @@ public final class IndexReader implements Closeable {
         }
     }
 
-    /** Where the chunks lie that a reducer's row names. */
+    /** Returns the data file of the chunks in a reducer's row. */
     public Path dataFile(IndexRow row, int reducer) {
         Path file = shared[row.file()];
         return file == null ? path.resolveSibling(index.files().get(row.file()).nameFor(reducer)) : file;
     }
 
     /**
-     * Reads all of the file and checks that its rows make up what its tail says.
+     * Reads all of the file and checks that its rows match its tail.
      *
      * @throws CorruptDataException if they don't
      */

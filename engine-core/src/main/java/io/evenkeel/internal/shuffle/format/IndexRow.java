@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * What one reducer gets from one map output: chunks of one data file, where those of others may lie between them. Immutable.
+ * One reducer's part of one map output: chunks of one data file, possibly interleaved with other chunks. Immutable.
  *
  * <pre>
  * varint file        number of the data file in the index
@@ -23,14 +23,14 @@ import java.util.zip.CRC32C;
  * </pre>
  *
  * @param file number of the data file
- * @param chunks in the order they lie in
+ * @param chunks in file order
  */
 public record IndexRow(int file, List<ChunkEntry> chunks) {
 
-    /** The least bytes that a chunk takes in a row; keeps a damaged count from asking for much memory. */
+    /** The minimum size of a chunk's entry in a row; keeps a corrupt count from causing a large allocation. */
     private static final int LEAST_CHUNK_BYTES = 9;
 
-    /** Refuses chunks that lie over each other. */
+    /** Rejects overlapping chunks. */
     public IndexRow {
         chunks = List.copyOf(chunks);
         for (int i = 1; i < chunks.size(); i++) {
@@ -45,7 +45,7 @@ public record IndexRow(int file, List<ChunkEntry> chunks) {
         }
     }
 
-    /** A reducer that gets nothing. */
+    /** Returns the row of a reducer without data. */
     public static IndexRow empty() {
         return new IndexRow(0, List.of());
     }
@@ -54,7 +54,7 @@ public record IndexRow(int file, List<ChunkEntry> chunks) {
         return chunks.isEmpty();
     }
 
-    /** Bytes on disk. */
+    /** Returns the bytes on disk. */
     public long bytes() {
         long bytes = 0;
         for (ChunkEntry chunk : chunks) {
@@ -64,8 +64,9 @@ public record IndexRow(int file, List<ChunkEntry> chunks) {
     }
 
     /**
-     * The chunks in the order they are read in: by their codecs, and those of the same codecs in the order they were written. Which layouts alternate how often in a file depends on when memory was short; this order does not, so
-     * that a map that runs again over the same rows gives the same rows in the same order.
+     * Returns the chunks in read order: by their codecs, and those of the same codecs in the order they were written.
+     * The interleaving of layouts in a file depends on when memory was short; this order does not, so that a map that
+     * is rerun on the same rows yields the same rows in the same order.
      *
      * @param layouts how many layouts the map output has
      */
@@ -85,7 +86,7 @@ public record IndexRow(int file, List<ChunkEntry> chunks) {
         return records;
     }
 
-    /** Writes it; the place it is for goes into its checksum, so that it can't be taken for another's. */
+    /** Writes it. The checksum covers its shuffle, map and reducer, so that it can't be mistaken for another row. */
     public void write(ByteWriter out, ShuffleId shuffle, MapIndex map, int reducer) {
         int start = out.position();
         out.writeVarInt(file);
@@ -104,9 +105,9 @@ public record IndexRow(int file, List<ChunkEntry> chunks) {
     }
 
     /**
-     * Reads a row that takes exactly this part of an array.
+     * Reads a row that fills exactly this part of an array.
      *
-     * @throws CorruptDataException if that is not the row written for this place
+     * @throws CorruptDataException if that is not the row written for this shuffle, map and reducer
      */
     public static IndexRow read(byte[] bytes, int offset, int length, ShuffleId shuffle, MapIndex map, int reducer) {
         if (length < Integer.BYTES + 2) {

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * Writes an index file, row by row as the reducers' data is written; {@link ShuffleIndex} has its form.
+ * Writes an index file, row by row as the reducers' data is written; {@link ShuffleIndex} describes the format.
  *
- * <p>Confined to one thread. The file stays its owner's, who closes it after {@link #finish}.
+ * <p>Confined to one thread. The file's owner closes it after {@link #finish}.
  */
 final class IndexWriter {
 
@@ -59,12 +59,12 @@ final class IndexWriter {
         bytes += row.bytes();
     }
 
-    /** Records of all rows so far. */
+    /** Returns the records of all rows so far. */
     long records() {
         return records;
     }
 
-    /** Bytes of the chunks of all rows so far. */
+    /** Returns the bytes of the chunks of all rows so far. */
     long bytes() {
         return bytes;
     }

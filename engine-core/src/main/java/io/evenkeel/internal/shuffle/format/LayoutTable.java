@@ -9,7 +9,7 @@ public final class LayoutTable {
 
     private final List<RecordLayout> layouts = new ArrayList<>();
 
-    /** The layout's number, from 0. */
+    /** Returns the layout's number, from 0. */
     public int numberOf(RecordLayout layout) {
         int known = layouts.indexOf(layout);
         if (known < 0) {
@@ -18,7 +18,7 @@ public final class LayoutTable {
         return known < 0 ? layouts.size() - 1 : known;
     }
 
-    /** All layouts, by number. */
+    /** Returns all layouts, by number. */
     public List<RecordLayout> layouts() {
         return List.copyOf(layouts);
     }

@@ -4,8 +4,8 @@ import io.evenkeel.internal.codec.compression.Lz4;
 import net.jpountz.lz4.LZ4Exception;
 
 /**
- * LZ4 blocks; the safe decompressor checks every bound. The library is loaded by the first block that is compressed: most are left as
- * they are, and it takes longer than a small job.
+ * LZ4 blocks; the safe decompressor checks every bound. The library is loaded by the first block that is compressed:
+ * most stay uncompressed, and loading takes longer than a small job.
  *
  * <p>Thread-safe: holds no state.
  */
@@ -16,7 +16,7 @@ final class Lz4BlockCodec implements BlockCodec {
         try {
             return Lz4.compressor().compress(source, offset, length, target, targetOffset, room);
         } catch (LZ4Exception e) {
-            return -1; // its way to say that the target is too small
+            return -1; // the library reports a full target this way
         }
     }
 

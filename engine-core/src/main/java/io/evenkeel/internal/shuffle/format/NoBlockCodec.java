@@ -1,6 +1,6 @@
 package io.evenkeel.internal.shuffle.format;
 
-/** Keeps every block as it is. Immutable. */
+/** Leaves every block uncompressed. Immutable. */
 final class NoBlockCodec implements BlockCodec {
 
     @Override

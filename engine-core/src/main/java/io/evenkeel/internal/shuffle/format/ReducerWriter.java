@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Appends what one reducer after the other gets to a data file: records, which it puts into chunks, and chunks of other
+ * Appends the data of successive reducers to a data file: records, which it puts into chunks, and chunks of other
  * files, which it copies as they are.
  *
  * <p>Confined to one thread. Owns neither the file nor the encoder.
@@ -65,7 +65,7 @@ public final class ReducerWriter {
         chunks.add(encoder.encode(out, layout, bytes, offset, length, count));
     }
 
-    /** Refuses a record that is too large for any chunk. */
+    /** Rejects a record that is too large for any chunk. */
     public static void checkLength(int length) {
         if (length > MAX_RECORD_BYTES) {
             throw new EngineException(
@@ -78,7 +78,7 @@ public final class ReducerWriter {
     /**
      * Adds chunks of the current reducer that another file holds, without decompressing them.
      *
-     * @param row chunks that lie one behind the other
+     * @param row contiguous chunks
      */
     public void copy(ReadableFile source, IndexRow row) throws IOException {
         if (row.isEmpty()) {
@@ -93,7 +93,10 @@ public final class ReducerWriter {
         }
     }
 
-    /** Adds a chunk of the current reducer that lies in the data file already; such chunks are added first, in their order. */
+    /**
+     * Adds a chunk of the current reducer that is already in the data file; such chunks are added first, in their
+     * order.
+     */
     public void place(ChunkEntry chunk) {
         chunks.add(chunk);
     }
@@ -105,7 +108,7 @@ public final class ReducerWriter {
         out.write(chunk, 0, chunk.length);
     }
 
-    /** Ends the current reducer, and says what it got in data file number 0. */
+    /** Ends the current reducer, and returns its row for data file 0. */
     public IndexRow finish() throws IOException {
         seal();
         IndexRow row = new IndexRow(0, chunks);

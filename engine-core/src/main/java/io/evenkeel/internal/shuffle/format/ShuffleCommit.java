@@ -16,12 +16,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Writes the files of a map output that has one data file, so that it can be read as a whole or not at all: the data file
- * is closed and gets its final name first, then the index, whose renaming is the commit. Names carry the attempt, so that
- * two attempts never touch each other's files.
+ * Writes the files of a map output that has one data file, so that it can be read as a whole or not at all: the data
+ * file is closed and gets its final name first, then the index, whose renaming is the commit. Names carry the attempt,
+ * so that two attempts never touch each other's files.
  *
- * <p>Confined to the task's thread. What it creates belongs to the {@link AttemptFiles}: when anything fails, discarding
- * those removes it.
+ * <p>Confined to the task's thread. Its files belong to the {@link AttemptFiles}: when anything fails, discarding those
+ * removes it.
  */
 public final class ShuffleCommit {
 
@@ -54,24 +54,24 @@ public final class ShuffleCommit {
         index = new IndexCommit(spec, map, context, files, dataPath.resolveSibling(name + ShuffleFiles.INDEX));
     }
 
-    /** How many bytes of heap it takes, besides the buffer it is given and what grows with the number of reducers. */
+    /** Returns the heap bytes that it uses, excluding the caller's buffer and those per reducer. */
     public static long memoryBytes() {
         return IndexCommit.memoryBytes();
     }
 
     /**
-     * What it takes for so many reducers, sizes and directory of the index included. Up to {@value #FEW_REDUCERS} those are
-     * not counted: they are small beside what an executor has in reserve.
+     * Returns the heap bytes that it uses for this many reducers, sizes and directory of the index included. Up to
+     * {@value #FEW_REDUCERS} those are not counted: they are small beside what an executor has in reserve.
      */
     public static long memoryBytes(int reducers) {
         return memoryBytes() + (reducers <= FEW_REDUCERS ? 0 : (long) BYTES_PER_REDUCER * reducers);
     }
 
     /**
-     * Takes what committing takes, and more bytes that the writer can't do without.
+     * Acquires the memory for the commit, plus further bytes that the writer requires.
      *
-     * @throws EngineException with {@link ErrorCode#OUT_OF_MEMORY} if it can't be had; says so when that is for the number
-     *     of reducers
+     * @throws EngineException with {@link ErrorCode#OUT_OF_MEMORY} if it is unavailable; the message names the number
+     *     of reducers if that is the cause
      */
     public static void require(ShuffleSpec spec, long moreBytes, MemoryLease writer) throws IOException {
         try {
@@ -89,18 +89,18 @@ public final class ShuffleCommit {
         }
     }
 
-    /** What the names of an attempt's files begin with, such as {@code shuffle-2-map-17-s3.0-p17.1}. */
+    /** Returns the prefix of an attempt's file names, such as {@code shuffle-2-map-17-s3.0-p17.1}. */
     public static String fileName(ShuffleSpec spec, MapIndex map, ShuffleWriteContext context) {
         return "shuffle-" + spec.shuffle().value() + "-map-" + map.value() + "-"
                 + context.attempt().fileToken();
     }
 
-    /** What the reducers' data is appended to. */
+    /** Returns the appender for the reducers' data. */
     public FileAppender data() {
         return dataOut;
     }
 
-    /** Takes the row of the next reducer; reducers that get nothing have an empty one. */
+    /** Adds the row of the next reducer; a reducer without data has an empty row. */
     public void row(IndexRow row) throws IOException {
         index.row(row);
     }
@@ -108,7 +108,7 @@ public final class ShuffleCommit {
     /**
      * Makes the output readable.
      *
-     * @param records how many records the writer was given: must be those of the rows
+     * @param records how many records the writer received; must match the rows
      * @param layouts by the numbers that the rows' chunks have
      */
     public MapOutput commit(long records, List<RecordLayout> layouts) throws IOException {
@@ -123,7 +123,7 @@ public final class ShuffleCommit {
         return output;
     }
 
-    /** How large the buffer of a data file should be. */
+    /** Returns the buffer size for a data file. */
     public static int bufferBytes(ShuffleSettings settings) {
         return Math.toIntExact(settings.fileBuffer().bytes());
     }

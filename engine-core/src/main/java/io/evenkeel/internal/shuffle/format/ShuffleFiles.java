@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** The files of one committed map output, as their names tell. Stateless. */
+/** The files of one committed map output, identified by their names. Stateless. */
 public final class ShuffleFiles {
 
     static final String INDEX = ".index";
@@ -19,16 +19,16 @@ public final class ShuffleFiles {
 
     private ShuffleFiles() {}
 
-    /** The index of an output whose data is a family of files of its own. */
+    /** Returns the index of an output whose data is a family of files of its own. */
     public static Path indexOf(FileFamily family) {
         return family.directory().resolve(family.stem() + FAMILY_INDEX);
     }
 
     /**
-     * Deletes an output: the index first, so that it can't be read any more, then the data files that are its own. Data in
-     * files that several outputs share stays until the last of these is deleted.
+     * Deletes an output: the index first, so that it can't be read any more, then the data files that are its own. Data
+     * in files that several outputs share stays until the last of these is deleted.
      *
-     * @param files the door to the files of the executor it lies on
+     * @param files the file access of the executor that stores it
      * @param groups that executor's
      */
     public static void delete(MapStatus output, BlockFiles files, FileGroups groups) throws IOException {

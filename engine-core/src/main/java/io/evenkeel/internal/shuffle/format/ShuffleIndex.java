@@ -75,7 +75,7 @@ public record ShuffleIndex(
     private static final int VERSION = 2;
     private static final int MAGIC = 0x454B4958;
 
-    /** Copies the lists and refuses an index without reducers. */
+    /** Copies the lists and rejects an index without reducers. */
     public ShuffleIndex {
         files = List.copyOf(files);
         layouts = List.copyOf(layouts);
@@ -85,7 +85,7 @@ public record ShuffleIndex(
         }
     }
 
-    /** Bytes of the directory. */
+    /** Returns the size of the directory in bytes. */
     long directoryBytes() {
         return (reducers + 1L) * DIRECTORY_ENTRY_BYTES;
     }
@@ -125,7 +125,7 @@ public record ShuffleIndex(
         return checksum;
     }
 
-    /** How many bytes the names take, as an unchecked tail says; at most what the file has room for. */
+    /** Returns the size of the names according to an unverified tail; at most what fits in the file. */
     static int namesBytes(byte[] tail, int offset, long fileBytes) {
         ByteReader in = new ByteReader();
         in.reset(tail, offset, TAIL_BYTES);
@@ -147,7 +147,7 @@ public record ShuffleIndex(
         return namesBytes;
     }
 
-    /** Reads names and tail, which take exactly this array, and checks them. */
+    /** Reads names and tail, which fill exactly this array, and checks them. */
     static ShuffleIndex read(byte[] namesAndTail) {
         int namesBytes = namesAndTail.length - TAIL_BYTES;
         ByteReader tail = new ByteReader();
@@ -213,7 +213,7 @@ public record ShuffleIndex(
         throw new CorruptDataException("unknown compression " + code);
     }
 
-    /** Each of what is counted takes two bytes at least. */
+    /** Each counted item takes at least two bytes. */
     private static int readCount(ByteReader in) {
         int count = in.readVarInt();
         if (count < 0 || count > in.remaining() / 2) {

@@ -19,7 +19,7 @@ import io.evenkeel.internal.codec.RecordLayout;
 public record Chunk(
         MapIndex map, RecordLayout layout, byte[] bytes, int offset, int length, int records, int from, int to) {
 
-    /** Whether all records are asked for. */
+    /** Returns whether all records are requested. */
     public boolean isWhole() {
         return from == 0 && to == records;
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public interface ChunkReader extends AutoCloseable {
 
     /**
-     * The next chunk, valid until the next call; null after the last one.
+     * Returns the next chunk, valid until the next call; null after the last one.
      *
      * @throws FetchFailedException if a map output can't be read
      */
@@ -44,9 +44,9 @@ public interface ChunkReader extends AutoCloseable {
     }
 
     /**
-     * The failure for a chunk whose records turn out not to be what its count says, for whoever decodes them. Thread-safe.
+     * Returns the exception for a decoder that finds that a chunk's records do not match its count. Thread-safe.
      *
-     * @param damaged the chunk that {@link #next} gave last
+     * @param damaged the chunk that {@link #next} returned last
      * @param problem what is wrong
      */
     FetchFailedException failure(Chunk damaged, String problem, @Nullable Throwable cause);

@@ -7,14 +7,14 @@ import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
 import io.evenkeel.stats.TaskCounters;
 import java.util.List;
 
-/** Where tasks read the rows of shuffles. Thread-safe. */
+/** The source from which tasks read shuffle rows. Thread-safe. */
 @FunctionalInterface
 public interface ChunkSource {
 
     /**
      * Opens a share of a shuffle; the caller closes it.
      *
-     * @param outputs what the task was told of the maps that wrote the shuffle
+     * @param outputs the statuses of the maps that wrote the shuffle
      * @param counters where reads are counted
      * @param memory accounts for the buffers of the reader
      */

@@ -7,9 +7,9 @@ import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How often one chunk is read. What a device or a network failed to give is asked for {@code maxRetries} times more, with
- * a wait before all but the first of them. Data that is damaged, cut or gone is looked at once more and at once: waiting
- * would not bring it back.
+ * The retry policy for one chunk. A device or network failure is retried {@code maxRetries} times, with a wait before
+ * all but the first retry. Corrupt, truncated or missing data is retried once, immediately: waiting would not restore
+ * it.
  *
  * <p>Confined to the task's thread.
  */
@@ -26,7 +26,7 @@ final class FetchRetries {
         this.waitMillis = settings.retryWait().toMillis();
     }
 
-    /** Takes a failure, with the earlier ones suppressed by it, and waits if there is to be another try. */
+    /** Records a failure, with the earlier ones suppressed by it. Returns whether to retry, after any wait. */
     boolean mayTryAgain(Exception failure) throws InterruptedException {
         Exception before = last;
         last = failure;

@@ -16,19 +16,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The indexes that tasks of one executor have read lately. Each reducer reads one row of the index of every map: with thousands
- * of reducers whose rows are few, to open the indexes takes longer than to read the rows. So an index is read whole by the first
- * that needs it, as long as those of all maps together are small, and known to the others.
- * If hundreds of maps write only a few rows for each reducer, so are their data files: opening one for each block would cost
- * maps × reducers system calls.
+ * A cache of the indexes that one executor's tasks have read recently. Each reducer reads one row of every map's index;
+ * with thousands of reducers and few rows, opening the indexes takes longer than reading the rows. So the first reader
+ * loads a whole index and shares it, provided that the indexes of all maps together are small. If hundreds of maps
+ * write only a few rows for each reducer, their data files are cached too: opening one for each block would cost maps ×
+ * reducers system calls.
  *
- * <p>They are referred to weakly: a collection of the young generation takes them, and the next task reads them again.
+ * <p>The references are weak: a young-generation GC clears them, and the next task reads them again.
  *
- * <p>Thread-safe: what several threads read at the same time is the same; the last one stays.
+ * <p>Thread-safe: concurrent loads have equal results, and the last one wins.
  */
 public final class KnownIndexes {
 
-    /** How many bytes the indexes of one shuffle may have that are read whole. */
+    /** The maximum total size of a shuffle's indexes for them to be cached. */
     private static final long MOST_BYTES = 8 << 20;
 
     private static final int MOST = 1 << 14;
@@ -126,7 +126,7 @@ public final class KnownIndexes {
         return output != null && output.index().checksum() == status.indexChecksum() ? output : null;
     }
 
-    /** Something was wrong with what an index led to: it is read again from scratch. */
+    /** Drops a cached index after a failed read, so that it is read again. */
     void forget(MapStatus status) {
         known.remove(status.indexFile());
     }

@@ -8,7 +8,7 @@ import java.io.IOException;
 public interface MapOutputAccess {
 
     /**
-     * The door to an executor's files.
+     * Returns access to an executor's files.
      *
      * @throws IOException if the executor is gone
      */

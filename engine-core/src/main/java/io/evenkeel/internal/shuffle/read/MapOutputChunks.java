@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one map output holds for some reducers: the chunks that the checked rows of its index name, and the open data
+ * The data of one map output for some reducers: the chunks that the checked rows of its index name, and the open data
  * file.
  *
  * <p>Confined to one thread. Closing is idempotent.
@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
 final class MapOutputChunks implements Closeable {
 
     /**
-     * A chunk that is read, and which of its records are asked for.
+     * A chunk that is read, and which of its records are requested.
      *
-     * @param file the data file it lies in
-     * @param from the first record that is asked for
-     * @param to the record behind the last
+     * @param file its data file
+     * @param from the first requested record
+     * @param to the record after the last
      */
     record ChunkRead(Path file, ChunkEntry entry, int from, int to) {}
 
@@ -70,7 +70,7 @@ final class MapOutputChunks implements Closeable {
         return new MapOutputChunks(files, reader.index(), pieces);
     }
 
-    /** How many rows a map output has for some reducers. */
+    /** Returns how many rows a map output has for some reducers. */
     static long rows(IndexReader reader, MapStatus status, ShufflePartitionSpec share) throws IOException {
         if (share.first() == 0 && share.end() == reader.index().reducers()) {
             return reader.index().records();

@@ -12,7 +12,7 @@ import java.util.List;
  * Reads shuffles from the files that map tasks left with their executors. Thread-safe.
  *
  * @param access finds the files of the executors that wrote them
- * @param indexes those that this executor knows
+ * @param indexes this executor's index cache
  * @param settings how shuffles are read
  */
 public record MapOutputFiles(MapOutputAccess access, KnownIndexes indexes, ShuffleSettings settings)

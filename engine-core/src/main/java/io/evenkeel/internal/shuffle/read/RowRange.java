@@ -4,10 +4,10 @@ import io.evenkeel.internal.shuffle.MapSpan;
 import io.evenkeel.internal.shuffle.ShufflePartitionSpec;
 
 /**
- * Which of a map output's rows for some reducers are read, counted from 0 in the order in which they lie. Immutable.
+ * Which of a map output's rows for some reducers are read, counted from 0 in stored order. Immutable.
  *
  * @param from the first one
- * @param to the one behind the last
+ * @param to the one after the last
  */
 record RowRange(long from, long to) {
 
@@ -19,7 +19,7 @@ record RowRange(long from, long to) {
     }
 
     /**
-     * The ranges of a part of a share: of the rows of all maps, one after the other, those that the part has.
+     * Returns each map output's range for a split of the concatenated rows of all maps.
      *
      * @param rows how many rows each map output has for the share's reducers
      */

@@ -23,13 +23,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a share of all map outputs, chunk by chunk, in the order of the map indexes. Every byte is
- * checked against the index, and the index against the status that the driver keeps. What can't be read, or is not what
- * was written, is read again from scratch, as {@link FetchRetries} says, and is then a fetch failure: never a shorter or
- * another answer.
+ * Reads a share of all map outputs, chunk by chunk, in the order of the map indexes. Every byte is checked against the
+ * index, and the index against the status that the driver keeps. Unreadable or corrupt data is read again from scratch
+ * according to {@link FetchRetries}, and then causes a fetch failure, never a truncated or different result.
  *
- * <p>Confined to the task's thread. It holds one chunk and one open file at a time, however many maps there are. Closing
- * is idempotent.
+ * <p>Confined to the task's thread. It holds one chunk and one open file at a time, however many maps there are.
+ * Closing is idempotent.
  */
 public final class ShuffleBlockReader implements ChunkReader {
 
@@ -62,7 +61,7 @@ public final class ShuffleBlockReader implements ChunkReader {
     private int piece;
     private boolean closed;
 
-    /** What is read of one map output by going to its files. */
+    /** A read from the files of one map output. */
     private interface Reading<T> {
         T from(BlockFiles files) throws IOException;
     }
@@ -72,7 +71,7 @@ public final class ShuffleBlockReader implements ChunkReader {
      * @param share what is read
      * @param statuses one per map output, in the order of the map indexes
      * @param access finds the files of the executors that wrote them
-     * @param indexes those that this executor knows
+     * @param indexes this executor's index cache
      * @param settings how shuffles are read
      * @param counters where reads are counted
      */
@@ -188,7 +187,7 @@ public final class ShuffleBlockReader implements ChunkReader {
         return false;
     }
 
-    /** Which of the rows of a map are read; a split needs the row counts of all maps first. */
+    /** Returns which of the rows of a map are read; a split needs the row counts of all maps first. */
     private RowRange range(int map) {
         if (share.isWhole()) {
             return RowRange.ALL;
@@ -241,7 +240,7 @@ public final class ShuffleBlockReader implements ChunkReader {
         }
     }
 
-    /** Returns if it is worth while to read once more. */
+    /** Returns normally if the read should be retried, and throws otherwise. */
     private void tryAgain(MapStatus status, FetchRetries tries, Exception failure) {
         try {
             if (!Interrupts.aside(() -> tries.mayTryAgain(failure))) {

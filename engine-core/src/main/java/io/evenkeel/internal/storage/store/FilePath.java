@@ -6,17 +6,19 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Where a file or a directory is: on the local disk, or in another store. Immutable; paths are ordered by their names. */
+/**
+ * The path of a file or directory, on the local disk, or in another store. Immutable; paths are ordered by their names.
+ */
 public sealed interface FilePath extends Comparable<FilePath> permits LocalPath, StorePath {
 
-    /** How a path of another store begins. */
+    /** Matches the path of a remote store. */
     Pattern SCHEME = Pattern.compile("[a-zA-Z][a-zA-Z0-9+.-]+:/.*", Pattern.DOTALL);
 
     /**
-     * What a user wrote: a path of this machine, {@code file:/…}, or one with the scheme of another store, such as
+     * Parses a user's path: a path of this machine, {@code file:/…}, or one with the scheme of another store, such as
      * {@code s3a://bucket/directory}.
      *
-     * @throws IllegalArgumentException saying what is wrong with it
+     * @throws IllegalArgumentException with the reason if it is invalid
      */
     static FilePath of(String text) {
         try {
@@ -29,28 +31,28 @@ public sealed interface FilePath extends Comparable<FilePath> permits LocalPath,
         }
     }
 
-    /** Whether what a user wrote leads elsewhere than to the local disk. */
+    /** Returns whether a user's path refers to a remote store. */
     static boolean isOfAnotherStore(String text) {
         return !text.startsWith("file:/") && SCHEME.matcher(text).matches();
     }
 
-    /** What {@link #uri} gave. */
+    /** Returns the path for a result of {@link #uri}. */
     static FilePath of(URI uri) {
         return "file".equals(uri.getScheme()) ? new LocalPath(Path.of(uri)) : new StorePath(uri);
     }
 
-    /** The whole path, which keeps names exact that are no text in the machine's charset. */
+    /** Returns the whole path, preserving names that are invalid in the machine's charset. */
     URI uri();
 
-    /** The last name; empty at the top of a store. */
+    /** Returns the last name; empty at the root of a store. */
     String name();
 
-    /** The directory that it is in, if it says one. */
+    /** Returns the parent directory, if the path has one. */
     Optional<FilePath> parent();
 
-    /** What lies below this directory. */
+    /** Returns a path below this directory. */
     FilePath resolve(String below);
 
-    /** Where its files are. */
+    /** Returns its store. */
     FileStore store();
 }

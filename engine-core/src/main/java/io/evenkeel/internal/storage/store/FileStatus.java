@@ -1,14 +1,14 @@
 package io.evenkeel.internal.storage.store;
 
 /**
- * What a store tells of a path. Immutable.
+ * The metadata of a path. Immutable.
  *
  * @param size in bytes, of a file
  * @param modifiedMicros when it was last changed; 0 if that is not known
  */
 public record FileStatus(FilePath path, Kind kind, long size, long modifiedMicros) {
 
-    /** What is there. */
+    /** The type of a directory entry. */
     public enum Kind {
         FILE,
         DIRECTORY,

@@ -7,18 +7,18 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A place that keeps files: the local disk, or a {@link RemoteStore} that the scheme of a path names.
- * Failures are those of {@code java.nio.file}, such as {@link java.nio.file.AccessDeniedException}. Thread-safe.
+ * A file store: the local disk, or a {@link RemoteStore} that the scheme of a path names. Failures are those of
+ * {@code java.nio.file}, such as {@link java.nio.file.AccessDeniedException}. Thread-safe.
  */
 public interface FileStore {
 
-    /** What is at a path; empty if nothing is. */
+    /** Returns the status of a path; empty if it does not exist. */
     Optional<FileStatus> look(FilePath path) throws IOException;
 
     /**
-     * What is in a directory, in the order of its names.
+     * Returns a directory's entries, sorted by name.
      *
-     * @param names which ones are wanted
+     * @param names the filter on names
      * @throws java.nio.file.NoSuchFileException if there is no such directory
      * @throws java.nio.file.NotDirectoryException if it is a file
      */
@@ -27,7 +27,7 @@ public interface FileStore {
     /**
      * Opens a file; the caller closes it.
      *
-     * @param expected what it was when it was listed
+     * @param expected its status when it was listed
      */
     RangedFile open(FileStatus expected) throws IOException;
 

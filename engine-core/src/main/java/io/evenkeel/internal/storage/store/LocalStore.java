@@ -56,7 +56,7 @@ final class LocalStore implements FileStore {
                 attributes.lastModifiedTime().to(TimeUnit.MICROSECONDS));
     }
 
-    /** Some JDKs say of such a path that it does not exist, others that something in it is no directory. */
+    /** Some JDKs report such a path as missing, others report that a component is not a directory. */
     private static boolean liesBelowAFile(Path path) {
         for (Path above = path.getParent(); above != null; above = above.getParent()) {
             if (Files.exists(above)) {
@@ -82,7 +82,7 @@ final class LocalStore implements FileStore {
         return found;
     }
 
-    /** What can't be looked at is said by whoever wants to read it. */
+    /** An entry whose status is unreadable is reported later, when it is read. */
     private static FileStatus entry(Path path) {
         try {
             return status(path);

@@ -41,7 +41,10 @@ public final class ParallelCalls {
         });
     }
 
-    /** The results, in the order of the items. After a failure no call starts, and it is thrown when the others have ended. */
+    /**
+     * Returns the results, in the order of the items. After a failure no call starts, and it is thrown when the others
+     * have ended.
+     */
     public static <T, R> List<R> map(Collection<T> items, Query<T, R> query) throws IOException {
         if (items.size() <= 1) {
             return items.isEmpty()

@@ -4,10 +4,10 @@ import java.io.Serializable;
 import java.net.URI;
 
 /**
- * A file that was written whole and that nobody sees until it is published. Immutable.
+ * A completely written file that is invisible until it is published. Immutable.
  *
- * @param place where it will be
+ * @param place its final location
  * @param bytes how long it is
- * @param ticket what its store needs to know to publish it; a word without white space
+ * @param ticket the token that its store needs to publish it; a word without white space
  */
 public record PendingFile(URI place, long bytes, String ticket) implements Serializable {}

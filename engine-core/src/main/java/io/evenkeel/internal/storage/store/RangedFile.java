@@ -4,7 +4,7 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 
-/** A file that is read at any place. Confined to one thread; whoever opened it closes it. */
+/** A file with random access. Confined to one thread; the caller that opened it closes it. */
 public interface RangedFile extends Closeable {
 
     /**
@@ -14,7 +14,7 @@ public interface RangedFile extends Closeable {
      */
     int read(long position, byte[] target, int offset, int length) throws IOException;
 
-    /** How long the file is now. */
+    /** Returns the file's current length. */
     long size() throws IOException;
 
     /**

@@ -13,7 +13,7 @@ import java.util.List;
  */
 public interface RemoteStore extends FileStore {
 
-    /** Whether it serves paths with this scheme, such as {@code s3a}. */
+    /** Returns whether it serves paths with this scheme, such as {@code s3a}. */
     boolean supports(String scheme);
 
     /**
@@ -54,7 +54,10 @@ public interface RemoteStore extends FileStore {
     /** Creates an empty file and its parent directories, unless it exists. */
     void touch(FilePath file) throws IOException;
 
-    /** Incomplete uploads at any depth below a directory, or the first page of them. They can only be aborted. */
+    /**
+     * Returns the incomplete uploads at any depth below a directory, or the first page of them. They can only be
+     * aborted.
+     */
     List<PendingFile> listUploads(FilePath directory) throws IOException;
 
     /** Aborts those of the uploads that still exist. */

@@ -5,7 +5,10 @@ import io.evenkeel.error.ErrorCode;
 import java.util.List;
 import java.util.ServiceLoader;
 
-/** The stores besides the local disk that are on the class path. Stateless; they are looked for once, at the first such path. */
+/**
+ * The stores besides the local disk that are on the class path. Stateless; they are loaded once, at the first such
+ * path.
+ */
 final class RemoteStores {
 
     private static final List<RemoteStore> FOUND =
@@ -16,9 +19,9 @@ final class RemoteStores {
     private RemoteStores() {}
 
     /**
-     * The store that a path leads to.
+     * Returns the store of a path.
      *
-     * @throws EngineException saying what to add to the class path
+     * @throws EngineException if there is none, naming what to add to the class path
      */
     static RemoteStore of(StorePath path) {
         String scheme = path.uri().getScheme();

@@ -65,7 +65,7 @@ public record StorePath(URI uri) implements FilePath {
         return below.isEmpty() ? this : of(uri.getScheme(), uri.getAuthority(), uri.getPath() + "/" + below);
     }
 
-    /** Whether it lies in a directory; schemes that lead to the same store in two ways don't count. */
+    /** Returns whether it is below a directory. Schemes are ignored, because two may name the same store. */
     public boolean isBelow(StorePath directory) {
         String above = directory.uri.getPath();
         return Objects.equals(uri.getAuthority(), directory.uri.getAuthority())

@@ -1,4 +1,4 @@
-/** Where files are: paths, and the local disk and other stores that they lead to. */
+/** File paths, and the local and remote stores that they refer to. */
 @NullMarked
 package io.evenkeel.internal.storage.store;
 
