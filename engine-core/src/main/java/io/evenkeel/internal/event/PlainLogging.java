@@ -24,7 +24,7 @@ public final class PlainLogging {
         }
         String verbosity = System.getProperty(Reporter.SLF4J_INTERNAL_VERBOSITY_KEY);
         System.setProperty(LoggerFactory.PROVIDER_PROPERTY_KEY, PlainLoggers.class.getName());
-        System.setProperty(Reporter.SLF4J_INTERNAL_VERBOSITY_KEY, "WARN"); // SLF4J would otherwise report the provider property.
+        System.setProperty(Reporter.SLF4J_INTERNAL_VERBOSITY_KEY, "WARN"); // silences its notice of the provider
         try {
             ILoggerFactory unused = LoggerFactory.getILoggerFactory();
         } finally {

@@ -67,7 +67,7 @@ public final class EncryptedFiles implements BlockFiles {
         }
         try {
             Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
-            cipher.init(Cipher.ENCRYPT_MODE, key, new IvParameterSpec(counter)); // in counter mode, decryption is the same operation
+            cipher.init(Cipher.ENCRYPT_MODE, key, new IvParameterSpec(counter)); // decryption is the same operation
             int within = (int) (position % BLOCK_BYTES);
             if (within > 0) {
                 byte[] unused = cipher.update(new byte[within]);

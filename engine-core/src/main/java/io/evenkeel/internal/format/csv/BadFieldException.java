@@ -2,7 +2,10 @@ package io.evenkeel.internal.format.csv;
 
 import io.evenkeel.file.BadRow;
 
-/** A field whose text is no value of the wanted type; whoever knows file and line makes a {@link BadRow} of it. */
+/**
+ * A field whose text is not a value of the requested type; the caller, which knows file and line, turns it into a
+ * {@link BadRow}.
+ */
 final class BadFieldException extends Exception {
 
     private final String column;

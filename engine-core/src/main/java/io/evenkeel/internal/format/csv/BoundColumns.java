@@ -14,8 +14,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the fields of plain rows into the columns of records, one column after the other. A field that is written in an unusual
- * way is read as {@link BoundRecord} does; the row of one that it refuses is left to that. Confined to one thread.
+ * Decodes the fields of plain rows into record columns, one column at a time. A field in an unusual notation is read by
+ * {@link BoundRecord}; if that rejects it, the row is left to the row-wise path. Confined to one thread.
  */
 final class BoundColumns {
 
@@ -29,7 +29,7 @@ final class BoundColumns {
     private final TextColumnParser[] columns;
     private @Nullable InferredRows<?> inferred;
 
-    /** So many rows are looked for next: few where the work on many would be lost at the next unusual one. */
+    /** The number of rows to scan next: few if an unusual row is likely to waste the work on more. */
     private int reach = Slices.MAX_ROWS;
 
     BoundColumns(BoundRecord<?> fields, CsvParser parser, PlainRows rows, CsvHeader header) {
@@ -66,7 +66,7 @@ final class BoundColumns {
         rows.unquote(count, texts);
     }
 
-    /** Reads on, as far as rows are plain and there is room; gives how many were read. The parser stands behind them. */
+    /** Reads plain rows while there is room, and returns their number. The parser is positioned after them. */
     int read(ScanBatch into) throws IOException {
         parser.find(rows, Math.min(reach, into.room()));
         int count = beforeHeader(rows.count());
@@ -80,7 +80,7 @@ final class BoundColumns {
         return count;
     }
 
-    /** How many rows come before one that looks like a header. */
+    /** Returns the number of rows before one that looks like a header. */
     private int beforeHeader(int count) {
         for (int row = 0; row < count; row++) {
             if (headerLine.matches(rows.bytes(), rows.start(row), rows.start(row + 1))) {
@@ -90,7 +90,7 @@ final class BoundColumns {
         return count;
     }
 
-    /** Looks whether the fields are text, which nobody wants; gives of how many rows they are. */
+    /** Validates the encoding of a pruned column, and returns the number of leading valid rows. */
     private int checkTexts(int component, int place, int count) {
         for (int row = 0; row < count; row++) {
             if (!Utf8Strings.isAscii(rows.bytes(), rows.start(place, row), rows.end(place, row))
@@ -101,7 +101,7 @@ final class BoundColumns {
         return count;
     }
 
-    /** Reads one component of so many rows; gives of how many it could. */
+    /** Reads one component of the rows, and returns the number of rows that it could read. */
     private int read(int component, ScanBatch into, int count) {
         int place = fields.place(component);
         boolean isWanted = into.isWanted(component);
@@ -121,7 +121,7 @@ final class BoundColumns {
                 : columns[component].check(column, into.size(), count);
     }
 
-    /** The same value for all rows: it comes from the path of the file, or there is none. */
+    /** Fills a column with a constant: a partition value from the file's path, or null. */
     private int fill(int component, ScanBatch into, int count) {
         Object value = closer(component, 0);
         if (value == ValueParser.REFUSED) {
@@ -132,7 +132,9 @@ final class BoundColumns {
         return count;
     }
 
-    /** What {@link BoundRecord} reads a field as; {@link ValueParser#REFUSED} if it does not, or has to say something about it. */
+    /**
+     * Returns the value that {@link BoundRecord} reads; {@link ValueParser#REFUSED} if it rejects or repairs the field.
+     */
     private @Nullable Object closer(int component, int row) {
         parser.standAt(rows, row, fields.place(component));
         long repaired = parser.repaired();
@@ -140,7 +142,7 @@ final class BoundColumns {
             Object value = fields.value(component, parser);
             return parser.repaired() == repaired ? value : ValueParser.REFUSED;
         } catch (BadFieldException | EngineException e) {
-            return ValueParser.REFUSED; // the row is read again, and that says why
+            return ValueParser.REFUSED; // the row is read again, which reports the reason
         }
     }
 }

@@ -16,15 +16,15 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads records of one class from rows of one header. Numbers that are written as most are come straight from the bytes, and
- * other values that came before are not made again; all else goes by its text. Confined to one thread.
+ * Reads records of one class from rows with one header. Numbers in the usual notation are parsed directly from bytes,
+ * other repeated values come from a cache, and the rest is parsed from strings. Confined to one thread.
  */
 final class BoundRecord<R> extends CsvRowMapper.Bound<R> {
 
-    /** What the caches of all columns may have together. */
+    /** The total capacity of all columns' caches. */
     private static final int MOST_CACHED = 1 << 19;
 
-    /** How a component's value is found, before its text is looked at. */
+    /** The fast path for a component, tried before its field is decoded to a string. */
     private enum Reading {
         WHOLE_NUMBER,
         DECIMAL_NUMBER,
@@ -49,13 +49,13 @@ final class BoundRecord<R> extends CsvRowMapper.Bound<R> {
     private final Reading[] readings;
     private final ValueCache[] caches;
 
-    /** The values of the row at hand; see {@link RecordFactory#make}. */
+    /** The values of the current row; see {@link RecordFactory#make}. */
     private final long[] wholes;
 
     private final double[] decimals;
     private final @Nullable Object[] objects;
 
-    @SuppressWarnings("unchecked") // the maker's rows are of that class
+    @SuppressWarnings("unchecked") // the mapper's rows are of that class
     BoundRecord(RowClass rowClass, List<String> names, int[] places, IntFunction<ValueSpelling> spellings) {
         this.spellings = spellings;
         this.componentSpellings = Arrays.stream(places).mapToObj(spellings).toArray(ValueSpelling[]::new);
@@ -114,7 +114,7 @@ final class BoundRecord<R> extends CsvRowMapper.Bound<R> {
         return places.length;
     }
 
-    /** In which place of a row a component's field stands; below 0 if there is none. */
+    /** Returns the index of a component's field; negative if there is none. */
     int place(int component) {
         return places[component];
     }
@@ -123,7 +123,7 @@ final class BoundRecord<R> extends CsvRowMapper.Bound<R> {
         return classes[component];
     }
 
-    /** Whether a component's values may be written as Java writes them. */
+    /** Returns whether a component's values may be in Java's notation. */
     boolean isUsual(int component) {
         return areUsual[component];
     }
@@ -191,7 +191,7 @@ final class BoundRecord<R> extends CsvRowMapper.Bound<R> {
         return (byte) whole;
     }
 
-    /** Whether the value of a plain field was found without its text; then it is put where it belongs. */
+    /** Reads a plain field by its fast path and stores the value; returns whether that succeeded. */
     private boolean isRead(int component, CsvParser parser) {
         return switch (readings[component]) {
             case WHOLE_NUMBER -> isWhole(component, parser);
@@ -227,7 +227,7 @@ final class BoundRecord<R> extends CsvRowMapper.Bound<R> {
         return true;
     }
 
-    /** The value of a plain field that was just looked for, kept for the next time unless bytes were repaired. */
+    /** Returns the value of a plain field after a cache miss, and caches it unless bytes were repaired. */
     private @Nullable Object readAndKeep(int component, CsvParser parser) throws BadFieldException {
         long repaired = parser.repaired();
         Object value = value(component, parser);
@@ -237,7 +237,7 @@ final class BoundRecord<R> extends CsvRowMapper.Bound<R> {
         return value;
     }
 
-    /** What a field is read as that may be written in any way. */
+    /** Returns the value of a field in any notation. */
     @Nullable
     Object value(int component, CsvParser parser) throws BadFieldException {
         return value(component, Columns.text(parser, places[component], names.get(component)), parser);

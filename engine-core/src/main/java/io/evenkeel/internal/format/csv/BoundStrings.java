@@ -53,7 +53,7 @@ abstract class BoundStrings<R> extends CsvRowMapper.Bound<R> {
         }
     }
 
-    /** The value of a wanted column in the current row. */
+    /** Returns the value of a wanted column in the current row. */
     final @Nullable String value(CsvParser parser, int index) throws BadFieldException {
         String text = Columns.text(parser, places[index], wanted.get(index));
         ValueSpelling spelling = numbers[index];

@@ -17,7 +17,7 @@ final class Columns {
 
     private Columns() {}
 
-    /** The places of the wanted columns in a file's rows; below 0 for those that only other files have. */
+    /** Returns the indexes of the wanted columns in a file's rows; negative for those that only other files have. */
     static int[] find(List<String> wanted, CsvFile file, String name) {
         List<String> columns = file.columns();
         Map<String, Integer> exact = new HashMap<>();
@@ -41,7 +41,7 @@ final class Columns {
         return inRows(places, file);
     }
 
-    /** Places among all columns as places in the rows of a file. */
+    /** Converts indexes among all columns to indexes in a file's rows. */
     static int[] inRows(int[] places, CsvFile file) {
         int count = file.header().names().size();
         return Arrays.stream(places).map(place -> place < count ? place : -1).toArray();

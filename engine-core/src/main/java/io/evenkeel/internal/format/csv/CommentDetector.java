@@ -14,7 +14,7 @@ final class CommentDetector {
     private CommentDetector() {}
 
     /**
-     * How many lines are skipped as comments.
+     * Returns how many lines are skipped as comments.
      *
      * @param separator detects the separator of the rows of a dialect
      * @throws EngineException if the lines may be comments or not

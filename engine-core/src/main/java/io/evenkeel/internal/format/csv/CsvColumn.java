@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One column of a CSV file, for tools that look at a file by itself. Stateless. */
+/** One column of a CSV file, for tools that inspect a single file. Stateless. */
 public final class CsvColumn {
 
     private static final int BUFFER_BYTES = 1 << 17;
@@ -18,11 +18,11 @@ public final class CsvColumn {
     private CsvColumn() {}
 
     /**
-     * Gives the column's texts in the order of the rows, null where a row has none there.
+     * Emits the column's strings in row order, null for missing values.
      *
-     * @param head the file's first bytes, as they were looked at to find out what it is
-     * @param column its name; null for a null for each row
-     * @return how many rows were left out that can't be read
+     * @param head the file's first bytes, as used for detection
+     * @param column its name; null emits a null for each row
+     * @return the number of unreadable rows that were skipped
      * @throws MissingColumnException if the file has no such column, before any value; the message names those it has
      */
     public static long read(

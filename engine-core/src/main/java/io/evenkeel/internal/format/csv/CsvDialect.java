@@ -5,15 +5,15 @@ import java.io.Serializable;
 import java.util.Set;
 
 /**
- * How the rows of one CSV file are taken apart. The parser takes this as it is. Immutable.
+ * The dialect of one CSV file, which the parser uses unchanged. Immutable.
  *
  * @param text charset and byte order mark
- * @param marks what stands between and around fields
- * @param linesAbove how many lines stand above the header, or above the first row
- * @param hasHeader whether the first row behind them names the columns
- * @param endsWithSeparator whether each row but the header has a separator behind its last field
+ * @param marks the delimiter, quote, escape and comment characters
+ * @param linesAbove the number of lines above the header, or above the first row
+ * @param hasHeader whether the first row after them names the columns
+ * @param endsWithSeparator whether each row but the header has a separator after its last field
  * @param nullWords the unquoted fields that are null, besides empty ones
- * @param values what shows how numbers and dates are written
+ * @param values the evidence on the notation of numbers and dates
  */
 record CsvDialect(
         TextDialect text,
@@ -37,7 +37,7 @@ record CsvDialect(
         return new CsvDialect(text, marks, linesAbove, hasHeader, rowsEndWithSeparator, nullWords, changed);
     }
 
-    /** The same for a stretch of a file that is not its beginning. */
+    /** Returns the dialect for a range that does not start at the beginning of the file. */
     CsvDialect insideOfFile() {
         return new CsvDialect(text.insideOfFile(), marks, 0, hasHeader, endsWithSeparator, nullWords, values);
     }

@@ -2,10 +2,10 @@ package io.evenkeel.internal.format.csv;
 
 import java.util.Arrays;
 
-/** Fields without their escape characters and the second one of doubled quotes. Stateless. */
+/** Unescapes fields: removes escape characters and undoubles quotes. Stateless. */
 final class CsvEscapes {
 
-    /** Letters behind an escape character, as databases write them in tables with tabs, and what they stand for. */
+    /** The escape letters that databases write in tab-separated files, and their meanings. */
     private static final String LETTERS = "tnrbfv0";
 
     private static final String MEANT = "\t\n\r\b\f\u000B\0";
@@ -13,9 +13,9 @@ final class CsvEscapes {
     private CsvEscapes() {}
 
     /**
-     * The field's bytes. An escape character before something else than a mark of the file is a character like any other.
+     * Returns the field's unescaped bytes. An escape character before a character without special meaning is literal.
      *
-     * @param isQuoted whether the field stood in quotes, of which two are one
+     * @param isQuoted whether the field was quoted, so that a doubled quote is one quote
      */
     static byte[] remove(byte[] bytes, int start, int length, boolean isQuoted, CsvMarks marks) {
         byte[] plain = new byte[length];

@@ -62,7 +62,7 @@ final class CsvFieldScanner {
         return lineBreaks;
     }
 
-    /** Takes a field to its separator or line end, from {@code at} on; gives where that is. */
+    /** Scans an unquoted field from {@code at}; returns the index of its separator or line end. */
     private int plainField(int start, int at, byte kind) throws IOException {
         if (escapesPlain) {
             return plainFieldWithEscapes(start, at);
@@ -83,7 +83,7 @@ final class CsvFieldScanner {
         }
     }
 
-    /** Where in the buffer the next separator or line end stands, or its end. */
+    /** Returns the buffer index of the next separator or line end, or the buffer's limit. */
     private int endOfPlain(int from) {
         byte[] read = input.bytes();
         int end = input.limit();
@@ -116,7 +116,7 @@ final class CsvFieldScanner {
         return at;
     }
 
-    /** Takes a field whose quote stands at {@code start}; gives where its separator or line end is. */
+    /** Scans a field whose quote is at {@code start}; returns the index of its separator or line end. */
     private int quotedField(int start) throws IOException {
         byte kind = CsvFields.QUOTED;
         isQuoted = true;
@@ -147,7 +147,7 @@ final class CsvFieldScanner {
         }
     }
 
-    /** Where in the buffer the next quote or escape character stands, or its end. */
+    /** Returns the buffer index of the next quote or escape character, or the buffer's limit. */
     private int endOfQuoted(int from) {
         byte[] read = input.bytes();
         int end = input.limit();

@@ -13,15 +13,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the fields of a row lie in its bytes, and their texts, which are made when they are asked for. Used again for each row.
- * Confined to the parser's thread.
+ * The offsets of a row's fields, whose strings are decoded on demand. Reused for each row. Confined to the parser's
+ * thread.
  */
 final class CsvFields {
 
     /** Without quotes. */
     static final byte PLAIN = 0;
 
-    /** In quotes, which are left out. */
+    /** In quotes, which are excluded. */
     static final byte QUOTED = 1;
 
     /** The same with doubled quotes in it. */
@@ -42,7 +42,7 @@ final class CsvFields {
     /** Whether fields with other characters than ASCII are strings in UTF-8, and none of them is a word for null. */
     private final boolean copiesUtf8;
 
-    /** What all rows have in some fields, by the places of these. */
+    /** The constant values of some fields, by index. */
     private Map<Integer, Optional<String>> fixed = Map.of();
 
     private int count;
@@ -51,7 +51,7 @@ final class CsvFields {
     private byte[] kinds = new byte[16];
 
     /**
-     * Fields of rows that are written in one way.
+     * Creates the fields for one dialect.
      *
      * @param nullWords the unquoted fields that are null, besides empty ones
      */
@@ -64,7 +64,7 @@ final class CsvFields {
         this.hasNumberForNothing = nullWords.stream().anyMatch(word -> word.matches("-?[0-9.]+"));
     }
 
-    /** Gives all rows the same text in some fields, whatever stands there. */
+    /** Overrides some fields with constant values. */
     void fix(Map<Integer, Optional<String>> texts) {
         fixed = texts;
     }
@@ -77,7 +77,7 @@ final class CsvFields {
         return count;
     }
 
-    /** Adds the next field, by its place from the first byte of the row on. */
+    /** Adds the next field, by its offset in the row. */
     void add(int start, int length, byte kind) {
         if (count == starts.length) {
             starts = Arrays.copyOf(starts, 2 * count);
@@ -90,7 +90,7 @@ final class CsvFields {
         count++;
     }
 
-    /** Puts one field to its place, and forgets all others. */
+    /** Sets one field, and forgets all others. */
     void setOnly(int field, int start, int length, byte kind) {
         if (field >= starts.length) {
             starts = new int[2 * field];
@@ -103,17 +103,17 @@ final class CsvFields {
         count = field + 1;
     }
 
-    /** Whether all rows have the same text in a field, whatever stands there. */
+    /** Returns whether a field is overridden with a constant. */
     boolean isFixed(int field) {
         return !fixed.isEmpty() && fixed.containsKey(field);
     }
 
-    /** Whether a number may be the word for "nothing". */
+    /** Returns whether a null word may be a number. */
     boolean hasNumberForNothing() {
         return hasNumberForNothing;
     }
 
-    /** Where a field begins, from the first byte of the row on. */
+    /** Returns a field's offset in the row. */
     int start(int field) {
         return starts[field];
     }
@@ -122,40 +122,40 @@ final class CsvFields {
         return kinds[field] == QUOTED || kinds[field] == DOUBLED || kinds[field] == ESCAPED;
     }
 
-    /** Whether a field's bytes are its text, and there are some. */
+    /** Returns whether a field is not empty and its bytes are its literal text. */
     boolean isPlain(int field) {
         return field >= 0 && field < count && kinds[field] <= QUOTED && lengths[field] > 0 && !isFixed(field);
     }
 
-    /** The whole number that a plain field is, or {@link PlainNumbers#NO_WHOLE}. */
+    /** Returns a plain field as an integer, or {@link PlainNumbers#NO_WHOLE}. */
     long whole(int field, byte[] bytes, int row) {
         return hasNumberForNothing
                 ? PlainNumbers.NO_WHOLE
                 : PlainNumbers.whole(bytes, row + starts[field], lengths[field]);
     }
 
-    /** The number that a plain field is, or NaN. */
+    /** Returns a plain field as a number, or NaN. */
     double decimal(int field, byte[] bytes, int row, boolean mayHavePoint) {
         return hasNumberForNothing
                 ? Double.NaN
                 : PlainNumbers.decimal(bytes, row + starts[field], lengths[field], mayHavePoint);
     }
 
-    /** What a plain field's bytes were read as before, null if that is not known. */
+    /** Returns the cached value for a plain field's bytes, or null. */
     @Nullable
     Object seen(int field, byte[] bytes, int row, ValueCache cache) {
         return cache.find(bytes, row + starts[field], lengths[field], kinds[field] == QUOTED) ? cache.value() : null;
     }
 
-    /** In how many fields bytes were replaced or kept so far. */
+    /** Returns the number of fields so far whose malformed bytes were replaced or preserved. */
     long repaired() {
         return decoder.repairedLines();
     }
 
     /**
-     * A field's text; null for one that is empty without quotes, or says the word for "nothing" without quotes, or is missing.
+     * Returns a field's string; null if it is missing, or is unquoted and empty or a null word.
      *
-     * @param row where in the bytes the row begins
+     * @param row the offset of the row in the bytes
      */
     @Nullable
     String text(int field, byte[] bytes, int row) throws MalformedLineException {
@@ -179,7 +179,7 @@ final class CsvFields {
         return decoder.decode(plain, 0, plain.length);
     }
 
-    /** Makes the fields absent that may be null, or whose bytes have to be decoded. */
+    /** Marks those fields as absent that may be null, or whose bytes need decoding. */
     void markNothing(Slices texts, int rows) {
         byte[] bytes = texts.bytes();
         for (int row = 0; row < rows; row++) {
@@ -194,7 +194,7 @@ final class CsvFields {
         }
     }
 
-    /** Whether a string is one of the words for null. */
+    /** Returns whether a string is one of the words for null. */
     boolean isNullWord(String text) {
         for (String word : nullWords) {
             if (word.equals(text)) {
@@ -204,7 +204,9 @@ final class CsvFields {
         return false;
     }
 
-    /** Whether a field with this text is unquoted, and a word for null once white space around it is removed. */
+    /**
+     * Returns whether a field with this text is unquoted, and a word for null once white space around it is removed.
+     */
     boolean isPaddedNullWord(int field, String text) {
         return nullWords.length > 0
                 && field >= 0
@@ -223,7 +225,7 @@ final class CsvFields {
         return false;
     }
 
-    /** Databases write {@code \N} for nothing. */
+    /** Databases write {@code \N} for null. */
     private static boolean isNothing(byte[] bytes, int start, int length) {
         return length == 2 && bytes[start] == '\\' && bytes[start + 1] == 'N';
     }

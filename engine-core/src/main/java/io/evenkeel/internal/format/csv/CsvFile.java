@@ -28,11 +28,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A CSV file with how it is written and what it begins with. Immutable.
+ * A CSV file with its dialect and header. Immutable.
  *
- * @param end where rows begin that are left out, in the text; above all places if none are
- * @param hasUnseenEnd whether that is known only when all is read
- * @param missing the names of columns that other files of the input have and it has not
+ * @param end the text offset of the skipped trailing rows; above all offsets if there are none
+ * @param hasUnseenEnd whether that is known only after the whole file is read
+ * @param missing the names of columns that only other files of the input have
  */
 record CsvFile(
         TextPiece text, CsvDialect dialect, CsvHeader header, long end, boolean hasUnseenEnd, List<String> missing)
@@ -80,7 +80,10 @@ record CsvFile(
         return RecordColumns.key(header.names().get(column));
     }
 
-    /** How each column is written, given the types that columns are read as. Values in the path are in Java's notation. */
+    /**
+     * Returns the notation of each column, given the types that columns are read as. Values in the path are in Java's
+     * notation.
+     */
     IntFunction<ValueSpelling> spellings(Map<Integer, Class<?>> types) {
         IntFunction<ValueSpelling> own = dialect.values().spellings(types);
         Set<Integer> inPath = fixed().keySet();
@@ -89,17 +92,17 @@ record CsvFile(
         return column -> inPath.contains(column) ? ofPath : own.apply(column);
     }
 
-    /** The columns of the input: first those of the file in its order, then those that only others have. */
+    /** Returns the columns of the input: first those of the file in its order, then those that only others have. */
     List<String> columns() {
         List<String> all = new ArrayList<>(header.names());
         all.addAll(missing);
         return all;
     }
 
-    /** A file and what told its dialect, in words. */
+    /** A file and a description of how its dialect was detected. */
     record Found(CsvFile file, String words, boolean isUsual) {}
 
-    /** Finds out the dialect of a file and reads its header. */
+    /** Detects the dialect of a file and reads its header. */
     static Found find(DetectedText file, byte[] head, CsvOptions options) {
         if (head.length == 0) {
             requireEmpty(file.text());
@@ -131,12 +134,12 @@ record CsvFile(
                 file.isUsual() && dialect.isUsual() && end.words().isEmpty());
     }
 
-    /** A head is empty also where the beginning of a file can't be unpacked; reading it says why. */
+    /** The head is also empty if the start of the file can't be decompressed; reading it reports why. */
     private static void requireEmpty(TextPiece text) {
         byte[] buffer = new byte[CompressionDetector.HEAD_BYTES];
         try (ByteFeed bytes = text.open(0, buffer.length)) {
             while (bytes.read(buffer, 0, buffer.length) >= 0) {
-                // The damage comes soon, or nothing at all.
+                // The corruption or the end of the file comes soon.
             }
         } catch (IOException e) {
             throw text.piece().failed(0, e);
@@ -144,15 +147,15 @@ record CsvFile(
     }
 
     /**
-     * The bytes of its text, from a place on where places in it are known. The caller closes them.
+     * Returns the bytes of its text, from an offset if offsets are known. The caller closes them.
      *
-     * @param bufferBytes how much is read at a time
+     * @param bufferBytes the read size
      */
     ByteFeed open(long from, CsvOptions options, int bufferBytes) throws IOException {
         return hasUnseenEnd ? TableEnd.open(text, dialect, options, bufferBytes) : text.open(from, bufferBytes);
     }
 
-    /** Returns a parser that stands before the first row. The caller closes it. */
+    /** Returns a parser positioned before the first row. The caller closes it. */
     CsvParser openRows(CsvOptions options, int bufferBytes) throws IOException {
         CsvParser parser =
                 new CsvParser(file().name(), open(0, options, bufferBytes), 0, end, 1, dialect, options, bufferBytes);
@@ -166,12 +169,12 @@ record CsvFile(
         }
     }
 
-    /** How far the places of the rows of one of its pieces reach. */
+    /** Returns the extent of the row positions in one of its pieces. */
     long places(FilePiece piece) {
         return new TextPiece(piece, dialect.text()).places();
     }
 
-    /** The values that its path has for all rows, by the places of their columns. */
+    /** Returns the partition values of its path, by column index. */
     Map<Integer, Optional<String>> fixed() {
         return header.fixed(file().columns());
     }

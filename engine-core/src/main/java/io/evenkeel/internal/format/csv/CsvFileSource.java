@@ -20,9 +20,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of CSV files. What is read is fixed when the source is made, as for text. Files are cut anywhere, also inside of
- * quotes: before the first job, {@link #scan} looks at the pieces of files that are cut, side by side, and {@link #settle}
- * tells from that what each cut lies in. Thread-safe; the splits stay at the driver.
+ * The rows of CSV files. The input is fixed when the source is created, as for text. Files are split anywhere, even
+ * inside quotes: before the first job, {@link #scan} scans the pieces of split files in parallel, and {@link #settle}
+ * derives the parser state at each boundary. Thread-safe; the splits stay at the driver.
  */
 public final class CsvFileSource<R> implements FileSource<R> {
 
@@ -35,7 +35,7 @@ public final class CsvFileSource<R> implements FileSource<R> {
     private final int bufferBytes;
     private final String findings;
     private final transient @Nullable CsvInput files;
-    /** Set once, to a list that does not change: the first answer is everybody's. */
+    /** Set once, to an immutable list: the first result wins. */
     private final transient AtomicReference<List<CsvSplit>> settled = new AtomicReference<>();
 
     private CsvFileSource(CsvInput files, CsvRowMapper<R> maker, BadRows badRows, int bufferBytes) {
@@ -54,7 +54,7 @@ public final class CsvFileSource<R> implements FileSource<R> {
     }
 
     /**
-     * Rows of an input.
+     * Returns the source for an input.
      *
      * @throws io.evenkeel.error.EngineException if a file lacks a column
      */
@@ -62,7 +62,7 @@ public final class CsvFileSource<R> implements FileSource<R> {
         return of(files, maker, badRows, 1 << 17);
     }
 
-    /** The same with a read buffer of another size. */
+    /** Returns the source with the given read buffer size. */
     static <R> CsvFileSource<R> of(CsvInput files, CsvRowMapper<R> maker, BadRows badRows, int bufferBytes) {
         return new CsvFileSource<>(files.completedFor(maker), maker, badRows, bufferBytes);
     }
@@ -131,7 +131,7 @@ public final class CsvFileSource<R> implements FileSource<R> {
         return driverFiles().files();
     }
 
-    /** What must be computed, all of it, before {@link #split} can be called; empty if nothing must. */
+    /** Returns the scan that must complete before {@link #split} can be called; empty if none is needed. */
     public Optional<RowSource<PieceScan>> scan() {
         List<FilePiece> unknown = driverFiles().followed();
         if (unknown.isEmpty() || settled.get() != null) {
@@ -146,7 +146,7 @@ public final class CsvFileSource<R> implements FileSource<R> {
     }
 
     /**
-     * Takes what {@link #scan} gave. The first answer counts: others are equal.
+     * Accepts the result of {@link #scan}. The first result wins; later ones are equal.
      *
      * @param scans the rows of its partitions, in order
      */

@@ -14,8 +14,8 @@ import java.nio.charset.Charset;
 import java.util.List;
 
 /**
- * Rows as CSV (RFC 4180, with lines that end at LF): each file begins with the names of the columns. Null is an empty field
- * without quotes, an empty text one with quotes; quotes stand only where a field could not be read without. Immutable.
+ * Rows as CSV (RFC 4180, with lines that end at LF): each file begins with the names of the columns. Null is an empty
+ * unquoted field, and an empty string is quoted; other fields are quoted only if necessary. Immutable.
  */
 public final class CsvFormat<T> implements RowFormat<T> {
 
@@ -35,7 +35,7 @@ public final class CsvFormat<T> implements RowFormat<T> {
         this.malformed = malformed;
     }
 
-    /** Records of a class, a column for each component but those that are left out. */
+    /** Returns the format for records of a class, with a column for each component that is not excluded. */
     public static <T> CsvFormat<T> ofRecords(Class<T> type, List<String> leftOut, CsvWriteOptions look) {
         return ofRecords(RowClass.of(type), leftOut, look);
     }
@@ -46,7 +46,7 @@ public final class CsvFormat<T> implements RowFormat<T> {
         return of(FieldReader.without(new FieldReader.OfRecords<>(type), leftOut), look);
     }
 
-    /** Lists and arrays by place, maps by name, without the columns that are left out. */
+    /** Returns the format for lists and arrays (by index) and maps (by name), without the excluded columns. */
     public static <T> CsvFormat<T> ofRows(List<String> columns, List<String> leftOut, CsvWriteOptions look) {
         return of(FieldReader.without(new FieldReader.OfRows<>(columns), leftOut), look);
     }

@@ -21,10 +21,10 @@ import java.util.regex.Pattern;
  * @param head the first bytes of the text, with its byte order mark
  * @param isWhole whether they are all of the file
  */
-@SuppressWarnings("ArrayRecordComponent") // read once, written by nobody
+@SuppressWarnings("ArrayRecordComponent") // read once, never modified
 record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions options) {
 
-    /** So many rows tell how the others are written. */
+    /** The number of rows sampled for detection. */
     private static final int ROWS = 100;
 
     /** The head is extended until it has this many lines, or this many bytes. */
@@ -36,13 +36,13 @@ record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions optio
     private static final Pattern IN_APOSTROPHES = Pattern.compile("'[^']*'(?:([,;\t|])'[^']*')(?:\\1'[^']*')*+");
 
     /**
-     * One of the first rows; empty lines are none.
+     * One of the first rows; empty lines do not count.
      *
-     * @param fields their texts, empty for nothing
+     * @param fields their strings, empty for null
      * @param quoted the indexes of those in quotes
-     * @param hasBlanks whether one behind the first begins with a blank
-     * @param lacksBlanks whether one behind the first does not, though nothing stands around it and it is not empty
-     * @param isWrong whether its quotes are
+     * @param hasBlanks whether a field after the first begins with a blank
+     * @param lacksBlanks whether an unquoted, non-empty field after the first does not
+     * @param isWrong whether its quotes are malformed
      */
     record Row(
             long line,
@@ -61,7 +61,7 @@ record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions optio
         }
     }
 
-    /** The head of a file, extended if its lines are so long that the first bytes have too few of them. */
+    /** Returns the head of a file, extended if its lines are so long that the first bytes have too few of them. */
     static CsvHead of(DetectedText file, byte[] firstBytes, CsvOptions options) {
         byte[] head = file.text().dialect().asUtf8(firstBytes);
         boolean isWhole = firstBytes.length < CompressionDetector.HEAD_BYTES;
@@ -98,7 +98,7 @@ record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions optio
         return file.file().name();
     }
 
-    /** The lines at the top that start with {@code #}, and the empty ones before and between them. */
+    /** Returns the lines at the top that start with {@code #}, and the empty ones before and between them. */
     List<String> leadingComments() {
         int start =
                 file.text().dialect().isConverted() ? 0 : file.text().dialect().markBytes();
@@ -119,7 +119,7 @@ record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions optio
         return lines;
     }
 
-    /** The separator that the first line names for spreadsheets, such as {@code sep=;}. */
+    /** Returns the separator that the first line names for spreadsheets, such as {@code sep=;}. */
     Optional<Character> namedSeparator() {
         int at = file.text().dialect().markBytes();
         boolean isQuoted = at < head.length && head[at] == '"';
@@ -133,7 +133,7 @@ record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions optio
         return endsLine && CsvOptions.isMark(separator) ? Optional.of(separator) : Optional.empty();
     }
 
-    /** Whether a blank stands behind each of these characters in the first line. */
+    /** Returns whether a blank follows each occurrence of this character in the first line. */
     boolean isProse(char character) {
         String line = firstLine();
         for (int at = line.indexOf(character); at >= 0; at = line.indexOf(character, at + 1)) {
@@ -144,12 +144,12 @@ record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions optio
         return true;
     }
 
-    /** Whether the first line has more than one field and each in apostrophes, which no names of columns are. */
+    /** Returns whether the first line has several fields, each in apostrophes, which column names never are. */
     boolean hasApostrophesAround() {
         return IN_APOSTROPHES.matcher(firstLine()).matches();
     }
 
-    /** Whether the first line is drawn, as those around tables that are meant for people. */
+    /** Returns whether the first line is a rule, as in tables formatted for display. */
     boolean beginsWithDashes() {
         return DRAWN.matcher(firstLine()).matches();
     }
@@ -176,7 +176,7 @@ record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions optio
         return end;
     }
 
-    /** Whether a quote stands somewhere behind a backslash. */
+    /** Returns whether a quote follows a backslash anywhere. */
     boolean hasBackslashQuotes(char quote) {
         for (int i = 1; i < head.length; i++) {
             if (head[i] == quote && head[i - 1] == '\\') {
@@ -186,7 +186,7 @@ record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions optio
         return false;
     }
 
-    /** The first rows; one that may go on behind the head is not among them. */
+    /** Returns the first rows, except one that may continue after the head. */
     List<Row> rows(CsvDialect dialect) {
         List<Row> rows = new ArrayList<>();
         try (CsvParser parser = CsvParser.atStart(name(), new BytesFeed(head), dialect, options, head.length)) {
@@ -214,7 +214,7 @@ record CsvHead(DetectedText file, byte[] head, boolean isWhole, CsvOptions optio
             try {
                 text = parser.text(i);
             } catch (MalformedLineException e) {
-                text = "\uFFFD"; // which whoever reads the row says
+                text = "\uFFFD"; // the task that reads the row reports it
             }
             fields.add(text == null ? "" : text);
             if (parser.isQuoted(i)) {

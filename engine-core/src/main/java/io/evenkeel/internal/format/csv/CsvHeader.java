@@ -19,17 +19,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What a file begins with. Immutable.
+ * The header of a file. Immutable.
  *
  * @param names of the columns, in the file's order; empty for a file without any row
- * @param own how many of them stand in the file; others, behind these, in its path
- * @param bytes where the first row behind it starts, in the unpacked file
- * @param lines how many lines it takes
+ * @param own how many of them are in the file; the rest are partition columns from its path
+ * @param bytes the offset of the first row after it, in the decompressed file
+ * @param lines how many lines it spans
  * @param line the header as it is written, to recognize copies of it
  */
 record CsvHeader(List<String> names, int own, long bytes, long lines, HeaderLine line) implements Serializable {
 
-    /** What is wrong with a row that {@link #isRepeatedBy} tells. */
+    /** The error for a row that {@link #isRepeatedBy} detects. */
     static final String REPEATED = "it repeats the column names, as in concatenated files";
 
     private static final int BUFFER_BYTES = 1 << 13;
@@ -41,12 +41,12 @@ record CsvHeader(List<String> names, int own, long bytes, long lines, HeaderLine
         names = List.copyOf(names);
     }
 
-    /** A header of columns that all stand in the file. */
+    /** Creates a header without partition columns. */
     CsvHeader(List<String> names, long bytes, long lines) {
         this(names, names.size(), bytes, lines, HeaderLine.NONE);
     }
 
-    /** The same with the columns of the file's path; what a file without any row has in it is not asked. */
+    /** Returns the header with the path's partition columns added; that of a file without rows is unchanged. */
     CsvHeader withPath(List<PathColumn> path) {
         if (path.isEmpty() || names.isEmpty()) {
             return this;
@@ -59,7 +59,7 @@ record CsvHeader(List<String> names, int own, long bytes, long lines, HeaderLine
         return new CsvHeader(all, own, bytes, lines, line);
     }
 
-    /** The values that the path has for all rows, by the places of their columns; they count more than those of the file. */
+    /** Returns the partition values by column index; they override the file's own values. */
     Map<Integer, Optional<String>> fixed(List<PathColumn> path) {
         Map<Integer, Optional<String>> fixed = new HashMap<>();
         path.forEach(column -> fixed.put(names.indexOf(column.name()), Optional.ofNullable(column.value())));
@@ -67,12 +67,12 @@ record CsvHeader(List<String> names, int own, long bytes, long lines, HeaderLine
     }
 
     /**
-     * Reads the header of a file. Without one the columns are {@code column1}, {@code column2} and so on, as many as the first
-     * row has.
+     * Reads the header of a file. Without one the columns are {@code column1}, {@code column2} and so on, as many as
+     * the first row has.
      *
-     * @param head the first bytes of the text, in which ASCII stands for itself
-     * @param isWhole whether they are all
-     * @throws EngineException if it can't be read, or a name is missing or stands twice
+     * @param head the first bytes of the text, in an ASCII-compatible encoding
+     * @param isWhole whether they are the whole file
+     * @throws EngineException if it can't be read, or a name is missing or is duplicated
      */
     static CsvHeader read(TextPiece text, CsvDialect dialect, byte[] head, boolean isWhole, CsvOptions options) {
         String file = text.piece().name();
@@ -115,7 +115,7 @@ record CsvHeader(List<String> names, int own, long bytes, long lines, HeaderLine
         }
     }
 
-    /** Whether a line begins at a place that has nothing but dashes and what may stand around them. */
+    /** Returns whether the line at an offset has only dashes and the characters that may surround them. */
     private static boolean mayBeRule(byte[] head, long place, CsvDialect dialect) {
         int from = (int) Math.min(place, head.length);
         int at = from;
@@ -128,12 +128,12 @@ record CsvHeader(List<String> names, int own, long bytes, long lines, HeaderLine
         return at > from && at < head.length;
     }
 
-    /** Whether a field could be part of a line that is drawn below the header. */
+    /** Returns whether a field could be part of a rule below the header. */
     static boolean isDashes(String field) {
         return RULE.matcher(field).matches();
     }
 
-    /** Whether a row is a line drawn below the header, as programs for databases and texts do: {@code ----,------}. */
+    /** Returns whether a row is a rule below the header, as database and text tools print: {@code ----,------}. */
     private static boolean isRule(CsvParser parser) {
         boolean hasDashes = false;
         for (int i = 0; i < parser.fields(); i++) {
@@ -153,7 +153,7 @@ record CsvHeader(List<String> names, int own, long bytes, long lines, HeaderLine
         return hasDashes;
     }
 
-    /** Whether the row at hand is another header, as where files were put together. */
+    /** Returns whether the current row repeats the header, as in concatenated files. */
     boolean isRepeatedBy(CsvParser parser) {
         return parser.repeats(line);
     }
@@ -166,7 +166,7 @@ record CsvHeader(List<String> names, int own, long bytes, long lines, HeaderLine
         return names;
     }
 
-    /** A column without a name is called by its place, and one whose name is taken gets a number behind it. */
+    /** An unnamed column is named after its position, and a duplicate name gets a numeric suffix. */
     private static List<String> names(String file, CsvParser parser, int columns) {
         if (parser.problem().isPresent()) {
             throw bad(file, parser.problem().get());

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
-/** The files of a CSV input, with their headers, and how they are dealt out. Immutable; stays at the driver. */
+/** The files of a CSV input, with their headers, and their splits. Immutable; stays at the driver. */
 public final class CsvInput {
 
     private final String input;
@@ -51,7 +51,7 @@ public final class CsvInput {
     }
 
     /**
-     * Lists an input, finds out how each file is written, reads its header, and cuts what is behind it.
+     * Lists an input, detects each file's dialect, reads its header, and splits the rest.
      *
      * @throws io.evenkeel.error.EngineException naming the path
      */
@@ -60,9 +60,9 @@ public final class CsvInput {
     }
 
     /**
-     * The same without files whose paths say that they have no wanted rows.
+     * Lists an input with partition pruning.
      *
-     * @param where which are wanted; empty for all
+     * @param where the predicate; empty for all rows
      */
     public static CsvInput of(String input, CsvOptions options, Optional<ConditionNode> where) {
         PrunedFiles wanted = PrunedFiles.of(input, where);
@@ -98,8 +98,8 @@ public final class CsvInput {
     }
 
     /**
-     * The same with the columns of files that are left out, since rows are the same whatever is read of a file. What can't be read
-     * of these has none.
+     * Returns the input with the columns of pruned files too, because pruning must not change the rows. Unreadable
+     * pruned files contribute none.
      */
     public CsvInput withAllColumns() {
         Map<StoredFile, List<String>> names = new ConcurrentHashMap<>();
@@ -128,7 +128,7 @@ public final class CsvInput {
                 (one, other) -> Stream.concat(one.stream(), other.stream()).toList());
     }
 
-    /** The same as far as a maker needs it: it may want a column that only files have which are left out. */
+    /** Returns the input with the columns that a mapper needs, which may exist only in pruned files. */
     CsvInput completedFor(CsvRowMapper<?> maker) {
         try {
             check(maker);
@@ -157,7 +157,7 @@ public final class CsvInput {
         return options;
     }
 
-    /** What was found out of the files, in one line. */
+    /** Returns the detection results, in one line. */
     String findings() {
         return findings;
     }
@@ -190,17 +190,17 @@ public final class CsvInput {
         return wanted.protectedPaths();
     }
 
-    /** Also those that have no wanted rows. */
+    /** Returns all files, including pruned ones. */
     List<StoredFile> files() {
         return wanted.stored();
     }
 
-    /** The columns of all files, those of the first ones first; empty if none has any. */
+    /** Returns the columns of all files, those of the first ones first; empty if none has any. */
     public List<String> columns() {
         return columns;
     }
 
-    /** Lets a maker find its columns in each file that has any. */
+    /** Checks that a mapper finds its columns in each file that has any. */
     void check(CsvRowMapper<?> maker) {
         files.forEach((file, csv) -> {
             if (!csv.header().names().isEmpty()) {
@@ -209,7 +209,7 @@ public final class CsvInput {
         });
     }
 
-    /** How far the places of each split's rows reach. */
+    /** Returns the extent of the row positions in each split. */
     long[] places() {
         return splits.stream()
                 .mapToLong(split -> split.pieces().stream()
@@ -218,12 +218,12 @@ public final class CsvInput {
                 .toArray();
     }
 
-    /** Whether a piece is cut off another one. */
+    /** Returns whether a piece directly follows another in the same file. */
     static boolean follows(FilePiece piece, FilePiece next) {
         return next.file().equals(piece.file()) && next.start() == piece.end();
     }
 
-    /** The pieces behind which comes another one of their file. */
+    /** Returns the pieces that another piece of the same file follows. */
     List<FilePiece> followed() {
         List<FilePiece> all =
                 splits.stream().flatMap(split -> split.pieces().stream()).toList();

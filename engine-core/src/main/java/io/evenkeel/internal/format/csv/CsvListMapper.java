@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Rows as lists of texts, null where there is nothing. Immutable.
+ * Rows as lists of nullable strings. Immutable.
  *
  * @param wanted the columns, in the order of the lists
- * @param numbers of these, those whose numbers are given as Java and JSON write them
+ * @param numbers of these, those whose numbers are converted to the notation of Java and JSON
  */
 public record CsvListMapper(List<String> wanted, Set<String> numbers) implements CsvRowMapper<List<String>> {
 
@@ -19,7 +19,7 @@ public record CsvListMapper(List<String> wanted, Set<String> numbers) implements
         numbers = Set.copyOf(numbers);
     }
 
-    /** Texts as they stand. */
+    /** Leaves all strings unchanged. */
     CsvListMapper(List<String> wanted) {
         this(wanted, Set.of());
     }
@@ -28,7 +28,7 @@ public record CsvListMapper(List<String> wanted, Set<String> numbers) implements
     public Bound<List<String>> bind(CsvFile file, String name) {
         return new BoundStrings<>(wanted, numbers, file, name) {
             @Override
-            @SuppressWarnings("NullAway") // nothing is null, as the type's users are told
+            @SuppressWarnings("NullAway") // missing values are null, as documented
             List<String> make(CsvParser parser) throws BadFieldException {
                 String[] texts = new String[wanted.size()];
                 for (int i = 0; i < wanted.size(); i++) {

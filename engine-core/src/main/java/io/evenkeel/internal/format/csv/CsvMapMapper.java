@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Rows as maps from column to text, null where there is nothing. Immutable.
+ * Rows as maps from column to nullable string. Immutable.
  *
  * @param wanted the columns, in the order of the maps
- * @param numbers of these, those whose numbers are given as Java and JSON write them
+ * @param numbers of these, those whose numbers are converted to the notation of Java and JSON
  */
 public record CsvMapMapper(List<String> wanted, Set<String> numbers) implements CsvRowMapper<Map<String, String>> {
 
@@ -24,7 +24,7 @@ public record CsvMapMapper(List<String> wanted, Set<String> numbers) implements 
     public Bound<Map<String, String>> bind(CsvFile file, String name) {
         return new BoundStrings<>(wanted, numbers, file, name) {
             @Override
-            @SuppressWarnings("NullAway") // nothing is null, as the type's users are told
+            @SuppressWarnings("NullAway") // missing values are null, as documented
             Map<String, String> make(CsvParser parser) throws BadFieldException {
                 Map<String, String> row = new LinkedHashMap<>(2 * wanted.size());
                 for (int i = 0; i < wanted.size(); i++) {

@@ -3,14 +3,14 @@ package io.evenkeel.internal.format.csv;
 import java.io.Serializable;
 
 /**
- * The characters of a CSV file that are no part of its fields, each of one byte. Immutable.
+ * The single-byte syntax characters of a CSV file. Immutable.
  *
- * @param separator stands between fields
- * @param quote stands around fields; doubled inside; {@link #NONE} if nothing does
- * @param escape stands before a quote inside of quotes that does not end the field; {@link #NONE} if nothing does
- * @param escapesPlain whether it stands before separators and line ends that are part of fields without quotes, too
- * @param hasBlanks whether blanks behind a separator belong to it
- * @param comment starts a line that is skipped; {@link #NONE} if nothing does
+ * @param separator the field delimiter
+ * @param quote encloses fields, and is doubled inside; {@link #NONE} for none
+ * @param escape precedes a literal quote inside quotes; {@link #NONE} for none
+ * @param escapesPlain whether it also escapes separators and line ends in unquoted fields
+ * @param hasBlanks whether blanks after a separator belong to it
+ * @param comment starts a line that is skipped; {@link #NONE} for none
  */
 record CsvMarks(char separator, char quote, char escape, boolean escapesPlain, boolean hasBlanks, char comment)
         implements Serializable {

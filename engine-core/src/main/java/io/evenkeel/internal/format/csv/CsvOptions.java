@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** How one CSV input is read, as far as somebody said it; what nobody said is found out of each file. Immutable. */
+/** The explicit options of one CSV input; unset ones are detected for each file. Immutable. */
 public final class CsvOptions implements Serializable {
 
     private static final long serialVersionUID = 1;
@@ -27,7 +27,7 @@ public final class CsvOptions implements Serializable {
         this.said = said;
     }
 
-    /** What was said; null where nobody did. Written only before it belongs to options. */
+    /** The option values, null if unset. Written only before it is wrapped in options. */
     private static final class Said implements Serializable {
 
         private static final long serialVersionUID = 1;
@@ -74,7 +74,7 @@ public final class CsvOptions implements Serializable {
         }
     }
 
-    /** Nothing said: double quotes, and a header. */
+    /** Returns the defaults: double quotes, and a header. */
     public static CsvOptions of(TextOptions text) {
         return new CsvOptions(new Said(text));
     }
@@ -89,7 +89,7 @@ public final class CsvOptions implements Serializable {
         return character < 0x80 && character != '\n' && character != '\r';
     }
 
-    /** Refuses separators and quotes that are no single byte, or the same, or end a line. */
+    /** Rejects a separator and quote that are not single bytes, are equal, or end a line. */
     private CsvOptions checked() {
         boolean isWrong = said.separator != null && (!isMark(said.separator) || said.separator == quote());
         if (isWrong || !isMark(quote())) {
@@ -105,22 +105,22 @@ public final class CsvOptions implements Serializable {
         return with(options -> options.text = changed);
     }
 
-    /** What stands between fields. */
+    /** Sets the field separator. */
     public CsvOptions withSeparator(char changed) {
         return with(options -> options.separator = changed).checked();
     }
 
-    /** Quotes are characters like any other. */
+    /** Treats quotes as ordinary characters. */
     public CsvOptions withoutQuotes() {
         return withQuote(CsvMarks.NONE);
     }
 
-    /** What stands around fields. */
+    /** Sets the quote character. */
     public CsvOptions withQuote(char changed) {
         return with(options -> options.quote = changed).checked();
     }
 
-    /** What stands before a quote that is part of a field; the quote itself where it is doubled, and nothing else means it. */
+    /** Sets the character that escapes a quote in a field; the quote itself means that quotes are only doubled. */
     public CsvOptions withEscape(char changed) {
         if (!isMark(changed) || (said.separator != null && changed == said.separator)) {
             throw new EngineException(
@@ -140,7 +140,7 @@ public final class CsvOptions implements Serializable {
         return with(options -> options.comment = changed);
     }
 
-    /** How many lines stand above the header. */
+    /** Sets the number of lines above the header. */
     public CsvOptions withLinesAbove(int changed) {
         if (changed < 0) {
             throw new EngineException(
@@ -149,7 +149,7 @@ public final class CsvOptions implements Serializable {
         return with(options -> options.linesAbove = changed);
     }
 
-    /** How many lines stand below the last row, such as a total. */
+    /** Sets the number of lines below the last row, such as a total. */
     public CsvOptions withLinesBelow(int changed) {
         if (changed < 0) {
             throw new EngineException(
@@ -158,7 +158,7 @@ public final class CsvOptions implements Serializable {
         return with(options -> options.linesBelow = changed);
     }
 
-    /** Whether each file begins with the names of its columns. */
+    /** Sets whether each file begins with the names of its columns. */
     public CsvOptions withHeader(boolean changed) {
         return with(options -> options.hasHeader = changed);
     }
@@ -168,12 +168,12 @@ public final class CsvOptions implements Serializable {
         return with(options -> options.wantedColumns = List.copyOf(changed));
     }
 
-    /** Whether files whose columns are not those of the first one are refused. */
+    /** Sets whether files whose columns differ from the first file's are rejected. */
     public CsvOptions withSameColumns(boolean changed) {
         return with(options -> options.hasSameColumns = changed);
     }
 
-    /** Whether rows may lack fields at their end, which are nothing then. */
+    /** Sets whether rows may lack trailing fields, which are then null. */
     public CsvOptions withShortRows(boolean changed) {
         return with(options -> options.fillsShortRows = changed);
     }
@@ -184,7 +184,7 @@ public final class CsvOptions implements Serializable {
                 Stream.concat(said.nullWords.stream(), Stream.of(changed)).collect(Collectors.toUnmodifiableSet()));
     }
 
-    /** What stands before the decimals of numbers: a point or a comma. */
+    /** Sets the decimal mark: a point or a comma. */
     public CsvOptions withDecimalMark(char changed) {
         if (changed != '.' && changed != ',') {
             throw new EngineException(
@@ -193,12 +193,12 @@ public final class CsvOptions implements Serializable {
         return with(options -> options.decimalMark = changed);
     }
 
-    /** Whether the day stands before the month in dates such as 1/2/2026. */
+    /** Sets whether the day precedes the month in dates such as 1/2/2026. */
     public CsvOptions withDayFirst(boolean changed) {
         return with(options -> options.hasDayFirst = changed);
     }
 
-    /** How dates and timestamps are written. */
+    /** Sets the formats of dates and timestamps. */
     public CsvOptions withTimes(TimeFormats changed) {
         return with(options -> options.times = changed.requireReadable());
     }
@@ -213,7 +213,7 @@ public final class CsvOptions implements Serializable {
         return with(options -> options.maxRowBytes = bytes);
     }
 
-    /** Charset, what happens to bytes that are no text, and how files are cut. */
+    /** Returns the options for the charset, malformed bytes and splitting. */
     public TextOptions text() {
         return said.text;
     }
@@ -222,7 +222,7 @@ public final class CsvOptions implements Serializable {
         return Optional.ofNullable(said.separator);
     }
 
-    /** What stands around fields, as far as nobody found anything else. */
+    /** Returns the configured or default quote, which detection may override. */
     char quote() {
         return said.quote == null ? '"' : said.quote;
     }
@@ -276,12 +276,12 @@ public final class CsvOptions implements Serializable {
         return Optional.ofNullable(said.hasDayFirst);
     }
 
-    /** The longest row that is read: no more than a part of the heap, too. */
+    /** Returns the maximum row length, which is also limited to a fraction of the heap. */
     int maxRowBytes() {
         return Math.min(HeapLimit.lineBytes(), Math.min(said.maxRowBytes, said.text.maxLineBytes()));
     }
 
-    /** What lets longer rows be read than so many bytes, which is the limit. */
+    /** Returns the advice on how to raise the given row length limit. */
     String raisingRowLength(int limit) {
         if (limit == said.maxRowBytes) {
             return "raise " + CsvSettings.MAX_ROW_LENGTH.key();

@@ -22,9 +22,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the rows of a piece of a file apart into fields, byte by byte, in the states of {@link CsvState}. A row belongs to
- * the piece in which its first byte lies. Fields become text only when they are asked for. Confined to the task's thread;
- * closes its bytes.
+ * Parses the rows of a file piece into fields, byte by byte, in the states of {@link CsvState}. A row belongs to the
+ * piece that contains its first byte. Fields are decoded to strings on demand. Confined to the task's thread; closes
+ * its bytes.
  */
 final class CsvParser implements AutoCloseable {
 
@@ -39,7 +39,7 @@ final class CsvParser implements AutoCloseable {
     private final CsvOptions options;
     private final byte separator;
 
-    /** A value that no byte has where there is none; the same goes for the escape and comment characters. */
+    /** Outside the range of bytes if there is none; the same holds for the escape and comment characters. */
     private final int quote;
 
     private final int escape;
@@ -48,7 +48,7 @@ final class CsvParser implements AutoCloseable {
     private final int comment;
     private final int maxFields;
 
-    /** The byte that is counted to tell on which line a row is. */
+    /** The byte that is counted for line numbers. */
     private final byte lineByte;
 
     /** Rows that start here or later belong to the next piece. */
@@ -59,19 +59,19 @@ final class CsvParser implements AutoCloseable {
     private @Nullable LateDecimalCommas decimalCommas;
     private int rowLength;
 
-    /** On which line the row at hand starts, and the one behind it. */
+    /** The line numbers of the current row and of the next one. */
     private long line;
 
     private long nextLine;
 
     /**
-     * Reads on from a place where a row starts.
+     * Creates a parser at the start of a row.
      *
-     * @param file what it is called in messages
-     * @param offset of the first byte that the feed gives
+     * @param file the name for messages
+     * @param offset of the feed's first byte
      * @param end rows that start here or later are not read
-     * @param line on which the first byte stands, from 1
-     * @param options what happens to bytes that are no text, and how long a row may be
+     * @param line the line number of the first byte, from 1
+     * @param options the handling of malformed bytes, and the maximum row length
      */
     CsvParser(
             String file,
@@ -104,12 +104,12 @@ final class CsvParser implements AutoCloseable {
         this.scanner = new CsvFieldScanner(input, fields, marks, lineByte);
     }
 
-    /** What ends lines in a file: carriage returns do where nothing else does. */
+    /** Returns the byte that ends lines: a carriage return only if the file has no other line ending. */
     static byte lineByte(CsvDialect dialect) {
         return dialect.text().lineEnding() == LineEnding.ANY ? (byte) '\r' : (byte) '\n';
     }
 
-    /** Stands before the header, or the first row, of a file that is read from its start. */
+    /** Returns a parser positioned before the header, or the first row, of a file that is read from its start. */
     static CsvParser atStart(String file, ByteFeed bytes, CsvDialect dialect, CsvOptions options, int bufferBytes)
             throws IOException {
         CsvParser parser =
@@ -124,18 +124,18 @@ final class CsvParser implements AutoCloseable {
         return parser;
     }
 
-    /** Goes behind the next line end, whatever stands before it. */
+    /** Skips past the next line end, ignoring quotes. */
     private void skipLine() throws IOException {
         int at = 0;
         int value = byteAt(at);
         while (value != END && value != '\n' && value != '\r') {
             value = byteAt(++at);
         }
-        int skipped = at + lineEnd(at, value); // which may move what is in the buffer
+        int skipped = at + lineEnd(at, value); // which may move the buffer's content
         input.consume(skipped);
     }
 
-    /** Goes to the first place at which a row starts, given the state at the place where it stands. */
+    /** Skips to the next row start, given the state at the current position. */
     void skipToRow(CsvState before) throws IOException {
         CsvState state = before;
         while (state != CsvState.ROW_START && position() < end) {
@@ -160,7 +160,7 @@ final class CsvParser implements AutoCloseable {
         nextLine += lines;
     }
 
-    /** Steps to the next row; false behind the last one. */
+    /** Advances to the next row; returns false after the last one. */
     boolean advance() throws IOException {
         input.consume(rowLength);
         rowLength = 0;
@@ -199,20 +199,20 @@ final class CsvParser implements AutoCloseable {
         }
     }
 
-    /** What finds plain rows of so many columns; none where lines or fields end in unusual ways. */
+    /** Returns a scanner for plain rows with this many columns; empty if lines or fields end in unusual ways. */
     Optional<PlainRows> plainRows(int columns) {
         return columns == 0 || hasBlanks || escapesPlain || lineByte != '\n'
                 ? Optional.empty()
                 : Optional.of(new PlainRows(columns, separator, quote, escape, comment));
     }
 
-    /** Finds the next rows, as far as they are plain and lie in the buffer. They are read when it {@link #leave}s them. */
+    /** Finds the next rows, while they are plain and in the buffer. They are consumed when it {@link #leave}s them. */
     void find(PlainRows rows, int most) throws IOException {
         input.consume(rowLength);
         rowLength = 0;
         findInBuffer(rows, most);
         if (rows.isCut() && position() < end) {
-            input.fill(input.limit() - input.start()); // which moves the bytes, also where there are no more
+            input.fill(input.limit() - input.start()); // moves the bytes, even at the end of the input
             findInBuffer(rows, most);
         }
     }
@@ -221,7 +221,7 @@ final class CsvParser implements AutoCloseable {
         rows.find(input.bytes(), input.start(), input.limit(), input.indexOf(end), most);
     }
 
-    /** Stands at one field of one of the rows that were found; it knows no others then. */
+    /** Positions the parser at one field of a row that was found; the other fields are then unknown. */
     void standAt(PlainRows rows, int row, int field) {
         input.startAt(rows.start(row));
         rowLength = rows.start(row + 1) - input.start();
@@ -238,7 +238,7 @@ final class CsvParser implements AutoCloseable {
         }
     }
 
-    /** Stands behind so many of the rows that were found. */
+    /** Positions the parser after this many of the rows that were found. */
     void leave(PlainRows rows, int count) {
         input.startAt(rows.start(count));
         rowLength = 0;
@@ -287,7 +287,7 @@ final class CsvParser implements AutoCloseable {
                 Math.min(bufferBytes, Math.max(16, 2 * block.position())));
     }
 
-    /** How many bytes the line end at {@code at} has. */
+    /** Returns the length of the line end at {@code at}. */
     private int lineEnd(int at, int stop) throws IOException {
         if (stop == END) {
             return 0;
@@ -300,7 +300,7 @@ final class CsvParser implements AutoCloseable {
         return stop == '\r' ? 2 : 1;
     }
 
-    /** The byte at a place in the row, as its value from -128 to 127; a value that no byte has behind the end. */
+    /** Returns the signed byte at an offset in the row; a value outside the range of bytes after the end. */
     private int byteAt(int at) throws IOException {
         return input.byteAt(at);
     }
@@ -309,12 +309,12 @@ final class CsvParser implements AutoCloseable {
         return fields.count();
     }
 
-    /** Gives all rows the same text in some fields, whatever stands there. */
+    /** Overrides some fields with constant values. */
     void fix(Map<Integer, Optional<String>> texts) {
         fields.fix(texts);
     }
 
-    /** Whether the row is a line without anything but blanks and tabs. */
+    /** Returns whether the row has only blanks and tabs. */
     boolean isBlank() {
         for (int at = 0; at < rowLength; at++) {
             byte value = input.bytes()[input.start() + at];
@@ -336,7 +336,7 @@ final class CsvParser implements AutoCloseable {
         return header.matches(input.bytes(), input.start(), input.start() + rowLength);
     }
 
-    /** Whether all fields are empty. */
+    /** Returns whether all fields are empty. */
     boolean isEmpty() {
         for (int i = input.start(); i < input.start() + rowLength; i++) {
             if (input.bytes()[i] != separator && (input.bytes()[i] > ' ' || input.bytes()[i] < 0)) {
@@ -346,7 +346,7 @@ final class CsvParser implements AutoCloseable {
         return true;
     }
 
-    /** Whether a string is one of the words for null. */
+    /** Returns whether a string is one of the words for null. */
     boolean isNullWord(String text) {
         return fields.isNullWord(text);
     }
@@ -356,17 +356,17 @@ final class CsvParser implements AutoCloseable {
         return fields.isPaddedNullWord(field, text);
     }
 
-    /** Whether a field stands in quotes. */
+    /** Returns whether a field is quoted. */
     boolean isQuoted(int field) {
         return fields.isQuoted(field);
     }
 
-    /** What is wrong with the row at hand, empty if nothing is. */
+    /** Returns the syntax error of the current row, if any. */
     Optional<String> problem() {
         return Optional.ofNullable(scanner.problem());
     }
 
-    /** The same for a row that must have so many fields. */
+    /** Returns the syntax error of the current row, which must have this many fields. */
     Optional<String> problem(int columns) {
         int count = fields.count();
         if (scanner.problem() != null || count == columns || (count < columns && options.fillsShortRows())) {
@@ -375,63 +375,65 @@ final class CsvParser implements AutoCloseable {
         return Optional.of(CsvProblems.fieldCount(count, columns, input.bytes()[input.start()] == '#'));
     }
 
-    /** On which line the row at hand starts. */
+    /** Returns the line on which the current row starts. */
     long line() {
         return line;
     }
 
-    /** On which line the row behind the one at hand starts. */
+    /** Returns the line on which the next row starts. */
     long nextLine() {
         return nextLine;
     }
 
-    /** Where the row behind the one at hand starts. */
+    /** Returns the offset of the next row. */
     long position() {
         return input.position() + rowLength;
     }
 
-    /** In how many fields bytes were replaced or kept so far. */
+    /** Returns the number of fields so far whose malformed bytes were replaced or preserved. */
     long repaired() {
         return fields.repaired();
     }
 
-    /** A field's text; null for one that is empty without quotes, or says the word for "nothing" without quotes. */
+    /** Returns a field's string; null if it is unquoted and empty or a null word. */
     @Nullable
     String text(int field) throws MalformedLineException {
         return fields.text(field, input.bytes(), input.start());
     }
 
-    /** Whether all rows have the same text in a field, whatever stands there. */
+    /** Returns whether a field is overridden with a constant. */
     boolean isFixed(int field) {
         return fields.isFixed(field);
     }
 
-    /** Whether a number may be the word for "nothing". */
+    /** Returns whether a null word may be a number. */
     boolean hasNumberForNothing() {
         return fields.hasNumberForNothing();
     }
 
-    /** Makes those of some fields absent that may say "nothing". */
+    /** Marks those fields as absent that may be null. */
     void markNothing(Slices texts, int count) {
         fields.markNothing(texts, count);
     }
 
-    /** Whether a field's bytes are its text, and there are some; only then the three methods below may be asked. */
+    /**
+     * Returns whether a field is not empty and its bytes are its literal text, which the next three methods require.
+     */
     boolean isPlain(int field) {
         return fields.isPlain(field);
     }
 
-    /** The whole number that a field is, or {@link PlainNumbers#NO_WHOLE}. */
+    /** Returns a field as an integer, or {@link PlainNumbers#NO_WHOLE}. */
     long whole(int field) {
         return fields.whole(field, input.bytes(), input.start());
     }
 
-    /** The number that a field is, or NaN. */
+    /** Returns a field as a number, or NaN. */
     double decimal(int field, boolean mayHavePoint) {
         return fields.decimal(field, input.bytes(), input.start(), mayHavePoint);
     }
 
-    /** What a field's bytes were read as before, null if that is not known. */
+    /** Returns the cached value for a field's bytes, or null. */
     @Nullable
     Object seen(int field, ValueCache cache) {
         return fields.seen(field, input.bytes(), input.start(), cache);
@@ -454,14 +456,14 @@ final class CsvParser implements AutoCloseable {
         return options.hasDayFirst().isEmpty();
     }
 
-    /** What to throw where a field can be read in two ways. */
+    /** Returns the exception for an ambiguous field. */
     EngineException unclear(String column, String value, UnclearValueException e) {
         return new EngineException(
                 ErrorCode.MALFORMED_INPUT,
                 file + ": line " + line + ", column '" + column + "': '" + value + "': " + e.getMessage());
     }
 
-    /** The row as it stands in the file, without its line end, cut to what a message can hold. */
+    /** Returns the raw row without its line end, truncated for a message. */
     String excerpt() {
         int length = Math.min(200, rowLength);
         Charset charset = dialect.text().isConverted()
@@ -471,7 +473,7 @@ final class CsvParser implements AutoCloseable {
         return length < rowLength ? text + "…" : text;
     }
 
-    /** What to throw, or to say of the row, where a field has bytes that are no text. */
+    /** Returns the exception for a field with malformed bytes. */
     BadFieldException noText(int field, String column, MalformedLineException e) {
         byte[] bytes = input.bytes();
         int from = input.start();

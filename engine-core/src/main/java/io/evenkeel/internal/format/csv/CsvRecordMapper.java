@@ -17,15 +17,15 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * Rows as records: each component is read from the column of its name, or where there is no header from the column in its
- * place. Immutable.
+ * Rows as records: each component is read from the column of its name, or where there is no header from the column at
+ * its position. Immutable.
  *
- * @param rows the row class or schema; columns without a component are left alone
+ * @param rows the row class or schema; columns without a component are ignored
  * @param byName whether the files have headers
  */
 public record CsvRecordMapper<R>(RowClass rows, boolean byName) implements CsvRowMapper<R> {
 
-    /** Refuses what is no row class, and components of types that CSV has no text for. */
+    /** Rejects a class that is not a row class, and component types that CSV can't represent. */
     public CsvRecordMapper {
         DataFormat.CSV.requireReadable(rows);
     }
@@ -48,7 +48,7 @@ public record CsvRecordMapper<R>(RowClass rows, boolean byName) implements CsvRo
         return rows.isInferred() ? new InferredRows<>(bound, rows.schema().orElseThrow(), inRows) : bound;
     }
 
-    /** The types of the components, by the index of their columns. */
+    /** Returns the types of the components, by the index of their columns. */
     private Map<Integer, Class<?>> types(int[] places) {
         List<Property> properties = rows.properties();
         Map<Integer, Class<?>> types = new HashMap<>();
@@ -58,7 +58,7 @@ public record CsvRecordMapper<R>(RowClass rows, boolean byName) implements CsvRo
         return types;
     }
 
-    /** A condition that compares columns as the types of their components. */
+    /** Returns a predicate that compares columns as the types of their components. */
     public ConditionNode typed(ConditionNode condition, TimeFormats times) {
         return ConditionRewrites.forRecords(condition, rows, times, this::componentOf);
     }
@@ -85,7 +85,7 @@ public record CsvRecordMapper<R>(RowClass rows, boolean byName) implements CsvRo
                 .orElse(name);
     }
 
-    /** Returns the places of the components' columns. A file's own columns come before closer names in other files. */
+    /** Returns the indexes of the components' columns. A file's own columns come before closer names in other files. */
     private int[] byName(CsvFile file, String name) {
         RecordColumns wanted = RecordColumns.of(rows);
         try {
@@ -102,7 +102,7 @@ public record CsvRecordMapper<R>(RowClass rows, boolean byName) implements CsvRo
         }
     }
 
-    /** Returns the place of a column that a file lacks. It is null there, so any of its spellings will do. */
+    /** Returns the index of a column that a file lacks. It is null there, so any of its spellings will do. */
     private static int inOtherFiles(RecordColumns wanted, int component, List<String> columns) {
         return IntStream.range(0, columns.size())
                 .filter(i -> wanted.componentOf(columns.get(i)).orElse(-1) == component)

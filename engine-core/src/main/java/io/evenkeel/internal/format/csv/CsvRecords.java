@@ -40,13 +40,13 @@ final class CsvRecords<R> implements Records<R>, Divisible {
     private Iterator<CsvPiece> pieces;
     private @Nullable OpenPiece<R> current;
 
-    /** How far the places of the pieces reach that were read. */
+    /** The extent of the row positions in the pieces already read. */
     private long before;
 
-    /** Rows that are read in columns; null where they go one by one. */
+    /** The columnar reader; null if rows are read one by one. */
     private final @Nullable BatchedRows batches;
 
-    /** The file of {@link #current}, and what finds its row ends for {@link #detach}, once that was called. */
+    /** The file of {@link #current}, and the scanner of its row ends for {@link #detach}, once that was called. */
     private @Nullable CsvFile currentFile;
 
     private @Nullable PlainRows rowEnds;
@@ -113,7 +113,7 @@ final class CsvRecords<R> implements Records<R>, Divisible {
     @Override
     public boolean forEachRemaining(Sink<? super R> sink) throws Exception {
         if (batches != null) {
-            @SuppressWarnings("unchecked") // the rows are records of the class that the maker makes
+            @SuppressWarnings("unchecked") // the rows are records of the mapper's class
             Sink<Object> any = (Sink<Object>) sink;
             if (!batches.push(any, this::fill)) {
                 return false;
@@ -170,7 +170,7 @@ final class CsvRecords<R> implements Records<R>, Divisible {
         return slice;
     }
 
-    /** Reads as many rows as there is room for; false at the end. */
+    /** Reads as many rows as there is room for; returns false at the end. */
     private boolean fill(ScanBatch rows) throws IOException {
         for (OpenPiece<R> open = current(); open != null; open = current()) {
             while (rows.room() > 0 && readOn(open, rows)) {}
@@ -182,7 +182,7 @@ final class CsvRecords<R> implements Records<R>, Divisible {
         return false;
     }
 
-    /** Reads some rows of a piece; false at its end. */
+    /** Reads some rows of a piece; returns false at its end. */
     private boolean readOn(OpenPiece<R> open, ScanBatch rows) throws IOException {
         int plain = open.columns().isPresent() ? open.columns().get().read(rows) : 0;
         unreported += plain;
@@ -211,7 +211,7 @@ final class CsvRecords<R> implements Records<R>, Divisible {
         }
     }
 
-    /** The row that the parser stands at, null if there is none: it is blank, or bad and left out. */
+    /** Returns the current row; null if it is blank, or bad and skipped. */
     private @Nullable R row(OpenPiece<R> open) {
         CsvParser parser = open.parser();
         if (parser.fields() != open.fields() && parser.isBlank()) {
@@ -248,7 +248,7 @@ final class CsvRecords<R> implements Records<R>, Divisible {
         return null;
     }
 
-    /** The piece at hand, null behind the last one. */
+    /** Returns the current piece; null after the last one. */
     private @Nullable OpenPiece<R> current() {
         while (current == null && pieces.hasNext()) {
             CsvPiece piece = pieces.next();

@@ -142,7 +142,10 @@ final class CsvRowWriter<T> implements RowWriter<T> {
         isFirstValue &= text.isBlank();
     }
 
-    /** Whether the reader's detection could take a row that starts with this value for something other than data. */
+    /**
+     * Returns whether the reader's detection could take a row that starts with this value for something other than
+     * data.
+     */
     private boolean couldBeMisread(String text, int column) {
         if (text.isEmpty()) {
             return false;

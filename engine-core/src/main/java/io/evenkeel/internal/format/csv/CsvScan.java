@@ -13,8 +13,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * A look at the pieces of files that are cut, which tells whether a cut lies inside of quotes: a partition for each piece
- * but the last of its file, with one row. Immutable.
+ * A scan of the pieces of split files, which determines whether a boundary is inside quotes. It has a partition for
+ * each piece but the last of its file, with one row. Immutable.
  */
 final class CsvScan implements RowSource<PieceScan> {
 
@@ -26,7 +26,7 @@ final class CsvScan implements RowSource<PieceScan> {
     /** Stays at the driver: a piece travels with its task. */
     private final transient List<Unseen> pieces;
 
-    /** A piece and how its file is written. */
+    /** A piece and its file's dialect. */
     record Unseen(FilePiece piece, CsvDialect dialect) implements Serializable {}
 
     CsvScan(String input, List<Unseen> pieces) {

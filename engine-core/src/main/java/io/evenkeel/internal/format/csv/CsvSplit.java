@@ -3,7 +3,7 @@ package io.evenkeel.internal.format.csv;
 import java.io.Serializable;
 import java.util.List;
 
-/** What one partition reads, one piece after the other. Immutable. */
+/** The pieces that one partition reads, in order. Immutable. */
 record CsvSplit(List<CsvPiece> pieces) implements Serializable {
 
     CsvSplit {

@@ -1,29 +1,29 @@
 package io.evenkeel.internal.format.csv;
 
 /**
- * Where in the grammar of CSV a place in a file is. The same states tell where rows start when a file is cut and how a row is
- * taken apart, so that the two can't disagree.
+ * The state of the CSV grammar at a position in a file. The same states determine the row starts of splits and the
+ * parsing of rows, so that the two can't disagree.
  *
- * <p>A field that begins with a quote goes to the quote that is not doubled, whatever stands between; in other fields a quote
- * is a character like any other. Rows end at LF, CR LF or CR outside of quotes. What stands behind an escape character is
- * part of the field.
+ * <p>A field that begins with a quote extends to the next quote that is not doubled; in other fields a quote is a
+ * character like any other. Rows end at LF, CR LF or CR outside of quotes. The byte after an escape character is part
+ * of the field.
  */
 enum CsvState {
     /** Before the first byte of a row. */
     ROW_START(0),
-    /** Behind a CR that ended a row: an LF here belongs to it, anything else begins a row. */
+    /** After a CR that ended a row: an LF here belongs to it, anything else begins a row. */
     AFTER_CARRIAGE_RETURN(1),
-    /** Behind a separator. */
+    /** After a separator. */
     FIELD_START(2),
-    /** In a field that is not quoted, or behind the closing quote where nothing should stand. */
+    /** In an unquoted field, or in unexpected text after a closing quote. */
     PLAIN(3),
     /** In quotes. */
     QUOTED(4),
-    /** Behind a quote in quotes: the first of two, or the closing one. */
+    /** After a quote in quotes: the first of two, or the closing one. */
     QUOTE_IN_QUOTED(5),
-    /** Behind an escape character in quotes. */
+    /** After an escape character in quotes. */
     ESCAPE_IN_QUOTED(6),
-    /** Behind an escape character in a field that is not quoted. */
+    /** After an escape character in a field that is not quoted. */
     ESCAPE_IN_PLAIN(7),
     /** In a line that starts with the comment character; quotes and separators have no meaning here. */
     COMMENT(8);
@@ -34,19 +34,19 @@ enum CsvState {
         this.number = number;
     }
 
-    /** From 0 on, without gaps. */
+    /** Returns its number; numbers are consecutive from 0. */
     int number() {
         return number;
     }
 
-    /** What bytes are to the grammar. */
+    /** The classes of bytes in the grammar. */
     enum ByteClass {
         SEPARATOR(0),
         QUOTE(1),
         CARRIAGE_RETURN(2),
         LINE_FEED(3),
         OTHER(4),
-        /** An escape character where such stand in quotes only. */
+        /** An escape character that applies only inside quotes. */
         ESCAPE_OF_QUOTED(5),
         ESCAPE(6),
         /** A blank where it belongs to the separator before it. */
@@ -60,12 +60,12 @@ enum CsvState {
             this.number = number;
         }
 
-        /** From 0 on, without gaps. */
+        /** Returns its number; numbers are consecutive from 0. */
         int number() {
             return number;
         }
 
-        /** What a byte is in files of a marks. */
+        /** Returns the class of a byte, given the syntax characters. */
         static ByteClass of(byte value, CsvMarks marks) {
             if (value == marks.separator()) {
                 return SEPARATOR;

@@ -10,11 +10,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a stretch of bytes does to the state before it, for all states at once, by looking up bytes in a table.
+ * The state transitions of a byte range, computed for all start states at once by table lookups.
  *
- * <p>A stretch is a function from states to states. Bytes extend it, and only a few functions can come up, so they are
- * numbered and the extension of each by each class of byte is a table. This lets the pieces of a file be looked at side by
- * side; put together in order, they tell the state at each cut. (Ladner and Fischer, "Parallel prefix computation", 1980.)
+ * <p>A range is a function from states to states. Bytes extend it, and only a few functions can occur, so they are
+ * numbered and the extension of each by each class of byte is a table. This lets the pieces of a file be scanned in
+ * parallel; composed in order, they yield the state at each boundary. (Ladner and Fischer, "Parallel prefix
+ * computation", 1980.)
  *
  * <p>A function is packed into a long: four bits for each state, the state that it leads to. Immutable.
  */
@@ -29,12 +30,12 @@ final class CsvTransitions {
 
     private final long[] functions;
 
-    /** The number of function {@code f} extended by class {@code c} stands at {@code f * classes + c}. */
+    /** The number of function {@code f} extended by class {@code c} is at {@code f * classes + c}. */
     private final int[] extended;
 
     private final byte[] classOfByte = new byte[256];
 
-    /** Whether quotes are the only marks of which each may count. */
+    /** Whether quotes are the only bytes of which every occurrence matters. */
     private final boolean hasQuotesOnly;
 
     private final byte quote;
@@ -88,8 +89,9 @@ final class CsvTransitions {
     }
 
     /**
-     * The number of a function extended by bytes. Of those before the next quote only the last one counts: inside of quotes none
-     * changes the state, and elsewhere each but a quote leads to a state that is the same from all others.
+     * Returns the number of a function extended by bytes. Of those before the next quote only the last one counts:
+     * inside of quotes none changes the state, and elsewhere each but a quote leads to a state that is the same from
+     * all others.
      */
     int extend(int number, byte[] bytes, int offset, int length) {
         int at = number;
@@ -116,12 +118,12 @@ final class CsvTransitions {
         return extended[number * CLASSES.length + classOfByte[value & 0xFF]];
     }
 
-    /** The function with this number, packed. */
+    /** Returns the function with this number, packed. */
     long function(int number) {
         return functions[number];
     }
 
-    /** The state behind a stretch, by the state before it. */
+    /** Returns the state after a range, given the state before it. */
     static CsvState apply(long function, CsvState before) {
         return STATES[(int) (function >>> (BITS * before.number())) & ((1 << BITS) - 1)];
     }

@@ -8,12 +8,12 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /**
- * How written CSV looks. Immutable.
+ * The options for writing CSV. Immutable.
  *
- * @param separator stands between fields
+ * @param separator the field delimiter
  * @param header whether each file begins with the names of the columns
  * @param charset UTF-8, ISO-8859-1 or US-ASCII
- * @param malformed what happens to characters that the charset has no bytes for
+ * @param malformed the handling of unmappable characters
  * @param isSparkCompatible whether quotes are escaped with backslashes, and line breaks in fields are rejected
  * @param isSpreadsheetSafe whether fields that a spreadsheet would evaluate get a leading apostrophe
  * @param times how dates and timestamps are written
@@ -27,7 +27,7 @@ public record CsvWriteOptions(
         boolean isSpreadsheetSafe,
         TimeFormats times) {
 
-    /** Refuses separators that could not be told from what they separate. */
+    /** Rejects separators that would make the output ambiguous. */
     public CsvWriteOptions {
         if (separator >= 0x80 || separator == '"' || separator == '\n' || separator == '\r') {
             throw new EngineException(
@@ -37,7 +37,7 @@ public record CsvWriteOptions(
         }
     }
 
-    /** Commas, a header, UTF-8. */
+    /** Returns the defaults: commas, a header, UTF-8. */
     public static CsvWriteOptions of(Malformed malformed) {
         return new CsvWriteOptions(',', true, StandardCharsets.UTF_8, malformed, false, false, TimeFormats.NONE);
     }

@@ -8,27 +8,27 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out how a CSV file is written, by its first bytes: each thing in turn, from the outside in, with what was found before.
- * What somebody said is taken as it is. Stateless.
+ * Detects the dialect of a CSV file from its first bytes, one property at a time from the outside in, each using the
+ * earlier results. Explicit options are used unchanged. Stateless.
  */
 final class DialectDetector {
 
     private DialectDetector() {}
 
     /**
-     * A dialect and what told it.
+     * A detected dialect.
      *
-     * @param why in words
-     * @param isUsual whether it is what one would take a file for without a look
+     * @param why a description of the evidence
+     * @param isUsual whether it is the default dialect
      */
     record Found(CsvDialect dialect, String why, boolean isUsual) {}
 
     /**
-     * Looks at a file.
+     * Detects a file's dialect.
      *
-     * @param head the first bytes of its text, in which ASCII stands for itself
-     * @param isWhole whether they are all
-     * @throws EngineException if it can be read in two ways; the message says what settles it
+     * @param head the first bytes of its text, in an ASCII-compatible encoding
+     * @param isWhole whether they are the whole file
+     * @throws EngineException if it is ambiguous; the message names the option that resolves it
      */
     static Found find(DetectedText file, byte[] head, boolean isWhole, CsvOptions said) {
         CsvHead text = new CsvHead(file, head, isWhole, said);
@@ -67,7 +67,7 @@ final class DialectDetector {
             rows = text.rows(dialect);
         }
         if (escape != CsvMarks.NONE && rows.stream().noneMatch(CsvHead.Row::hasQuotes)) {
-            // Who writes no quotes has separators behind the escape character.
+            // A writer that uses no quotes escapes separators instead.
             dialect = dialect.withMarks(dialect.marks().withEscape(escape, true));
             rows = text.rows(dialect);
         } else if (said.escape().isEmpty()) {
@@ -125,7 +125,7 @@ final class DialectDetector {
                 .orElseGet(() -> SeparatorDetector.find(text, dialect));
     }
 
-    /** A backslash before a quote can be the last character of a field, or say that the quote is part of it. */
+    /** A backslash before a quote can be the last character of a field, or escape the quote. */
     private static void refuseUnclearQuotes(CsvHead text, CsvDialect dialect, List<CsvHead.Row> rows) {
         if (dialect.marks().quote() == CsvMarks.NONE
                 || !text.hasBackslashQuotes(dialect.marks().quote())) {
@@ -151,7 +151,7 @@ final class DialectDetector {
                 .toList();
     }
 
-    /** Whether all rows but the first have one field more than it, without anything in it. */
+    /** Returns whether all rows after the first have one additional, empty field. */
     private static boolean endsWithSeparator(List<CsvHead.Row> rows) {
         int columns = rows.isEmpty() ? 0 : rows.get(0).count();
         return rows.size() > 1

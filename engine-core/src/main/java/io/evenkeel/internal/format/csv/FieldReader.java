@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How the values of a row's fields are found. Immutable; travels with the stage. */
+/** Extracts the field values of rows. Immutable; travels with the stage. */
 sealed interface FieldReader<T> extends Serializable {
 
-    /** The names of the columns. */
+    /** Returns the names of the columns. */
     List<String> columns();
 
-    /** The same, ready to read rows. Called in the task. */
+    /** Returns a reader that is ready for rows. Called in the task. */
     Opened<T> open();
 
     /** Returns the property of each column, or none if the fields are not the unchanged values of properties. */
@@ -31,15 +31,15 @@ sealed interface FieldReader<T> extends Serializable {
     @FunctionalInterface
     interface Opened<T> {
 
-        /** The values, one for each column. */
+        /** Returns the values, one for each column. */
         @Nullable
         Object[] read(T row);
     }
 
     /**
-     * The fields of another one without some.
+     * Returns a reader without some columns.
      *
-     * @throws EngineException if one of these is not there, or no others are
+     * @throws EngineException if one of them does not exist, or no others remain
      */
     static <T> FieldReader<T> without(FieldReader<T> fields, List<String> leftOut) {
         for (String column : leftOut) {
@@ -131,7 +131,7 @@ sealed interface FieldReader<T> extends Serializable {
         }
     }
 
-    /** Lists and arrays, by place, and maps, by name. */
+    /** Lists and arrays, by index, and maps, by name. */
     record OfRows<T>(List<String> columns) implements FieldReader<T> {
 
         /** Copies the names. */

@@ -3,17 +3,19 @@ package io.evenkeel.internal.format.csv;
 import io.evenkeel.internal.vector.Words;
 
 /**
- * Finds the separators and line feeds that end fields, up to the first byte that needs a closer look: a line end or an escape
- * character inside of quotes, a quote that is not around a field or doubled in it, a carriage return alone. Confined to one thread.
+ * Finds the separators and line feeds that end fields, up to the first byte that needs the slow path: a line end or an
+ * escape character inside of quotes, a quote that is not around a field or doubled in it, a carriage return alone.
+ * Confined to one thread.
  */
 final class FieldStops {
 
     /*
-     * A block of 64 bytes becomes a word for each mark, with a bit for each byte. A byte is inside of quotes if an odd number of
-     * them stands up to it (Langdale and Lemire, "Parsing gigabytes of JSON per second", 2019).
+     * A block of 64 bytes becomes a word for each special character, with a bit for each byte. A byte is inside of
+     * quotes if an odd number of them occurs up to it (Langdale and Lemire, "Parsing gigabytes of JSON per second",
+     * 2019).
      */
 
-    /** So many bytes are looked at together; a buffer has that many behind its last one. */
+    /** The bytes processed at a time; a buffer has this much padding after its last byte. */
     static final int BLOCK = Long.SIZE;
 
     private static final long LOW_BITS = ~Words.HIGH_BITS;
@@ -25,7 +27,7 @@ final class FieldStops {
     private final int quote;
     private final int escape;
 
-    /** The place before the first field, and then those of the stops. */
+    /** The offset before the first field, followed by the offsets of the stops. */
     private final int[] places;
 
     private int count;
@@ -35,12 +37,14 @@ final class FieldStops {
     private boolean hasDoubled;
     private boolean isStuck;
 
-    /** Of the block at hand: how many line feeds it has, and whether quotes or carriage returns. */
+    /** For the current block: its number of line feeds, and whether it has quotes or carriage returns. */
     private int linesOfBlock;
 
     private boolean isMarked;
 
-    /** What the last byte of the block before was: the lowest bit of each, and all bits for being inside of quotes. */
+    /**
+     * The carry from the previous block's last byte: the lowest bit of each, and all bits for being inside of quotes.
+     */
     private long wasInside;
 
     private long wasStop;
@@ -79,7 +83,10 @@ final class FieldStops {
         }
     }
 
-    /** The separators and line feeds of a block. Seven bits and seven ones reach the high bit unless the former are 0. */
+    /**
+     * Returns the separators and line feeds of a block. Seven bits and seven ones reach the high bit unless the former
+     * are 0.
+     */
     private long glance(byte[] bytes, int at) {
         long separators = separator * Words.ONES;
         long quotes = (quote < 0 ? '\r' : quote) * Words.ONES;
@@ -103,7 +110,7 @@ final class FieldStops {
         return stops;
     }
 
-    /** Those of some stops that are outside of quotes and before anything unusual. */
+    /** Returns the candidate stops that are outside of quotes and before anything unusual. */
     private long lookCloser(byte[] bytes, int at, long candidates, long read) {
         long quotes = bitsOf(quote, bytes, at) & read;
         long returns = bitsOf('\r', bytes, at) & read;
@@ -132,7 +139,7 @@ final class FieldStops {
         return stops;
     }
 
-    /** A bit for each byte of a block that is a mark; none where that is below 0. */
+    /** Returns a bit for each byte of a block that equals {@code mark}; none if that is negative. */
     static long bitsOf(int mark, byte[] bytes, int at) {
         if (mark < 0) {
             return 0;
@@ -144,7 +151,7 @@ final class FieldStops {
         return bits;
     }
 
-    /** Writes more places than there are, which the next block overwrites: the processor can't foresee their number. */
+    /** Writes surplus offsets, which the next block overwrites, because the CPU can't predict their number. */
     private void note(long stops, int at) {
         int next = count + 1;
         count += Long.bitCount(stops);
@@ -166,27 +173,27 @@ final class FieldStops {
         return count;
     }
 
-    /** How many of the stops are line feeds. */
+    /** Returns how many of the stops are line feeds. */
     int lines() {
         return lines;
     }
 
-    /** Whether it came to a byte that needs a closer look. */
+    /** Returns whether it reached a byte that needs the slow path. */
     boolean isStuck() {
         return isStuck;
     }
 
-    /** Whether there may be quotes or carriage returns before the last stop. */
+    /** Returns whether there may be quotes or carriage returns before the last stop. */
     boolean hasMarks() {
         return hasMarks;
     }
 
-    /** The same for doubled quotes. */
+    /** Returns whether there may be doubled quotes before the last stop. */
     boolean hasDoubled() {
         return hasDoubled;
     }
 
-    /** True only if all bytes up to there are ASCII. */
+    /** Returns true only if all bytes up to there are ASCII. */
     boolean isAscii() {
         return (allBits & Words.HIGH_BITS) == 0;
     }

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Those rows of another maker for which a condition holds. Immutable.
+ * Those rows of another mapper that satisfy a predicate. Immutable.
  *
  * @param where on the columns of the files, and of their paths
  */

@@ -14,9 +14,9 @@ final class InputColumns {
     private InputColumns() {}
 
     /**
-     * All names, those of the first files first.
+     * Returns all names, those of the first files first.
      *
-     * @param same whether a file with others than the first one is refused
+     * @param same whether a file whose columns differ from the first file's is rejected
      * @throws EngineException also if a file has none of the others' columns: its first row is most likely no header
      */
     static List<String> of(List<CsvFile> files, boolean same) {
@@ -56,7 +56,7 @@ final class InputColumns {
         return String.join(", ", names.subList(0, Math.min(50, names.size()))) + (names.size() > 50 ? ", …" : "");
     }
 
-    /** A file that knows which of all columns it lacks. */
+    /** Returns the file with the list of columns that it lacks. */
     static CsvFile completed(CsvFile file, List<String> all) {
         List<String> names = file.header().names();
         Set<String> present = new LinkedHashSet<>(names);

@@ -15,16 +15,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Refuses files whose first row has values like those below it and no names, as databases write them: it would be lost. Columns
- * may be called by numbers, such as years, places or the limits of classes; so these must be such that nobody counts by.
- * Stateless.
+ * Rejects files whose first row has values like those below it instead of names, as in database exports: that row would
+ * be lost. Columns may be named by numbers, such as years, ranks or class limits, so numbers count as values only if
+ * they are implausible as such labels. Stateless.
  */
 final class MissingHeader {
 
-    /** So many rows show what values are. */
+    /** The number of rows that show the kind of the values. */
     private static final int ROWS = 3;
 
-    /** So many names that grow are no chance. */
+    /** This many ascending names are not a coincidence. */
     private static final int SERIES = 4;
 
     private static final int SHOWN = 60;
@@ -55,7 +55,7 @@ final class MissingHeader {
     private MissingHeader() {}
 
     /**
-     * Looks at the first rows.
+     * Checks the first rows.
      *
      * @param wanted the columns that the program asks for by name
      * @param path the partition columns of the file
@@ -74,7 +74,7 @@ final class MissingHeader {
         }
     }
 
-    /** Whether a row has all the wanted names that are not partition columns, and there are some. */
+    /** Returns whether a row has all the wanted names that are not partition columns, and there are some. */
     private static boolean hasNames(CsvHead.Row row, List<String> wanted, List<PathColumn> path) {
         Set<String> names = wanted.stream().map(RecordColumns::key).collect(Collectors.toCollection(HashSet::new));
         path.forEach(column -> names.remove(RecordColumns.key(column.name())));
@@ -86,13 +86,13 @@ final class MissingHeader {
                         .containsAll(names);
     }
 
-    /** Whether a column name could be taken for a value, unless it is quoted. */
+    /** Returns whether a column name could be taken for a value, unless it is quoted. */
     static boolean looksLikeValue(String name) {
         return Stream.concat(VALUES.stream(), Stream.of(NUMBER))
                 .anyMatch(kind -> kind.matcher(name.strip()).matches());
     }
 
-    /** Whether a cell like a value has quotes that it does not need, and that no cell below it has. */
+    /** Returns whether a cell like a value has quotes that it does not need, and that no cell below it has. */
     private static boolean isQuotedName(List<CsvHead.Row> rows, int column) {
         String name = rows.get(0).fields().get(column);
         return rows.get(0).quoted().contains(column)
@@ -134,7 +134,7 @@ final class MissingHeader {
         return !numbers.isEmpty() && !mayBeNames(numbers);
     }
 
-    /** Whether a cell is a word above values that are all of another kind, such as numbers. */
+    /** Returns whether a cell is a word above values that are all of another kind, such as numbers. */
     private static boolean differsInKind(String name, List<String> below) {
         return !below.isEmpty()
                 && WORD.matcher(name.strip()).matches()
@@ -142,7 +142,9 @@ final class MissingHeader {
                         .anyMatch(kind -> !kind.matcher(name.strip()).matches() && areAll(kind, below.get(0), below));
     }
 
-    /** Whether all cells after the first are round amounts such as $10, while all amounts below them have cents. */
+    /**
+     * Returns whether all cells after the first are round amounts such as $10, while all amounts below them have cents.
+     */
     private static boolean hasPriceTiers(List<CsvHead.Row> rows) {
         List<String> names = rows.get(0).fields();
         return names.size() > 2
@@ -153,7 +155,9 @@ final class MissingHeader {
                                         && below(rows, i).stream().allMatch(CENTS.asPredicate()));
     }
 
-    /** Whether all cells after the first are ascending times in whole minutes, as in the header of a timetable. */
+    /**
+     * Returns whether all cells after the first are ascending times in whole minutes, as in the header of a timetable.
+     */
     private static boolean hasTimeSlots(List<String> names) {
         return names.size() > 2
                 && names.stream().skip(1).allMatch(WHOLE_MINUTE.asMatchPredicate())
@@ -175,7 +179,7 @@ final class MissingHeader {
                 && below.stream().allMatch(text -> kind.matcher(text.strip()).matches());
     }
 
-    /** Whether a number is followed by the next ones, as the numbers of rows are. */
+    /** Returns whether a number is followed by the next ones, as the numbers of rows are. */
     private static boolean isCounted(BigDecimal first, List<String> below) {
         return below.size() >= ROWS - 1
                 && IntStream.range(0, ROWS - 1)

@@ -1,9 +1,9 @@
 package io.evenkeel.internal.format.csv;
 
 /**
- * What a look at all bytes of a piece tells. Immutable.
+ * The result of scanning all bytes of a piece. Immutable.
  *
- * @param function what its bytes do to the state before them, as {@link CsvTransitions} packs it
- * @param lines how many end in it
+ * @param function its state transition function, as {@link CsvTransitions} packs it
+ * @param lines the number of lines that end in it
  */
 public record PieceScan(long function, long lines) {}

@@ -4,12 +4,13 @@ import io.evenkeel.internal.format.scan.Slices;
 import io.evenkeel.internal.format.text.ByteSearch;
 
 /**
- * Where the fields of many rows lie in a buffer. It stops before the first row that needs a closer look: one with more or fewer
- * fields than there are columns, a comment, or one at which {@link FieldStops} are stuck. Used again for the next rows. Confined to one thread.
+ * The offsets of the fields of many rows in a buffer. It stops before the first row that needs the slow path: one with
+ * more or fewer fields than there are columns, a comment, or one at which {@link FieldStops} are stuck. Reused for the
+ * next rows. Confined to one thread.
  */
 final class PlainRows {
 
-    /** About so many fields are found at a time; they stay near the processor. */
+    /** The approximate number of fields per scan, so that they stay in the CPU cache. */
     private static final int MOST_FIELDS = 1 << 12;
 
     private static final int FEWEST_ROWS = 1 << 6;
@@ -20,7 +21,7 @@ final class PlainRows {
     private final int mostRows;
     private final FieldStops stops;
 
-    /** The place before each field, row after row. */
+    /** The offset before each field, row after row. */
     private final int[] places;
 
     private byte[] bytes = {};
@@ -44,7 +45,7 @@ final class PlainRows {
      * Finds rows.
      *
      * @param from where the first one begins
-     * @param limit where the bytes end that were read
+     * @param limit the end of the bytes that were read
      * @param end rows that begin there or later are not wanted
      * @param most how many are wanted
      */
@@ -63,7 +64,7 @@ final class PlainRows {
         }
     }
 
-    /** Where line feeds stand at the ends of all rows and there are no more, none stands in a row. */
+    /** If every row ends with a line feed and there are no others, no row contains one. */
     private int wholeRows() {
         int rows = stops.count() / columns;
         if (stops.lines() == rows && areEnded(rows)) {
@@ -85,38 +86,38 @@ final class PlainRows {
         return others == 0;
     }
 
-    /** How many rows were found. */
+    /** Returns the number of rows found. */
     int count() {
         return count;
     }
 
-    /** Whether no row was found, though nothing is wrong with what there is of the first. */
+    /** Returns whether no row was found only because the first one is incomplete. */
     boolean isCut() {
         return !stops.isStuck() && stops.lines() == 0 && stops.count() < columns;
     }
 
-    /** The bytes in which they lie. */
+    /** Returns the buffer that holds the rows. */
     byte[] bytes() {
         return bytes;
     }
 
-    /** Where a row begins; that of a row behind the last one is where the last one ends. */
+    /** Returns a row's offset; for the row after the last one, the end of the last. */
     int start(int row) {
         return start(0, row);
     }
 
-    /** Where a field begins, with its quote. */
+    /** Returns a field's start offset, including its quote. */
     int start(int column, int row) {
         return places[row * columns + column] + 1;
     }
 
-    /** Where a field ends, with its quote. */
+    /** Returns a field's end offset, including its quote. */
     int end(int column, int row) {
         int stop = places[row * columns + column + 1];
         return stop > start(column, row) && bytes[stop - 1] == '\r' ? stop - 1 : stop;
     }
 
-    /** The fields of a column in so many rows, with their quotes. */
+    /** Slices a column's fields in this many rows, including their quotes. */
     void slice(int column, int rows, Slices into) {
         into.lieIn(bytes);
         int[] starts = into.starts();
@@ -133,7 +134,7 @@ final class PlainRows {
         }
     }
 
-    /** Leaves out the quotes around such fields; those with quotes in them become absent. */
+    /** Strips the quotes around sliced fields; those that contain quotes become absent. */
     void unquote(int rows, Slices fields) {
         int[] starts = fields.starts();
         int[] lengths = fields.lengths();
@@ -146,7 +147,7 @@ final class PlainRows {
         }
     }
 
-    /** True only if all rows are ASCII. */
+    /** Returns true only if all rows are ASCII. */
     boolean isAscii() {
         return stops.isAscii();
     }
@@ -159,7 +160,7 @@ final class PlainRows {
         return start < end && bytes[start] == quote;
     }
 
-    /** Whether a field in quotes has others in it. */
+    /** Returns whether a quoted field contains quotes. */
     boolean hasDoubled(int start, int end) {
         return stops.hasDoubled() && ByteSearch.find((byte) quote, bytes, start + 1, end - 1) >= 0;
     }

@@ -5,24 +5,24 @@ import io.evenkeel.error.ErrorCode;
 import java.util.List;
 
 /**
- * Finds out what stands between the fields of a file: what gives its first row more than one field, and most rows as many. Where
- * two do so equally well, a comma that always has a blank behind it is one of a text, such as {@code Price, EUR}. Stateless.
+ * Detects a file's separator: the character that splits its first row into several fields, and most rows into as many.
+ * In a tie, a comma that is always followed by a blank counts as text, as in {@code Price, EUR}. Stateless.
  */
 final class SeparatorDetector {
 
     static final char USUAL = ',';
 
-    /** What Hive writes between fields, unless told otherwise. */
+    /** Hive's default separator. */
     private static final char HIVE = '\u0001';
 
     private static final char[] KNOWN = {USUAL, ';', '\t', '|', HIVE};
 
     private SeparatorDetector() {}
 
-    /** A separator and what told it, in words. */
+    /** A separator and a description of the evidence. */
     record Found(char separator, String why) {}
 
-    /** A separator that may be the one: how many of the first rows have as many fields as the very first. */
+    /** A candidate separator, and how many of the first rows have as many fields as the very first. */
     private record Candidate(char separator, int fitting, int rows) {
 
         double share() {
@@ -77,7 +77,7 @@ final class SeparatorDetector {
         return new Found(best.separator(), "in " + best.fitting() + " of the first " + best.rows() + " rows");
     }
 
-    /** What separates the fields of the rows below a first one without any, if these begin with a header. */
+    /** Returns the separator of the rows below a title row without separators, if they start with a header. */
     private static char behindTitle(CsvHead head, CsvDialect dialect) {
         for (char separator : KNOWN) {
             List<CsvHead.Row> rows = head.rows(dialect.withMarks(dialect.marks().withSeparator(separator)));

@@ -17,14 +17,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Finds out where the rows of a file end, above lines that are none, and refuses files whose last row looks like a total until
- * somebody says what it is. Stateless.
+ * Finds the end of a file's rows, before any footer lines. It rejects a file whose last row looks like a total unless
+ * the user specifies how to treat it. Stateless.
  */
 final class TableEnd {
 
     private static final int TAIL_BYTES = 1 << 16;
 
-    /** So many of the last lines show what a row is. */
+    /** The number of trailing lines that are sampled. */
     private static final int LINES = 30;
 
     private static final Pattern REMARK =
@@ -53,19 +53,19 @@ final class TableEnd {
     /**
      * The last bytes of a text.
      *
-     * @param start where in the text they begin
-     * @param lineByte what ends its lines
+     * @param start their offset in the text
+     * @param lineByte the line terminator
      */
-    @SuppressWarnings("ArrayRecordComponent") // read once, written by nobody
+    @SuppressWarnings("ArrayRecordComponent") // read once, never modified
     private record Tail(byte[] bytes, long start, byte lineByte) {
 
-        /** How many lines there are from a place on. */
+        /** Returns the number of lines from an offset on. */
         int lines(int from) {
             boolean hasOpenEnd = from < bytes.length && bytes[bytes.length - 1] != lineByte;
             return ByteSearch.count(lineByte, bytes, from, bytes.length) + (hasOpenEnd ? 1 : 0);
         }
 
-        /** How many of the last lines hold nothing but blanks. */
+        /** Returns the number of trailing blank lines. */
         int blankLines() {
             int last = bytes.length - 1;
             while (last >= 0 && bytes[last] <= ' ' && bytes[last] >= 0) {
@@ -80,7 +80,7 @@ final class TableEnd {
         }
     }
 
-    /** Where the last lines begin, as many as that, of the bytes below {@code end}. */
+    /** Returns the offset of the last {@code count} lines before {@code end}. */
     static int lastLines(byte[] bytes, int end, byte lineByte, int count) {
         int at = end;
         for (int i = 0; i < count && at > 0; i++) {
@@ -93,19 +93,20 @@ final class TableEnd {
     }
 
     /**
-     * Where rows begin that are to be left out, in the text.
+     * The text offset of the trailing rows to skip.
      *
-     * @param place above all places if none are
-     * @param words what else there is to say of the last rows, behind a comma; empty if nothing
-     * @param isUnseen whether it is known only when all is read, as the text is packed or of wide characters: {@link #open}
+     * @param place above all offsets if there are none
+     * @param words a remark on the last rows, after a comma; empty if there is none
+     * @param isUnseen whether the offset is known only after a full read, because the text is compressed or has wide
+     *     characters; see {@link #open}
      */
     record Found(long place, String words, boolean isUnseen) {}
 
     /**
-     * Looks at the end of a file.
+     * Examines the end of a file.
      *
      * @param head the first bytes of the text
-     * @param isWhole whether they are all
+     * @param isWhole whether they are the whole file
      */
     static Found find(DetectedText file, byte[] head, boolean isWhole, CsvDialect dialect, CsvOptions said) {
         int below = said.linesBelow().orElse(0);
@@ -123,7 +124,10 @@ final class TableEnd {
                 : new Found(end.start() + end.lastLines(below), "", false);
     }
 
-    /** The text of a file whose end is unseen: without the last lines that were said, or refused where it ends with a total. */
+    /**
+     * Returns the text of a file whose end could not be examined: it omits the configured last lines, or fails if it
+     * ends with a total.
+     */
     static ByteFeed open(TextPiece text, CsvDialect dialect, CsvOptions said, int bufferBytes) throws IOException {
         ByteFeed bytes = text.open(0, bufferBytes);
         byte lineByte = CsvParser.lineByte(dialect);
@@ -153,7 +157,7 @@ final class TableEnd {
         return Optional.of(new Tail(Arrays.copyOf(bytes, filled), start, lineByte));
     }
 
-    /** What there is to say of the last rows: spreadsheets save rows that were used once and hold nothing. */
+    /** Returns a remark on the last rows: spreadsheets save empty rows that were once used. */
     private static String lastRows(DetectedText file, Tail tail, CsvDialect dialect, CsvOptions said) {
         int from = tail.lastLines(LINES);
         byte[] lines = Arrays.copyOfRange(tail.bytes(), from, tail.bytes().length);
@@ -188,7 +192,7 @@ final class TableEnd {
                 : ", empty rows at its end, which skipLastLines(" + empty + ") or --skip-last " + empty + " skips";
     }
 
-    /** Whether a row says how many there are, or is drawn, as programs for databases end tables. */
+    /** Returns whether a row is a row count or a rule, as database tools print after a table. */
     private static boolean isRemark(CsvHead.Row row, List<CsvHead.Row> above) {
         long whole = above.stream().filter(other -> other.count() > 1).count();
         return row.count() == 1
@@ -196,7 +200,7 @@ final class TableEnd {
                 && REMARK.matcher(row.fields().get(0)).matches();
     }
 
-    /** Whether a row is called a total and has nothing in a column in which all rows above have something. */
+    /** Returns whether a row is labelled as a total and is empty in a column that is filled in all rows above. */
     private static boolean isTotal(CsvHead.Row row, List<CsvHead.Row> withFirst) {
         // The first row may be the header.
         List<CsvHead.Row> above = withFirst.subList(1, withFirst.size());
@@ -220,7 +224,7 @@ final class TableEnd {
         return isSum(row, above);
     }
 
-    /** Whether the first value of a row may call it a total. */
+    /** Returns whether a row's first value may label it as a total. */
     static boolean isTotalTitle(String text) {
         // The writer asks for every row, so most strings are rejected without allocating.
         if (!text.isEmpty()
@@ -241,7 +245,7 @@ final class TableEnd {
                                 && !other.fields().get(title).isBlank());
     }
 
-    /** Whether a column has the sum of the numbers above it. */
+    /** Returns whether a column has the sum of the numbers above it. */
     private static boolean isSum(CsvHead.Row row, List<CsvHead.Row> above) {
         for (int column = 0; column < row.count(); column++) {
             int place = column;

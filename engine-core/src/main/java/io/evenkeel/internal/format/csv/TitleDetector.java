@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds out how many lines stand above the header of a file, which would else become names of columns. A title above a table of
- * three columns or more is left out where the names below it stand above numbers: that can be read in one way only. Others are
- * refused until somebody says how many lines they take. Stateless.
+ * Detects the lines above a file's header, which would otherwise become column names. A title above a table of three or
+ * more columns is skipped if the names below it are followed by numbers, which is unambiguous. Other titles are
+ * rejected unless the user specifies their number of lines. Stateless.
  */
 final class TitleDetector {
 
     private TitleDetector() {}
 
     /**
-     * How many lines are to be left out.
+     * Returns the number of lines to skip.
      *
      * @throws EngineException if the first row may name the columns or not
      */
@@ -51,7 +51,7 @@ final class TitleDetector {
                 rows.get(header));
     }
 
-    /** Refuses names of groups above those of columns, as merged cells leave them. */
+    /** Rejects names of groups above those of columns, as merged cells leave them. */
     private static void refuseGroups(List<CsvHead.Row> rows, String file) {
         List<String> groups = rows.get(0).fields();
         boolean hasGap = false;
@@ -75,7 +75,7 @@ final class TitleDetector {
                         + "; if not, use skipLines(0), or --skip-lines 0");
     }
 
-    /** Where the rows begin that have as many fields as most, more than the first one has; 0 if there are none such. */
+    /** Returns the index of the first row with the most common field count, if that exceeds the first row's; else 0. */
     private static int firstOfTable(List<CsvHead.Row> rows) {
         int first = rows.get(0).count();
         int usual = rows.stream()
@@ -98,7 +98,7 @@ final class TitleDetector {
         return rows.stream().filter(row -> row.count() == count).count();
     }
 
-    /** Whether the first row has nothing but its first field, though the columns behind that hold something. */
+    /** Returns whether only the first field of the first row is filled, although the later columns have values. */
     private static boolean isPadded(List<CsvHead.Row> rows) {
         CsvHead.Row first = rows.get(0);
         return first.count() > 1
@@ -120,15 +120,15 @@ final class TitleDetector {
         return 0;
     }
 
-    /** Whether rows of one field are followed by a row of names, with values below: what stands there can be nothing else. */
+    /** Returns whether rows of one field are followed by a row of names, with values below, which is unambiguous. */
     static boolean isAboveHeader(List<CsvHead.Row> rows) {
         int header = rows.size() < 2 ? 0 : firstOfTable(rows);
         return header > 0 && rows.get(0).count() == 1 && areNames(rows, header);
     }
 
     /**
-     * Whether a row names the columns of those below: it has a text for each, no two the same, and one of them above numbers. Without
-     * numbers one can't say whether it is a row like the others.
+     * Returns whether a row is a header: it has distinct non-numeric names, one of them above numbers. Without numbers
+     * it can't be distinguished from data.
      */
     static boolean areNames(List<CsvHead.Row> rows, int header) {
         List<String> names = rows.get(header).fields();

@@ -5,15 +5,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values of a column by the bytes that they were read from, so that what comes again is not made again where rows are read one by
- * one. It keeps all as long as there is room, then the last that came. It ends where nearly
- * all values are new.
+ * A cache of a column's values by their source bytes, so that row-wise reading does not parse repeated values again. It
+ * retains all values while there is room, and then the most recent ones. It disables itself if nearly all values are
+ * new.
  *
- * <p>Use: {@link #find}, and if there is nothing {@link #put} with the value of the same bytes. Confined to one thread.
+ * <p>Call {@link #find}, and on a miss {@link #put} with the value of the same bytes. Confined to one thread.
  */
 final class ValueCache {
 
-    /** Longer texts seldom come again. */
+    /** Longer strings seldom repeat. */
     private static final int MOST_BYTES = 3 * Long.BYTES;
 
     /** Three words of bytes, and one with their number and whether they are quoted. */
@@ -21,13 +21,13 @@ final class ValueCache {
 
     private static final int FIRST_PLACES = 1 << 8;
 
-    /** How often it looks whether it helps. */
+    /** The number of lookups between checks of the hit rate. */
     private static final int LOOK_EVERY = 1 << 12;
 
-    /** Before that, values that come again may still be new. */
+    /** The checks during warm-up, when values that will repeat may still be new. */
     private static final int FEWEST_LOOKS = 1 << 4;
 
-    /** What several caches may have together. Confined to their thread. */
+    /** The capacity that several caches share. Confined to their thread. */
     static final class Room {
 
         private int places;
@@ -55,7 +55,7 @@ final class ValueCache {
     private int missed;
     private boolean hasEnded;
 
-    /** The key that was asked for last, and its place; below 0 if it can't be kept. */
+    /** The key of the last lookup, and its slot; negative if it can't be cached. */
     private long first;
 
     private long second;
@@ -70,9 +70,9 @@ final class ValueCache {
     }
 
     /**
-     * Whether the value of these bytes is known.
+     * Returns whether the value of these bytes is cached.
      *
-     * @param isQuoted tells equal bytes apart that stand in quotes
+     * @param isQuoted distinguishes quoted from unquoted bytes
      */
     boolean find(byte[] bytes, int start, int length, boolean isQuoted) {
         if (++asked == LOOK_EVERY) {
@@ -96,13 +96,13 @@ final class ValueCache {
             place = place + 1 & mask;
         }
         if (isFull()) {
-            place = place == home ? -1 : home; // an empty place stays so: lookups end there
+            place = place == home ? -1 : home; // an empty slot stays empty: lookups end there
         }
         missed++;
         return false;
     }
 
-    /** Where it is full and can't grow, a value takes the place of another one. */
+    /** If the cache is full and can't grow, a new value replaces an old one. */
     private boolean isFull() {
         return 3L * (size + 1) > 2L * values.length;
     }
@@ -112,12 +112,12 @@ final class ValueCache {
         return keys[key] == first && keys[key + 1] == second && keys[key + 2] == third && keys[key + 3] == kind;
     }
 
-    /** The value that was found. */
+    /** Returns the value that was found. */
     Object value() {
         return Objects.requireNonNull(values[place]);
     }
 
-    /** The next bytes, at most eight, as a number. */
+    /** Returns the next bytes, at most eight, as a number. */
     private static long word(byte[] bytes, int start, int length) {
         if (start + Long.BYTES <= bytes.length) {
             long word = Words.get(bytes, start);
@@ -141,13 +141,13 @@ final class ValueCache {
         return (int) hash;
     }
 
-    /** Texts may differ in any of their bits, and so must the low ones of what this gives. */
+    /** Mixes a word, so that the result's low bits depend on all of its bits. */
     private static long mix(long word) {
         long product = (word ^ word >>> 32) * 0x9E3779B97F4A7C15L;
         return product ^ product >>> 32;
     }
 
-    /** Keeps the value of the bytes that were asked for last. */
+    /** Caches the value for the key of the last lookup. */
     void put(Object value) {
         if (place >= 0) {
             int key = KEY_WORDS * place;

@@ -22,10 +22,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the first rows of a file show of its numbers and dates, by column. A column is read as its own values show, else as the
- * other columns show that are read as numbers, or as dates,
- * else as the unread columns show that have only numbers, or
- * only dates. Columns that are read as strings never decide. Immutable.
+ * The evidence in a file's first rows on the notation of numbers and dates, by column. A column's notation follows its
+ * own values, else the other columns that are read as numbers, or as dates, else the unread columns that have only
+ * numbers, or only dates. Columns that are read as strings never decide. Immutable.
  *
  * @param columns by index, without those that show nothing
  * @param givenMark the decimal mark of the options, or null
@@ -108,19 +107,19 @@ record ValueEvidence(
                 times);
     }
 
-    /** Whether a column shows a decimal comma. */
+    /** Returns whether a column shows a decimal comma. */
     boolean hasComma(int column) {
         return column(column).mark() == DecimalMark.COMMA;
     }
 
-    /** Whether the file as a whole appears to have decimal commas, for messages. */
+    /** Returns whether the file as a whole appears to have decimal commas, for messages. */
     boolean suggestsComma() {
         Set<DecimalMark> marks = givenMark == null ? shown(columns.keySet(), ColumnEvidence::mark) : Set.of(givenMark);
         return marks.equals(Set.of(DecimalMark.COMMA));
     }
 
     /**
-     * How each column is written, by index.
+     * Returns the notation of each column, by index.
      *
      * @param types the types that columns are read as, by index; other columns count as unread
      */

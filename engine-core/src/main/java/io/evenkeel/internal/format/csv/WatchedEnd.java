@@ -4,13 +4,13 @@ import io.evenkeel.internal.format.compression.ByteFeed;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/** A text whose last bytes are looked at when they are reached. Confined to the task's thread. */
+/** A text whose last bytes are examined when they are reached. Confined to the task's thread. */
 final class WatchedEnd implements ByteFeed {
 
     private final ByteFeed bytes;
     private final Consumer<byte[]> look;
 
-    /** The last bytes that were read, the latest one before {@code next}; what was there before them stands behind it. */
+    /** A ring buffer of the last bytes read; the latest is before {@code next}, and the oldest starts there. */
     private final byte[] last;
 
     private int next;
@@ -20,8 +20,8 @@ final class WatchedEnd implements ByteFeed {
     /**
      * Takes over the bytes and closes them.
      *
-     * @param lastBytes how many are looked at, at most
-     * @param look is called once, before the end is told, and may throw
+     * @param lastBytes the maximum number to examine
+     * @param look is called once, before the end is reported, and may throw
      */
     WatchedEnd(ByteFeed bytes, int lastBytes, Consumer<byte[]> look) {
         this.bytes = bytes;

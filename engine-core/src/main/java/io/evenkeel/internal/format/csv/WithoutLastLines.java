@@ -15,7 +15,7 @@ final class WithoutLastLines implements ByteFeed {
     private final byte lineByte;
     private final int mostBytes;
 
-    /** What is read and not given yet; up to {@code free} it stands above the last lines, whatever follows. */
+    /** The bytes read but not yet returned; those up to {@code free} precede the last lines, whatever follows. */
     private byte[] held;
 
     private int next;
@@ -25,9 +25,9 @@ final class WithoutLastLines implements ByteFeed {
     /**
      * Takes over the bytes and closes them.
      *
-     * @param lines how many are left out
-     * @param lineByte what ends them
-     * @param mostBytes how long they may be together
+     * @param lines how many are skipped
+     * @param lineByte the line terminator
+     * @param mostBytes their maximum total length
      */
     WithoutLastLines(ByteFeed bytes, String file, int lines, byte lineByte, int mostBytes, int bufferBytes) {
         this.bytes = bytes;

@@ -1,6 +1,6 @@
 /**
- * CSV: rows in, in any cut of the files, and rows out. One state machine tells both what a cut lies in and where fields end, so
- * that the two agree on any bytes; other libraries are held against it in tests.
+ * Reads CSV with arbitrary splits, and writes it. One state machine determines both the state at a split boundary and
+ * where fields end, so that the two agree on any bytes; tests compare it with other libraries.
  */
 @NullMarked
 package io.evenkeel.internal.format.csv;
