@@ -12,21 +12,21 @@ public interface AttemptOutput {
     /**
      * Begins a file; the caller closes it.
      *
-     * @param name in the output, perhaps with directories on its way
+     * @param name the path within the output, possibly with directories
      */
     OutputStream create(String name) throws IOException;
 
-    /** Where a file is written to, for messages. */
+    /** Returns the path to which a file is written, for messages. */
     FilePath path(String name);
 
     /**
-     * Hands over all files, which are closed, once the driver has agreed.
+     * Hands over all files, which are closed, once the driver has authorized the commit.
      *
-     * @param name what the task's part of the output is called
+     * @param name the name of the task's part of the output
      * @return those that the driver has to publish
      */
     List<PendingFile> publish(String name) throws IOException;
 
-    /** Removes all that was written; what fails of that joins the failure. */
+    /** Removes everything written; cleanup errors are added to the failure. */
     void remove(Throwable failure);
 }

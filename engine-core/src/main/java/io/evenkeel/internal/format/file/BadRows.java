@@ -8,10 +8,10 @@ import io.evenkeel.stats.CollectionAccumulator;
 import io.evenkeel.stats.LongAccumulator;
 import java.io.Serializable;
 
-/** What happens to rows that can't be read. Immutable. */
+/** The policy for rows that can't be read. Immutable. */
 public sealed interface BadRows extends Serializable {
 
-    /** Takes one. */
+    /** Handles one bad row. */
     void take(BadRow row);
 
     /** Returns whether the rows are added to an accumulator of the program. */
@@ -22,7 +22,7 @@ public sealed interface BadRows extends Serializable {
                         && inferred.others().isCollected());
     }
 
-    /** The job fails with {@link ErrorCode#MALFORMED_INPUT}, naming file, place, column and value. */
+    /** The job fails with {@link ErrorCode#MALFORMED_INPUT}, naming file, position, column and value. */
     record Refuse() implements BadRows {
         @Override
         public void take(BadRow row) {
@@ -37,18 +37,18 @@ public sealed interface BadRows extends Serializable {
         }
     }
 
-    /** They are left out, and counted among the malformed inputs of the job. */
+    /** They are skipped, and counted among the malformed inputs of the job. */
     record Skip() implements BadRows {
         @Override
         public void take(BadRow row) {
-            // Counting them is all, and whoever reads the rows does that.
+            // The reader counts them, and nothing else is needed.
         }
     }
 
     /**
-     * They are left out, counted, and put into a list.
+     * They are skipped, counted, and put into a list.
      *
-     * @param rows takes them; its limit is how many there may be
+     * @param rows receives them; its limit is the maximum number of bad rows
      */
     record Collect(CollectionAccumulator<BadRow> rows) implements BadRows {
         @Override
@@ -58,9 +58,9 @@ public sealed interface BadRows extends Serializable {
     }
 
     /**
-     * They are counted apart from lines that were repaired.
+     * They are counted separately from lines that were repaired.
      *
-     * @param rows what else happens to them
+     * @param rows the policy that handles them
      */
     record Counted(BadRows rows, LongAccumulator leftOut) implements BadRows {
         @Override

@@ -63,7 +63,7 @@ final class CommitProtocol {
         throw contended();
     }
 
-    /** False once another commit has fenced the job. */
+    /** Returns false once another commit has fenced the job. */
     boolean isRegistered(String job) throws IOException {
         return exists(job + JOB);
     }

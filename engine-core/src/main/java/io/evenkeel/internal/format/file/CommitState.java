@@ -63,7 +63,7 @@ record CommitState(Set<String> names) {
                 entries.stream().map(entry -> entry.path().name()).collect(Collectors.toUnmodifiableSet()));
     }
 
-    /** The entries of {@code _temporary}, which need not exist. */
+    /** Returns the entries of {@code _temporary}, which need not exist. */
     static List<FileStatus> entries(StorePath output) throws IOException {
         try {
             return output.store().list(output.resolve(OutputDirectory.ATTEMPTS), name -> true);
@@ -80,27 +80,27 @@ record CommitState(Set<String> names) {
         return names.stream().filter(name -> name.endsWith(suffix)).sorted().toList();
     }
 
-    /** Whether no job is registered or committing. */
+    /** Returns whether no job is registered or committing. */
     boolean isIdle() {
         return endingWith(JOB).isEmpty() && !hasIntent();
     }
 
-    /** Whether a job is preparing or applying a commit. */
+    /** Returns whether a job is preparing or applying a commit. */
     boolean hasIntent() {
         return !endingWith(INTENT).isEmpty() || has(LEGACY_MANIFEST);
     }
 
-    /** Whether a commit has been proposed and is not complete. */
+    /** Returns whether a commit has been proposed and is not complete. */
     boolean hasProposal() {
         return leader().isPresent() || has(LEGACY_MANIFEST);
     }
 
-    /** The vote of the highest round; the job id breaks ties. */
+    /** Returns the vote of the highest round; the job id breaks ties. */
     Optional<Vote> leader() {
         return votes().max(Comparator.comparingInt(Vote::round).thenComparing(Vote::job));
     }
 
-    /** Whether a vote is two rounds ahead of all other jobs, including those that have not voted yet. */
+    /** Returns whether a vote is two rounds ahead of all other jobs, including those that have not voted yet. */
     boolean isDecisive(Vote leader) {
         return leader.round() >= 2
                 && votes().allMatch(vote -> vote.job().equals(leader.job()) || vote.round() <= leader.round() - 2);

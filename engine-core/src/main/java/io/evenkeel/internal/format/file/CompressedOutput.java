@@ -7,7 +7,7 @@ import java.util.zip.GZIPOutputStream;
 import net.jpountz.lz4.LZ4FrameOutputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 
-/** Streams that pack what is written to them. */
+/** Compressing output streams. */
 final class CompressedOutput {
 
     private static final int BUFFER_BYTES = 1 << 16;
@@ -15,7 +15,7 @@ final class CompressedOutput {
     private CompressedOutput() {}
 
     /**
-     * Makes one that packs in parts that can be unpacked each by itself, where the format has such; closing it writes the end and
+     * Returns a stream that compresses in independent units if the format has them; closing it finishes the stream and
      * closes the target.
      */
     static OutputStream of(Compression compression, OutputStream target) throws IOException {

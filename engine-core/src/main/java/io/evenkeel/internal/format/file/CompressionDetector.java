@@ -15,49 +15,49 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out how files are packed, by the first {@link #HEAD_BYTES} bytes of each. An archive of the zip format
- * stands for its files, wherever in its directories they lie, except those that a directory would leave out, too. Stateless.
+ * Detects the compression of files from the first {@link #HEAD_BYTES} bytes of each. A zip archive expands to its files
+ * at any depth, except those that a directory listing would skip. Stateless.
  */
 public final class CompressionDetector {
 
-    /** How much of a file is looked at. */
+    /** The number of bytes examined per file. */
     public static final int HEAD_BYTES = 1 << 16;
 
-    /** How often a file may be packed again inside of another one. */
+    /** The maximum number of nested compression layers. */
     private static final int MAX_LAYERS = 4;
 
     private CompressionDetector() {}
 
-    /** Finds out more of a file, in the same look at its beginning. Thread-safe. */
+    /** Detects further properties of a file from the same read of its head. Thread-safe. */
     @FunctionalInterface
     public interface Look<T> {
 
         /**
-         * Looks at a file.
+         * Examines a file.
          *
-         * @param file with how it is packed
-         * @param head its first {@link #HEAD_BYTES} bytes, unpacked, or all if there are fewer; none if they can't be unpacked,
-         *     which whoever reads the file says
+         * @param file with its detected compression
+         * @param head its first {@link #HEAD_BYTES} decompressed bytes, or all if there are fewer; empty if
+         *     decompression fails, which the file's reader reports
          */
         T at(InputFile file, byte[] head);
     }
 
-    /** Lists an input as {@link InputListing} does, with how its files are packed. */
+    /** Lists an input as {@link InputListing} does, with the compression of its files. */
     public static List<FilePiece> list(String input, Optional<Packing> said) {
         return list(input, said, (file, head) -> file.whole());
     }
 
     /**
-     * Lists an input, and finds out more of each file.
+     * Lists an input, and examines each file.
      *
-     * @param said how the files are packed, whatever they look like
+     * @param said the configured compression, which overrides detection
      * @throws EngineException naming the path
      */
     public static <T> List<T> list(String input, Optional<Packing> said, Look<T> look) {
         return look(InputListing.list(input), said, look);
     }
 
-    /** Looks at files that were listed. */
+    /** Examines files that were already listed. */
     public static <T> List<T> look(List<FilePiece> files, Optional<Packing> said, Look<T> look) {
         return files.parallelStream()
                 .flatMap(piece -> look(piece.file(), said, look))
@@ -86,7 +86,7 @@ public final class CompressionDetector {
                 : Stream.of(unpacked(file, head, look));
     }
 
-    /** Looks at what a file holds, and at what that holds. */
+    /** Detects the nested compression layers of a file, and examines its content. */
     private static <T> T unpacked(InputFile packed, byte[] firstBytes, Look<T> look) {
         String name = packed.name().substring(packed.name().lastIndexOf('/') + 1);
         InputFile file = packed;
@@ -134,7 +134,7 @@ public final class CompressionDetector {
         return seen.stream().map(archive::withEntry);
     }
 
-    /** Documents of office programs are archives, too, and none of their files is what somebody wants to read. */
+    /** Office documents are zip archives too, but their entries are not useful input. */
     private static void refuseDocument(InputFile file, List<String> names) {
         boolean isSheet = names.contains("xl/workbook.xml") || names.contains("xl/workbook.bin");
         if (isSheet || names.contains("[Content_Types].xml") || names.contains("META-INF/manifest.xml")) {

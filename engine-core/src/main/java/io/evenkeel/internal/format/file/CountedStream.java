@@ -3,7 +3,7 @@ package io.evenkeel.internal.format.file;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** A file's stream that counts what went into it. Confined to the task's thread; closes the file, once. */
+/** A file's stream that counts the bytes written. Confined to the task's thread; closes the file, once. */
 public final class CountedStream extends OutputStream {
 
     private final OutputStream file;
@@ -39,7 +39,7 @@ public final class CountedStream extends OutputStream {
         }
     }
 
-    /** How many bytes were written. */
+    /** Returns the number of bytes written. */
     public long bytes() {
         return bytes;
     }

@@ -7,8 +7,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The splits of a source. They stay at the driver, and travel one by one with the tasks: with the source goes only how many
- * there are. Immutable.
+ * The splits of a source. They stay at the driver, and travel one by one with the tasks: only their number travels with
+ * the source. Immutable.
  */
 public final class DriverSplits<S extends Serializable> implements Serializable {
 
@@ -19,7 +19,7 @@ public final class DriverSplits<S extends Serializable> implements Serializable 
     private final transient @Nullable List<StoredFile> files;
 
     /**
-     * @param source what the source is called in the error of one who asks elsewhere than at the driver
+     * @param source the source's name in the error for an access outside the driver
      * @param files that are read
      */
     public DriverSplits(String source, List<S> splits, List<FilePiece> files) {
@@ -31,7 +31,7 @@ public final class DriverSplits<S extends Serializable> implements Serializable 
         this.bytes = files.stream().mapToLong(FilePiece::length).sum();
     }
 
-    /** How many there are; known everywhere. */
+    /** Returns their number; known everywhere. */
     public int count() {
         return count;
     }
@@ -49,12 +49,12 @@ public final class DriverSplits<S extends Serializable> implements Serializable 
         return known(splits);
     }
 
-    /** For each split how much it has of something. */
+    /** Returns an amount for each split. */
     public long[] sums(ToLongFunction<S> amount) {
         return all().stream().mapToLong(amount).toArray();
     }
 
-    /** The files that are read, in order, each once. */
+    /** Returns the files that are read, in order, each once. */
     public List<StoredFile> files() {
         return known(files);
     }

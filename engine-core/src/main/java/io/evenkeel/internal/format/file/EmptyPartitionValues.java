@@ -6,9 +6,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Stores empty strings in partitioned outputs. Spark rejects a directory {@code region=} and writes such rows to the null partition.
- * So does this engine, and tells them from nulls by the file name: {@code region=__HIVE_DEFAULT_PARTITION__/part-00000.empty-0.csv}.
- * The numbers count directories upwards from the file, so they hold whichever ancestor is read. Stateless.
+ * Stores empty strings in partitioned outputs. Spark rejects a directory {@code region=} and writes such rows to the
+ * null partition. So does this engine, and distinguishes them from nulls by the file name:
+ * {@code region=__HIVE_DEFAULT_PARTITION__/part-00000.empty-0.csv}. The numbers count directories upwards from the
+ * file, so they hold whichever ancestor is read. Stateless.
  */
 final class EmptyPartitionValues {
 
@@ -17,9 +18,9 @@ final class EmptyPartitionValues {
     private EmptyPartitionValues() {}
 
     /**
-     * The path of a file within its output.
+     * Returns the path of a file within its output.
      *
-     * @param directory as {@link RowPath} gives it
+     * @param directory as {@link RowPath} returns it
      * @param name of the file, without its suffix
      */
     static String filePath(String directory, String name, String suffix) {
@@ -34,7 +35,7 @@ final class EmptyPartitionValues {
         return String.join("/", levels) + "/" + name + (mark.isEmpty() ? "" : ".empty" + mark) + suffix;
     }
 
-    /** The partition columns of a file, with the empty strings that its name records. */
+    /** Returns the partition columns of a file, with the empty strings that its name records. */
     static List<PathColumn> restored(List<PathColumn> columns, String fileName) {
         Matcher marked = MARKED.matcher(fileName);
         if (columns.isEmpty() || !marked.matches()) {

@@ -7,12 +7,12 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
-/** What a failed file operation means, in words: the JDK puts some of it into the type only. */
+/** Describes failed file operations: the JDK encodes some reasons only in the exception type. */
 public final class FileFailures {
 
     private FileFailures() {}
 
-    /** The reason, without the path. */
+    /** Returns the reason, without the path. */
     public static String reason(IOException failure) {
         if (failure instanceof AccessDeniedException) {
             return "permission denied";

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A format of files that are no text, told by a mark. Many marks are letters that a text may begin with, too, so such a file must
- * also have control characters. Immutable.
+ * A binary file format, identified by its magic bytes. Many of those are letters that text may start with too, so such
+ * a file must also have control characters. Immutable.
  *
  * @param title with its article, for messages
  * @param advice how it can be read
- * @param at where the mark stands
- * @param mark in hexadecimal digits
+ * @param at the offset of the magic bytes
+ * @param mark the magic bytes in hexadecimal
  */
 public record FileKind(String title, String advice, int at, String mark) {
 
@@ -29,7 +29,7 @@ public record FileKind(String title, String advice, int at, String mark) {
     public static final FileKind OBJECTS =
             new FileKind("an object file", "read its directory with session.objectFile(…)", 0, "45564b434b5054");
 
-    /** Its text may be all that there is. */
+    /** A PDF may consist entirely of text. */
     private static final FileKind PDF = new FileKind("a PDF document", EXPORT, 0, "255044462d");
 
     private static final List<FileKind> KNOWN = List.of(
@@ -77,7 +77,7 @@ public record FileKind(String title, String advice, int at, String mark) {
             new FileKind("a tar archive", "extract it with tar, then read its files together", 257, "7573746172"));
 
     /**
-     * The kind of a file that begins with these bytes, unpacked; empty for text, and for what has no mark that is known.
+     * Returns the kind of a file that starts with these decompressed bytes; empty for text and unknown formats.
      *
      * @param head its first bytes, at least 512 of them if there are as many
      */
@@ -88,7 +88,7 @@ public record FileKind(String title, String advice, int at, String mark) {
         return KNOWN.stream().filter(kind -> kind.begins(head)).findFirst();
     }
 
-    /** Whether a file that begins with these bytes is of this kind. */
+    /** Returns whether a file that begins with these bytes is of this kind. */
     public boolean isKindOf(byte[] head) {
         return of(head).equals(Optional.of(this));
     }
@@ -101,7 +101,10 @@ public record FileKind(String title, String advice, int at, String mark) {
                 .anyMatch(file -> isKindOf(file.file().head(CompressionDetector.HEAD_BYTES)));
     }
 
-    /** Whether a file may be of this kind that ends behind these bytes, or goes on: the mark may be cut, and all else be missing. */
+    /**
+     * Returns whether a file that starts with these bytes may be of this kind, even if it is truncated within its magic
+     * bytes.
+     */
     boolean mayBe(byte[] head) {
         byte[] bytes = HexFormat.of().parseHex(mark);
         int length = Math.min(head.length - at, bytes.length);

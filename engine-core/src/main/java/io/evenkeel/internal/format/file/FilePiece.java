@@ -8,30 +8,30 @@ import java.io.IOException;
 import java.io.Serializable;
 
 /**
- * A stretch of one file: the rows whose first byte lies in {@code [start, end)}. Immutable.
+ * A range of one file: the rows whose first byte is in {@code [start, end)}. Immutable.
  *
  * @param file of which it is a part
  * @param start first byte of the stored file
- * @param end behind the last byte
+ * @param end after the last byte
  */
 public record FilePiece(InputFile file, long start, long end) implements Serializable {
 
-    /** The same file from {@code start} to below {@code end}. */
+    /** Returns the range {@code [from, to)} of the same file. */
     public FilePiece part(long from, long to) {
         return new FilePiece(file, from, to);
     }
 
-    /** Where the file is stored, or the archive that it is in. */
+    /** Returns the path of the file, or of its archive. */
     public FilePath path() {
         return file.stored().path();
     }
 
-    /** What the file is called in messages and to programs. */
+    /** Returns the file's name for messages and programs. */
     public String name() {
         return file.name();
     }
 
-    /** How long the stored file is. */
+    /** Returns the size of the stored file. */
     public long size() {
         return file.stored().size();
     }
@@ -40,36 +40,42 @@ public record FilePiece(InputFile file, long start, long end) implements Seriali
         return end - start;
     }
 
-    /** Whether the file is packed, so that places in it are no places in what it holds and it is read from its start. */
+    /**
+     * Returns whether the file is compressed, so that stored offsets are not content offsets and it is read from its
+     * start.
+     */
     public boolean isPacked() {
         return file.isPacked();
     }
 
-    /** Whether it is a piece of a packed file that was cut between parts that can be unpacked each by itself. */
+    /** Returns whether it is a split of a compressed file that has independently decompressible units. */
     public boolean isPackedPart() {
         return isPacked() && (start > 0 || end < size());
     }
 
-    /** The unpacked bytes of the parts of a packed file that begin in this piece, and what follows. The caller closes them. */
+    /**
+     * Returns the decompressed bytes of the units that start in this piece, followed by later ones. The caller closes
+     * them.
+     */
     public ByteFeed openPackedPart() throws IOException {
         return UnitFeed.open(file.stored(), file.packings().get(0), start, end);
     }
 
     /**
-     * The unpacked bytes from a position on, which is 0 in a packed file. The caller closes them.
+     * Returns the decompressed bytes from a position, which must be 0 in a compressed file. The caller closes them.
      *
-     * @param bufferBytes how much is read at a time
+     * @param bufferBytes the read size
      */
     public ByteFeed open(long from, int bufferBytes) throws IOException {
         return file.open(from, bufferBytes);
     }
 
-    /** What to throw when the bytes can't be read on, {@code at} the position of the unpacked ones that was reached. */
+    /** Returns the exception for a read that failed at the decompressed offset {@code at}. */
     public EngineException failed(long at, IOException cause) {
         return file.failed("byte " + at + (isPacked() ? " of the decompressed text" : "") + fromWhere(), cause);
     }
 
-    /** What the places in unpacked text are counted from, for messages; empty for the beginning of a file. */
+    /** Returns the origin of decompressed offsets, for messages; empty for the start of a file. */
     public String fromWhere() {
         return isPackedPart() ? " from byte " + start + " of the compressed file" : "";
     }
@@ -83,7 +89,7 @@ public record FilePiece(InputFile file, long start, long end) implements Seriali
         file.stored().requireUnchanged();
     }
 
-    /** What to throw when the file has become another one. */
+    /** Returns the exception for a file that has changed. */
     public EngineException changed(long sizeNow) {
         return file.stored().changed(sizeNow);
     }

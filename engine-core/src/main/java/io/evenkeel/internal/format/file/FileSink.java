@@ -41,7 +41,7 @@ abstract class FileSink<T> implements ColumnSink {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // what flows is what the user's types say
+    @SuppressWarnings("unchecked") // the rows have the user's declared type
     public final boolean accept(Object row) throws Exception {
         write((T) row);
         if (++rowCount % CHECK_EVERY == 0) {

@@ -5,18 +5,18 @@ import io.evenkeel.internal.format.compression.StoredFile;
 import java.util.List;
 import java.util.Optional;
 
-/** A source that reads files, so that an output knows what it must not replace. */
+/** A source that reads files, so that an output knows which files it must not replace. */
 public interface FileSource<T> extends RowSource<T> {
 
-    /** The files it reads, in order; empty ones may be left out. Called at the driver. */
+    /** Returns the files it reads, in order; empty ones may be left out. Called at the driver. */
     List<StoredFile> files();
 
-    /** The paths that the output directory of an overwrite must not be or contain. Called at the driver. */
+    /** Returns the paths that the output directory of an overwrite must not be or contain. Called at the driver. */
     default List<StoredFile> protectedPaths() {
         return files();
     }
 
-    /** Into how many partitions files are cut depends on how many tasks run at a time: they are counted where nothing is told. */
+    /** Returns empty by default, so that rows are counted: how files are split depends on the number of task slots. */
     @Override
     default Optional<long[]> places() {
         return Optional.empty();

@@ -3,7 +3,7 @@ package io.evenkeel.internal.format.file;
 import java.io.Serializable;
 import java.util.List;
 
-/** What one partition reads: stretches of files, one after the other. Immutable. */
+/** The file ranges that one partition reads, in order. Immutable. */
 public record FileSplit(List<FilePiece> pieces) implements Serializable {
 
     /** Fewer compressed bytes are read before dividing them pays. */

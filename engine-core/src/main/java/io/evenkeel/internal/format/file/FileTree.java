@@ -10,7 +10,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/** The removal of a directory with all in it; links are removed, not followed. */
+/** Deletes directories recursively; links are removed, not followed. */
 public final class FileTree {
 
     private static final int MAX_PASSES = 5;

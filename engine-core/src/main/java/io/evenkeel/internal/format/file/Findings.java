@@ -7,12 +7,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
-/** What was found out of the files of an input, in one line for people. Confined to the driver's thread that names the input. */
+/**
+ * A one-line summary of the formats detected in an input's files. Confined to the driver's thread that defines the
+ * input.
+ */
 public final class Findings {
 
     private static final int SHOWN = 3;
 
-    /** The names of files by what they are. */
+    /** The names of files by detected format. */
     private final Map<String, List<String>> files = new LinkedHashMap<>();
 
     private boolean areUsual = true;
@@ -20,15 +23,15 @@ public final class Findings {
     /**
      * Adds a file.
      *
-     * @param what it is
-     * @param isUsual whether it is what one would take it for without a look
+     * @param what the detected format
+     * @param isUsual whether it is the default format
      */
     public void add(InputFile file, String what, boolean isUsual) {
         areUsual &= isUsual;
         files.computeIfAbsent(what, same -> new ArrayList<>()).add(file.name());
     }
 
-    /** How files are packed that are looked at for nothing else. */
+    /** Returns the summary for files of which only the compression is detected. */
     static String ofPackings(List<FilePiece> files) {
         Findings findings = new Findings();
         for (FilePiece piece : files) {
@@ -38,7 +41,7 @@ public final class Findings {
         return findings.line();
     }
 
-    /** All of it; files that are the same are told together. Empty if there are none. */
+    /** Returns the summary, with files of the same format grouped; empty if there are none. */
     public String line() {
         if (files.size() == 1) {
             return files.keySet().iterator().next();

@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records of so many bytes each, one behind the other in files, as byte arrays. Files are cut between records; packed ones
- * are not cut. A file that ends inside of a record is an error. Immutable; the splits stay at the driver.
+ * Reads consecutive fixed-length records from files as byte arrays. Files are split between records; compressed files
+ * are not split. A file that ends inside of a record is an error. Immutable; the splits stay at the driver.
  */
 public final class FixedLengthSource implements FileSource<byte[]> {
 
@@ -35,11 +35,11 @@ public final class FixedLengthSource implements FileSource<byte[]> {
     }
 
     /**
-     * Lists an input as {@link InputListing} does and cuts it.
+     * Lists an input as {@link InputListing} does and splits it.
      *
      * @param recordBytes how long a record is
      * @param minPartitions how many partitions are wanted at least
-     * @param minSplitBytes files are not cut into pieces smaller than this
+     * @param minSplitBytes files are not split into pieces smaller than this
      * @param maxSplitBytes how much one partition reads at most
      * @throws EngineException naming the file whose length is no multiple
      */
@@ -64,7 +64,7 @@ public final class FixedLengthSource implements FileSource<byte[]> {
         return new FixedLengthSource(input, recordBytes, splits, files);
     }
 
-    /** The records whose first byte lies in the piece. */
+    /** Returns the range of the records whose first byte is in the piece. */
     private static FilePiece aligned(FilePiece piece, int recordBytes) {
         return piece.isPacked()
                 ? piece
@@ -140,13 +140,13 @@ public final class FixedLengthSource implements FileSource<byte[]> {
         private @Nullable FilePiece piece;
         private @Nullable ByteFeed bytes;
 
-        /** What is read and not given yet. */
+        /** The bytes read but not yet returned. */
         private final byte[] buffer = new byte[BUFFER_BYTES];
 
         private int next;
         private int limit;
 
-        /** How many bytes of the piece were given. */
+        /** The number of the piece's bytes already returned. */
         private long given;
 
         private int sinceCheck;

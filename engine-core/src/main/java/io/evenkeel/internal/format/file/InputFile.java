@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
  *
  * @param stored the file, or the archive that it is in
  * @param entry its name in the archive; empty for a file that is in none
- * @param packings how its bytes are packed, the outermost way first; empty if they are not, or nobody has looked
- * @param columns that its path has, from the directory on that the input names
+ * @param packings its compression layers, outermost first; empty if it is uncompressed or not yet examined
+ * @param columns the partition columns in its path below the input directory
  */
 public record InputFile(StoredFile stored, String entry, List<Packing> packings, List<PathColumn> columns)
         implements Serializable {
@@ -36,12 +36,12 @@ public record InputFile(StoredFile stored, String entry, List<Packing> packings,
         columns = List.copyOf(columns);
     }
 
-    /** A file of which nobody has looked how it is packed. */
+    /** Returns a file whose compression is not yet detected. */
     static InputFile of(StoredFile stored, List<PathColumn> columns) {
         return new InputFile(stored, "", List.of(), columns);
     }
 
-    /** The column of a name that its path has. */
+    /** Returns the partition column with this name. */
     public Optional<PathColumn> column(String name) {
         return columns.stream().filter(column -> column.name().equals(name)).findFirst();
     }
@@ -54,22 +54,25 @@ public record InputFile(StoredFile stored, String entry, List<Packing> packings,
         return new InputFile(stored, entry, found, columns);
     }
 
-    /** What it is called in messages and to programs: its path, behind which stands that in the archive. */
+    /** Returns its name for messages and programs: its path, followed by its path in the archive. */
     public String name() {
         return stored.path() + (entry.isEmpty() ? "" : "/" + entry);
     }
 
-    /** Whether places in the stored file are no places in what it holds, so that it is read from its start. */
+    /**
+     * Returns whether it is compressed or archived, so that stored offsets are not content offsets and it is read from
+     * its start.
+     */
     public boolean isPacked() {
         return !entry.isEmpty() || !packings.isEmpty();
     }
 
-    /** All of it as one piece. */
+    /** Returns the whole file as one piece. */
     public FilePiece whole() {
         return new FilePiece(this, 0, stored.size());
     }
 
-    /** Whether it is packed in several parts that can be unpacked each by itself. */
+    /** Returns whether it is compressed in several independently decompressible units. */
     public boolean hasParts() {
         try {
             return entry.isEmpty() && packings.size() == 1 && UnitFeed.canCut(stored, packings.get(0));
@@ -79,9 +82,9 @@ public record InputFile(StoredFile stored, String entry, List<Packing> packings,
     }
 
     /**
-     * The unpacked bytes from a position on, which is 0 in a packed file. The caller closes them.
+     * Returns the decompressed bytes from a position, which must be 0 in a compressed file. The caller closes them.
      *
-     * @param bufferBytes how much is read at a time
+     * @param bufferBytes the read size
      */
     public ByteFeed open(long from, int bufferBytes) throws IOException {
         ByteFeed feed = stored(from);
@@ -105,9 +108,9 @@ public record InputFile(StoredFile stored, String entry, List<Packing> packings,
     }
 
     /**
-     * The first bytes, unpacked; none of a file whose beginning can't be unpacked, which whoever reads it says.
+     * Returns the first decompressed bytes; none if decompression fails, which the file's reader reports.
      *
-     * @param most how many; fewer if there are no more
+     * @param most the maximum number of bytes
      */
     public byte[] head(int most) {
         byte[] head = new byte[isPacked() ? most : (int) Math.min(most, stored.size())];
@@ -128,7 +131,7 @@ public record InputFile(StoredFile stored, String entry, List<Packing> packings,
         return Arrays.copyOf(head, filled);
     }
 
-    /** What to throw when the bytes can't be read on, {@code at} the place that was reached, in words. */
+    /** Returns the exception for a failed read; {@code at} describes the position reached. */
     EngineException failed(String at, IOException cause) {
         if (cause instanceof DamagedFileException) {
             return new EngineException(
@@ -146,7 +149,7 @@ public record InputFile(StoredFile stored, String entry, List<Packing> packings,
                 cause);
     }
 
-    /** How it is packed, in words: {@code gzip}, or {@code zip, gzip}; empty if it is not. */
+    /** Returns its compression layers, such as {@code gzip} or {@code zip, gzip}; empty if there are none. */
     public String packedAs() {
         String layers = packings.stream().map(Packing::title).collect(Collectors.joining(", "));
         return entry.isEmpty() ? layers : layers.isEmpty() ? "zip" : "zip, " + layers;

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files that an input names, in order: a file, a directory, a pattern, or several of these with commas between
- * them. A name that exists as it stands is taken as it stands, whatever characters it has. Confined to one call.
+ * The files that an input names, in order: a file, a directory, a pattern, or a comma-separated list of these. A path
+ * that exists is taken literally, whatever characters it has. Confined to one call.
  */
 public final class InputListing {
 
@@ -99,7 +99,7 @@ public final class InputListing {
         }
     }
 
-    /** The output of a job that has died is removed when it is looked at; nobody has named it. */
+    /** Listing may remove the output of a dead job; that is not an error, because the user did not name it. */
     private void addMatch(FileStatus match) throws IOException {
         try {
             addNamed(match);
@@ -126,10 +126,10 @@ public final class InputListing {
     }
 
     /**
-     * The files of a directory; there may be none where a job had nothing to write. Directories in it are looked into if their
-     * names are columns with values.
+     * Adds the files of a directory; there may be none if a job had nothing to write. It descends into partition
+     * directories.
      *
-     * @param above the columns that stand above it
+     * @param above the partition columns of its ancestors
      */
     private void addDirectory(FilePath directory, List<PathColumn> above) throws IOException {
         List<FileStatus> entries = wholeEntries(directory);
@@ -204,20 +204,20 @@ public final class InputListing {
         }
     }
 
-    /** Whether an entry of a directory is part of an input, unlike markers, checksums and unfinished copies. */
+    /** Returns whether an entry of a directory is part of an input, unlike markers, checksums and unfinished copies. */
     static boolean isData(FileStatus entry) {
         String name = entry.path().name();
         return (!PathPattern.isHidden(name) || (isHiddenColumn(name) && entry.isDirectory())) && !isToolFile(entry);
     }
 
-    /** Whether a name is that of a log that lists the valid files of its table. */
+    /** Returns whether a name is that of a log that lists the valid files of its table. */
     static boolean isTableLog(String name) {
         return LOG_NAMES.contains(name);
     }
 
     /**
-     * Whether an entry is a file that Hadoop's shell is still copying, or the marker that Amazon EMR puts next to each
-     * directory. In a partition directory such a suffix is part of the value.
+     * Returns whether an entry is a file that Hadoop's shell is still copying, or the marker that Amazon EMR puts next
+     * to each directory. In a partition directory such a suffix is part of the value.
      */
     private static boolean isToolFile(FileStatus entry) {
         String name = entry.path().name();
@@ -233,7 +233,7 @@ public final class InputListing {
         return name.matches("_[^=]+=.*");
     }
 
-    /** What is in a directory, where an output that was begun to take its place there has done so. */
+    /** Returns a directory's entries, after any commit that had started to replace it is complete. */
     private List<FileStatus> wholeEntries(FilePath directory) throws IOException {
         if (directory instanceof LocalPath local) {
             OutputStaging.requireWhole(local.path());
@@ -255,7 +255,7 @@ public final class InputListing {
                                 || isTableLog(name));
     }
 
-    /** Directories side by side may have others in them. */
+    /** Sibling directories may contain different partition columns. */
     private static void requireSameColumns(List<FilePiece> files) {
         for (FilePiece file : files) {
             if (!names(file).equals(names(files.get(0)))) {
@@ -268,7 +268,7 @@ public final class InputListing {
         return file.file().columns().stream().map(PathColumn::name).toList();
     }
 
-    /** The column that the name of a directory in another one says. */
+    /** Returns the partition column that a subdirectory's name encodes. */
     private static PathColumn column(
             FilePath entry, FilePath directory, List<PathColumn> above, @Nullable FilePath before) {
         PathColumn column = PathColumn.of(entry.name())
@@ -316,7 +316,7 @@ public final class InputListing {
                 .whole());
     }
 
-    /** Says why an entry of a directory is none of a file or a directory, such as a link that leads nowhere. */
+    /** Reports why an entry is neither a file nor a directory, such as a dangling link. */
     private static FileStatus lookAgain(FilePath path) {
         try {
             return path.store().look(path).orElseThrow(() -> notFound("no such file or directory:", path.toString()));

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The output of a job, a directory, from before the job to its end. Each partition is a file {@code part-NNNNN}, with an ending
- * that tells its format; {@code _SUCCESS} comes last and says that all are there.
+ * The output of a job, a directory, from before the job to its end. Each partition is a file {@code part-NNNNN}, with
+ * the extension of its format; {@code _SUCCESS} comes last and marks the output as complete.
  *
  * <p>Confined to the driver's thread that runs the job. Ends exactly once, with {@link #commit} or {@link #abort}.
  */
@@ -31,10 +31,10 @@ public sealed interface JobOutput permits OutputDirectory, StoreOutput {
      * Makes a directory ready to be written to.
      *
      * @param path where the output goes, on the local disk or in another store
-     * @param overwrite whether a directory that is there is replaced
+     * @param overwrite whether an existing directory is replaced
      * @param inputs files that the job reads
-     * @throws EngineException {@code OUTPUT_EXISTS}, {@code OUTPUT_NOT_WRITABLE}, or {@code INVALID_ARGUMENT} if the job
-     *     reads what it would replace
+     * @throws EngineException {@code OUTPUT_EXISTS}, {@code OUTPUT_NOT_WRITABLE}, or {@code INVALID_ARGUMENT} if the
+     *     job reads what it would replace
      */
     static JobOutput prepare(String path, boolean overwrite, Collection<StoredFile> inputs) {
         List<FilePath> read = overwrite ? resolveMounts(inputs) : List.of();
@@ -82,48 +82,48 @@ public sealed interface JobOutput permits OutputDirectory, StoreOutput {
         }
     }
 
-    /** Where the output is in the end. */
+    /** Returns the final location of the output. */
     FilePath location();
 
     /**
-     * Where the tasks write.
+     * Returns the target to which tasks write.
      *
-     * @param files how files are made on the local disk
+     * @param files how files are created on the local disk
      */
     OutputTarget target(OutputFiles files);
 
-    /** What each task does with its rows. */
+    /** Returns the action with which each task writes its rows. */
     default <T> PartFileOutput<T> writer(RowFormat<T> format, Compression compression) {
         return new PartFileOutput<>(target(OutputFiles.ofThisMachine()), format, compression);
     }
 
-    /** The same for rows that come in the order of their places: directories in the output, in which each task has a file. */
+    /** Returns the action for rows that are sorted by partition directory; each task writes one file per directory. */
     default <T> PartitionAction<T, WrittenPart> writer(
             RowFormat<T> format, Compression compression, SerializableFunction<? super T, String> place) {
         return new PlacedOutput<>(target(OutputFiles.ofThisMachine()), format, compression, place);
     }
 
     /**
-     * Ends the output well, once all is there that the tasks wrote: puts it in its place and marks it as complete. On failure the
-     * caller aborts.
+     * Commits the output once all that the tasks wrote is present: moves it into place and marks it as complete. On
+     * failure the caller aborts.
      *
-     * @param parts what the tasks answered, one for each partition, in any order
+     * @param parts the task results, one for each partition, in any order
      * @param partitions how many there are; they are numbered from 0
-     * @param runs names that {@link #hasRun} finds in the output as soon as it counts
+     * @param runs names that {@link #hasRun} finds in the output as soon as it is committed
      */
     void commit(Collection<WrittenPart> parts, int partitions, List<String> runs);
 
-    /** The same for an output of no run that has a name. */
+    /** Commits an output without a named run. */
     default void commit(Collection<WrittenPart> parts, int partitions) {
         commit(parts, partitions, List.of());
     }
 
     /**
-     * Whether the output of a run stands in a directory. What a program has begun to put in its place that died is completed
-     * before; what it had not is never put there any more.
+     * Returns whether a directory holds the output of a run. A commit that a dead program had started is completed
+     * first; one that it had not started is never applied.
      *
      * @param directory a {@link FilePath#uri}
-     * @throws EngineException if a job writes to it now, so that it can't be told, or it can't be read
+     * @throws EngineException if a job writes to it now, so that the answer is unknown, or it can't be read
      */
     static boolean hasRun(URI directory, String run) {
         FilePath output = FilePath.of(directory);
@@ -140,11 +140,14 @@ public sealed interface JobOutput permits OutputDirectory, StoreOutput {
         }
     }
 
-    /** The empty file that says in an output which run has written it. */
+    /** Returns the name of the empty marker file that records which run wrote an output. */
     static String markOf(String run) {
         return "_run-" + run;
     }
 
-    /** Removes all that the job made; a directory it was to replace is as it was. Failures join the cause. */
+    /**
+     * Removes everything that the job created; a directory it was to replace is unchanged. Failures are added to the
+     * cause.
+     */
     void abort(Throwable cause);
 }

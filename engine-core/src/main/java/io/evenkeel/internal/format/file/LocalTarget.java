@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A directory of the local disk. An attempt writes only under names of its own, and the driver takes the files of the
- * attempts that it has accepted. So an attempt that was taken for lost cannot replace the files of its retry. Immutable.
+ * A directory of the local disk. An attempt writes only under names of its own, and the driver collects the files of
+ * the attempts that it has accepted. So an attempt that was presumed lost cannot replace the files of its retry.
+ * Immutable.
  *
- * @param directory holds one for the attempts
- * @param files how files are made
+ * @param directory contains the directory of the attempts
+ * @param files how files are created
  */
 public record LocalTarget(URI directory, OutputFiles files) implements OutputTarget {
 

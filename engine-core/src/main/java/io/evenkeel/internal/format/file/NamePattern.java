@@ -4,17 +4,17 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * The name of a file or directory with wildcards: {@code *}, {@code ?}, {@code [a-z]}, {@code [!a-z]}, and a backslash before a
- * character that is meant as it stands. Stateless.
+ * The name of a file or directory with wildcards: {@code *}, {@code ?}, {@code [a-z]}, {@code [!a-z]}, and a backslash
+ * that escapes the next character. Stateless.
  */
 final class NamePattern {
 
     private NamePattern() {}
 
     /**
-     * Tells which names match.
+     * Returns a predicate for the matching names.
      *
-     * @throws IllegalArgumentException saying what is wrong with the pattern
+     * @throws IllegalArgumentException with the reason if the pattern is invalid
      */
     static Predicate<String> of(String pattern) {
         StringBuilder regex = new StringBuilder();
@@ -39,7 +39,7 @@ final class NamePattern {
         return Pattern.compile(regex.toString(), Pattern.DOTALL).asMatchPredicate();
     }
 
-    /** One of some characters, or any but these. */
+    /** Appends a character class, which may be negated. */
     private static void appendClass(String letters, StringBuilder regex) {
         boolean isNegated = letters.length() > 1 && (letters.charAt(0) == '!' || letters.charAt(0) == '^');
         regex.append(isNegated ? "[^" : "[");

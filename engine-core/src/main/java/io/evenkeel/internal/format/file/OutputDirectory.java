@@ -19,23 +19,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An output on the local disk. Files appear when all are written. What they replace stays as it is until then, and is there again if they can't take its place. A
- * directory that is there stays itself, with its rights; it may be a mount point.
+ * An output on the local disk. Files appear when all are written. The files that they replace are unchanged until then,
+ * and are restored if the commit fails. An existing directory is retained, with its permissions; it may be a mount
+ * point.
  *
  * <p>Confined to the driver's thread that runs the job. Ends exactly once, with {@link #commit} or {@link #abort}.
  */
 public final class OutputDirectory implements JobOutput {
 
-    /** Where attempts write, inside the directory. */
+    /** The subdirectory in which attempts write. */
     public static final String ATTEMPTS = "_temporary";
 
-    /** The name of the empty file that says that an output is complete. */
+    /** The name of the empty file that marks an output as complete. */
     public static final String SUCCESS = "_SUCCESS";
 
     private final Path output;
     private final OutputStaging staging;
 
-    /** What was made on the way, outermost first. */
+    /** The directories that were created for it, outermost first. */
     private final List<Path> created;
 
     /** Null if the output is the whole directory. */
@@ -51,17 +52,17 @@ public final class OutputDirectory implements JobOutput {
     /**
      * Makes the directory ready to be written to.
      *
-     * @param path where the output goes; parent directories are made
-     * @param overwrite whether a directory that is there is replaced
+     * @param path where the output goes; parent directories are created
+     * @param overwrite whether an existing directory is replaced
      * @param inputs files that the job reads
-     * @throws EngineException {@code OUTPUT_EXISTS}, {@code OUTPUT_NOT_WRITABLE}, or {@code INVALID_ARGUMENT} if the job
-     *     reads what it would replace
+     * @throws EngineException {@code OUTPUT_EXISTS}, {@code OUTPUT_NOT_WRITABLE}, or {@code INVALID_ARGUMENT} if the
+     *     job reads what it would replace
      */
     public static OutputDirectory prepare(String path, boolean overwrite, Collection<Path> inputs) {
         return prepare(path, overwrite, inputs, OutputStaging.Renaming.ORDINARY);
     }
 
-    /** The same with a say in how files are renamed. */
+    /** Prepares the directory with a custom rename operation. */
     static OutputDirectory prepare(
             String path, boolean overwrite, Collection<Path> inputs, OutputStaging.Renaming renaming) {
         return prepare(path, overwrite, inputs, null, renaming);
@@ -130,12 +131,12 @@ public final class OutputDirectory implements JobOutput {
                 cause);
     }
 
-    /** Where the tasks write. */
+    /** Returns the directory in which tasks write. */
     public Path workingPath() {
         return staging.files();
     }
 
-    /** Where the output is in the end. */
+    /** Returns the final location of the output. */
     public Path path() {
         return output;
     }
@@ -150,7 +151,7 @@ public final class OutputDirectory implements JobOutput {
         return new LocalTarget(workingPath().toUri(), files);
     }
 
-    /** Checks before that each partition's file is there as its task left it. */
+    /** Commits after checking that each partition's file is as its task left it. */
     @Override
     public void commit(Collection<WrittenPart> parts, int partitions, List<String> runs) {
         try {
@@ -212,7 +213,7 @@ public final class OutputDirectory implements JobOutput {
         staging.publish(added, replaced);
     }
 
-    /** As {@link JobOutput#hasRun} says. */
+    /** As {@link JobOutput#hasRun} specifies. */
     static boolean hasRun(Path output, String run) throws IOException {
         OutputStaging.settle(output);
         OutputStaging.requireUnused(output);
@@ -230,7 +231,7 @@ public final class OutputDirectory implements JobOutput {
         }
     }
 
-    /** How long a file is, or all files in a directory; -1 if there is neither. */
+    /** Returns the size of a file, or of all files in a directory; -1 if there is neither. */
     static long bytesOf(Path part) throws IOException {
         long bytes = Files.exists(part) ? 0 : -1;
         for (Path file : filesIn(part)) {
@@ -272,7 +273,7 @@ public final class OutputDirectory implements JobOutput {
             try {
                 Files.deleteIfExists(created.get(i));
             } catch (DirectoryNotEmptyException e) {
-                return; // Somebody else uses it by now.
+                return; // Another process uses it by now.
             } catch (IOException e) {
                 cause.addSuppressed(e);
                 return;

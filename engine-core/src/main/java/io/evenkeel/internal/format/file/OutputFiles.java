@@ -8,19 +8,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** How the files of an output are made; tests let it fail. */
+/** Creates the files of an output; tests inject failures. */
 @FunctionalInterface
 public interface OutputFiles extends Serializable {
 
-    /** Creates a file that must not be there yet. The caller closes it. */
+    /** Creates a file that must not exist yet. The caller closes it. */
     OutputStream create(Path path) throws IOException;
 
-    /** The ordinary ones. */
+    /** Returns the default implementation. */
     static OutputFiles ofThisMachine() {
         return path -> Files.newOutputStream(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     }
 
-    /** Such as only their owner can read. */
+    /** Returns an implementation whose files only their owner can read. */
     static OutputFiles ofTheOwner() {
         return path -> new OwnerFileStream(new LocalBlockFiles().create(path));
     }

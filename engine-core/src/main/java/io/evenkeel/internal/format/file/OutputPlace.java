@@ -23,12 +23,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.LoggerFactory;
 
-/** Where an output may go. */
+/** Resolves and validates output paths. */
 final class OutputPlace {
 
     private OutputPlace() {}
 
-    /** The absolute path; of a directory that exists, or a link to one, the real path. */
+    /** Returns the absolute path; the real path for an existing directory or a link to one. */
     static Path resolve(String text) {
         if (text.isBlank()) {
             throw new EngineException(ErrorCode.INVALID_ARGUMENT, "an output needs a path, not an empty string");
@@ -58,7 +58,7 @@ final class OutputPlace {
         return path;
     }
 
-    /** Refuses to replace what the job reads, and directories in which somebody lives. */
+    /** Rejects replacing the job's input, or a directory that contains the working or home directory. */
     static void requireReplaceable(Path output, Collection<Path> inputs) {
         if (real(Path.of("")).startsWith(output)
                 || real(Path.of(System.getProperty("user.home"))).startsWith(output)) {
@@ -123,7 +123,7 @@ final class OutputPlace {
         }
     }
 
-    /** Refuses a directory with another file system in it, which can't be moved. */
+    /** Rejects a directory with another file system in it, which can't be moved. */
     private static void requireNoMountBelow(Path output) {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(output, Files::isDirectory)) {
             for (Path entry : entries) {

@@ -6,7 +6,7 @@ import io.evenkeel.internal.config.Setting;
 /** The settings of file outputs. */
 public final class OutputSettings {
 
-    /** What an overwrite of a partitioned table replaces. */
+    /** The scope of an overwrite of a partitioned table. */
     public enum PartitionOverwriteMode {
         STATIC,
         DYNAMIC

@@ -22,14 +22,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where an output is put together, inside the directory that it is for: so the directory itself stays, with its rights, whether
- * it is a mount point or not, and files only have to be renamed within it.
+ * The staging area of an output, inside the output directory. So that directory is retained with its permissions,
+ * whether it is a mount point or not, and files only have to be renamed within it.
  *
  * <pre>
- * out/part-00000 …                                    the old output, until the new one is whole
+ * out/part-00000 …                                    the old output, until the new one is complete
  * out/_temporary/evenkeel-output-PID-START-RANDOM/
  *     owner                                           locked as long as the job's process lives
- *     made                                            the job has made the directory that the output is for
+ *     made                                            the job has created the output directory
  *     new/part-00000 …                                the new output
  *     discarded/                                      the files of attempts that were not accepted, until they are deleted
  *     clearing                                        the old output is being moved to old/
@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
  *     renames                                         instead of these two, if only some files change: a {@link RenameJournal}
  * </pre>
  *
- * <p>The new output counts from when {@code clearing} or {@code renames} is there. Whatever happens to the process from then on, each step can be
- * gone on from: whoever reads or writes the output next does so. What a process has left that died before is removed.
+ * <p>The new output is committed once {@code clearing} or {@code renames} exists. From then on every step is resumable,
+ * and the next reader or writer of the output resumes it. The leftovers of a process that died earlier are removed.
  *
  * <p>Confined to one thread.
  */
@@ -52,7 +52,9 @@ final class OutputStaging {
     private static final String FILLING = "filling";
     private static final String RENAMES = "renames";
 
-    /** What is in an output directory and no part of an output; a file system has the second one at its top. */
+    /**
+     * The entries of an output directory that are not part of the output; the second is at the root of a file system.
+     */
     private static final Set<String> APART = Set.of(OutputDirectory.ATTEMPTS, "lost+found");
 
     /** Renames a file or directory; tests let the process die there. */
@@ -77,10 +79,10 @@ final class OutputStaging {
     }
 
     /**
-     * Makes the place for a new output.
+     * Creates the staging area for a new output.
      *
      * @param output a directory
-     * @param isMade whether the job has made it
+     * @param isMade whether the job has created it
      * @throws EngineException if another job writes to it
      */
     static OutputStaging create(Path output, boolean isMade, Renaming renaming) throws IOException {
@@ -110,7 +112,7 @@ final class OutputStaging {
                 "another job is writing to " + output + "; " + advice + ". If there is no such job, remove " + place);
     }
 
-    /** Refuses a directory that a job writes to which lives. */
+    /** Rejects a directory that a live job is writing to. */
     static void requireUnused(Path output) throws IOException {
         List<Path> places = places(output);
         if (!places.isEmpty()) {
@@ -156,7 +158,7 @@ final class OutputStaging {
         return found;
     }
 
-    /** Where the tasks write. */
+    /** Returns the directory in which tasks write. */
     Path files() {
         return place.resolve(NEW);
     }
@@ -174,7 +176,7 @@ final class OutputStaging {
         }
     }
 
-    /** Puts the new output in the place of the old one. If that fails, the old one is back. */
+    /** Replaces the old output with the new one. On failure, the old one is restored. */
     void publish() throws IOException {
         try {
             Files.createFile(place.resolve(CLEARING));
@@ -196,7 +198,7 @@ final class OutputStaging {
     }
 
     /**
-     * Adds files to the output and removes others. If that fails, the old output is back.
+     * Adds files to the output and removes others. If that fails, the old output is restored.
      *
      * @param added renames from {@link #files} into the output
      */
@@ -223,7 +225,7 @@ final class OutputStaging {
         return Stream.of(CLEARING, FILLING, RENAMES).anyMatch(name -> Files.exists(place.resolve(name)));
     }
 
-    /** Goes on with what was begun, from whatever step it stands at. */
+    /** Resumes a started commit from its current step. */
     private void complete() throws IOException {
         if (Files.exists(place.resolve(CLEARING))) {
             Path old = place.resolve(OLD);
@@ -236,7 +238,7 @@ final class OutputStaging {
         }
     }
 
-    /** The same steps backwards, each of which {@link #complete} could go on from. */
+    /** Rolls back in reverse order; {@link #complete} can resume from each step. */
     private void takeBack() throws IOException {
         if (Files.exists(place.resolve(FILLING))) {
             moveAll(output, files(), true);
@@ -265,7 +267,7 @@ final class OutputStaging {
         }
     }
 
-    /** Some file systems of layers can't rename a directory of a lower one, but what is in it. */
+    /** Some overlay file systems can't rename a directory of a lower layer, only its entries. */
     private void move(Path from, Path to) throws IOException {
         try {
             renaming.rename(from, to);
@@ -282,7 +284,7 @@ final class OutputStaging {
     }
 
     /**
-     * Removes the place with all in it, unless a replacement was begun that could neither be completed nor taken back: then it is
+     * Removes the staging area, unless it has a started commit that could be neither completed nor rolled back; that is
      * left for the next job.
      */
     void remove(Throwable cause) {
@@ -293,7 +295,7 @@ final class OutputStaging {
         }
     }
 
-    /** The same where nothing has failed yet; what the output has replaced goes with it. */
+    /** Removes the staging area, including the replaced output, when nothing has failed yet. */
     void remove() throws IOException {
         try (owner) {
             if (isBegun(place) || journal().isOpen()) {
@@ -318,7 +320,7 @@ final class OutputStaging {
         }
     }
 
-    /** Completes or removes what processes have left in a directory that died as they wrote an output. */
+    /** Completes or removes the staging areas of processes that died while writing to a directory. */
     static void settle(Path output) throws IOException {
         for (Path place : places(output)) {
             Optional<OwnerFile> owner = OwnerFile.takeOver(place);
@@ -350,7 +352,7 @@ final class OutputStaging {
     }
 
     /**
-     * Makes sure that what is in a directory is one output and not parts of two.
+     * Checks that a directory holds one output and not parts of two.
      *
      * @throws EngineException with {@link ErrorCode#INPUT_UNREADABLE} if its files are being replaced
      */

@@ -20,8 +20,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Writes a partition's rows to a file and publishes it when the driver agrees. An attempt that fails or is not chosen leaves no
- * file. Immutable; made by {@link JobOutput}.
+ * Writes a partition's rows to a file and publishes it when the driver authorizes the commit. An attempt that fails or
+ * is not chosen leaves no file. Immutable; created by {@link JobOutput}.
  */
 public record PartFileOutput<T>(OutputTarget target, RowFormat<T> format, Compression compression)
         implements PartitionAction<T, WrittenPart> {

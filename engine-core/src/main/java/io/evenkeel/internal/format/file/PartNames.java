@@ -10,7 +10,7 @@ final class PartNames {
 
     private PartNames() {}
 
-    /** A mark that stays unique however many jobs add files to one directory. */
+    /** Returns a mark that stays unique however many jobs add files to one directory. */
     static String uniqueMark() {
         return UUID.randomUUID().toString().replace("-", "");
     }
@@ -24,7 +24,7 @@ final class PartNames {
         return mark.isEmpty() ? name : name.substring(0, digits) + "-" + mark + name.substring(digits);
     }
 
-    /** Whether this engine names its files so. Spark's names have a UUID with dashes. */
+    /** Returns whether a file name follows this engine's pattern. Spark's names have a UUID with dashes. */
     static boolean isOwn(String fileName) {
         return OWN.matcher(fileName).matches();
     }

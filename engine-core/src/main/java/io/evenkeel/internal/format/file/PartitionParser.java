@@ -11,8 +11,8 @@ public interface PartitionParser {
     PartitionParser TEXT = (type, text) -> Optional.of(text);
 
     /**
-     * Returns a text that is the same for all notations of a value, or the text itself if it is no value of the type.
-     * Returns empty if the text may stand for a value of the type, but it is unknown for which.
+     * Returns a string that is the same for all notations of a value, or the input itself if it is not a value of the
+     * type. Returns empty if the text may stand for a value of the type, but it is unknown for which.
      */
     Optional<String> normalize(ScalarType type, String text);
 }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A column whose value stands in the path of a file, as Hive and Spark write it: {@code sales/dt=2026-12-01/part-0.csv}.
- * Immutable.
+ * A partition column, whose value is in the path of a file, as Hive and Spark write it:
+ * {@code sales/dt=2026-12-01/part-0.csv}. Immutable.
  *
  * @param value of all rows of the file; null for {@code __HIVE_DEFAULT_PARTITION__}
  */
@@ -16,7 +16,7 @@ public record PathColumn(String name, @Nullable String value) implements Seriali
 
     static final String NOTHING = "__HIVE_DEFAULT_PARTITION__";
 
-    /** What the name of a directory says; empty if it is no column. */
+    /** Parses a directory name; returns empty if it is not a partition directory. */
     static Optional<PathColumn> of(String directory) {
         int equals = directory.indexOf('=');
         if (equals < 1) {
@@ -48,7 +48,7 @@ public record PathColumn(String name, @Nullable String value) implements Seriali
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    /** As it stands in paths, but for escapes. */
+    /** Returns the form used in paths, without escapes. */
     @Override
     public String toString() {
         return name + "=" + (value == null ? NOTHING : value);

@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
 
 /**
  * A path with wildcards: {@code *}, {@code ?} and {@code [a-z]} within a name, {@code {one,two}} anywhere, a backslash
- * before a character that is meant as it stands. A wildcard at the start of a name does not match names that start with
- * {@code _} or {@code .}. Confined to one thread.
+ * that escapes the next character. A wildcard at the start of a name does not match names that start with {@code _} or
+ * {@code .}. Confined to one thread.
  */
 final class PathPattern {
 
-    /** The top of a store, and what is below it. */
+    /** Matches the root of a store and the path below it. */
     private static final Pattern STORE = Pattern.compile("([a-zA-Z][a-zA-Z0-9+.-]+://[^/]*/)(.*)", Pattern.DOTALL);
 
     private final List<String> alternatives;
@@ -36,7 +36,7 @@ final class PathPattern {
         return text.chars().anyMatch(character -> "*?[{\\".indexOf(character) >= 0);
     }
 
-    /** What exists and matches, in the order of its name, each once. */
+    /** Returns the distinct existing matches, sorted by name. */
     Collection<FileStatus> matches() throws IOException {
         Map<FilePath, FileStatus> found = new TreeMap<>();
         for (String alternative : alternatives) {
@@ -92,12 +92,12 @@ final class PathPattern {
         }
     }
 
-    /** Names that inputs leave out: marks such as {@code _SUCCESS}, hidden files, and what some file systems have at their top. */
+    /** Returns whether inputs skip a name: markers such as {@code _SUCCESS}, hidden files, and {@code lost+found}. */
     static boolean isHidden(String name) {
         return name.startsWith("_") || name.startsWith(".") || name.equals("lost+found");
     }
 
-    /** Splits at the commas that stand outside of braces. */
+    /** Splits at the commas outside of braces. */
     static List<String> splitList(String text) {
         List<String> parts = new ArrayList<>();
         int depth = 0;
@@ -120,7 +120,7 @@ final class PathPattern {
         return parts;
     }
 
-    /** The pattern without braces: one for each choice, so that a brace may hold slashes. */
+    /** Returns one pattern for each choice in braces, so that a choice may contain slashes. */
     private static List<String> expand(String pattern) {
         int open = unescaped(pattern, '{', 0);
         if (open < 0) {

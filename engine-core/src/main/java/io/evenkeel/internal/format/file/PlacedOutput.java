@@ -14,8 +14,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a partition's rows, which come in the order of their places, to a file in the directory of each place, one after the
- * other. The files are published together. Immutable.
+ * Writes a partition's rows, which are sorted by partition directory, to one file per directory. The files are
+ * published together. Immutable.
  *
  * @param place the directory that a row belongs to
  */
@@ -88,7 +88,7 @@ record PlacedOutput<T>(
         }
 
         @Override
-        @SuppressWarnings("unchecked") // what flows is what the user's types say
+        @SuppressWarnings("unchecked") // the rows have the user's declared type
         void writeAll(SelectedRows rows) throws Exception {
             IntPredicate continues = place instanceof RowPath<? super T> typed ? typed.continues(rows) : row -> false;
             for (int from = 0, to = 1; from < rows.size(); from = to++) {

@@ -35,7 +35,7 @@ record RenameJournal(Path table, Path file, Renaming renaming) {
     /** The rename of one file. */
     record Move(Path from, Path to) {}
 
-    /** Whether a commit is recorded and neither completed nor rolled back. */
+    /** Returns whether a commit is recorded and neither completed nor rolled back. */
     boolean isOpen() throws IOException {
         return exists(file);
     }
@@ -107,7 +107,7 @@ record RenameJournal(Path table, Path file, Renaming renaming) {
         }
     }
 
-    /** Ends with a slash, as the table is a directory. URIs keep names exact that the machine's charset cannot decode. */
+    /** Ends with a slash, as the table is a directory. URIs preserve names that the machine's charset cannot decode. */
     private String tableUri() {
         return table.toUri().toString();
     }

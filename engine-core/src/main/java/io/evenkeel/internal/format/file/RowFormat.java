@@ -7,10 +7,10 @@ import java.io.OutputStream;
 import java.io.Serializable;
 import java.util.function.Supplier;
 
-/** How rows become the bytes of a file. Immutable; travels with the tasks. */
+/** Encodes rows as the bytes of a file. Immutable; travels with the tasks. */
 public interface RowFormat<T> extends Serializable {
 
-    /** The end of its files' names, such as {@code .csv}; may be empty. */
+    /** Returns the file extension, such as {@code .csv}; may be empty. */
     String suffix();
 
     /** Starts a file. The writer takes over the stream and closes it. */

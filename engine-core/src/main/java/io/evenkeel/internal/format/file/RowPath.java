@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a row belongs in a partitioned output: {@code dt=2026-12-01/country=DE}, which {@link PathColumn} reads again. Confined to
- * one thread once it is used; each task has its own.
+ * The directory of a row in a partitioned output: {@code dt=2026-12-01/country=DE}, which {@link PathColumn} parses.
+ * Confined to one thread once it is used; each task has its own.
  */
 public final class RowPath<T> implements SerializableFunction<T, String> {
 
@@ -41,7 +41,7 @@ public final class RowPath<T> implements SerializableFunction<T, String> {
     /**
      * The paths of rows that are records, maps, lists or arrays.
      *
-     * @param columns that stand in them
+     * @param columns the partition columns
      * @param fields the names of the values of lists and arrays
      */
     public RowPath(List<String> columns, List<String> fields) {

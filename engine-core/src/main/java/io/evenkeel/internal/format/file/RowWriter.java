@@ -19,7 +19,7 @@ public interface RowWriter<T> extends Closeable {
      *
      * @throws FailedRowException if the format cannot store a row
      */
-    @SuppressWarnings("unchecked") // what flows is what the user's types say
+    @SuppressWarnings("unchecked") // the rows have the user's declared type
     default void writeAll(SelectedRows rows) throws IOException, FailedRowException {
         for (int i = 0; i < rows.size(); i++) {
             try {
@@ -30,10 +30,10 @@ public interface RowWriter<T> extends Closeable {
         }
     }
 
-    /** Writes what is buffered, and what stands at the end of a file; called once, behind the last row. */
+    /** Writes the buffered data and the file's footer; called once, after the last row. */
     void finish() throws IOException;
 
-    /** In how many rows something stands in for characters that have no bytes in the file's charset. */
+    /** Returns the number of rows in which unmappable characters were replaced. */
     default long repaired() {
         return 0;
     }

@@ -6,13 +6,13 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * How files are dealt out over partitions: large ones are cut into pieces of equal size, small ones share a partition,
- * and the order of the bytes stays. Stateless.
+ * Assigns files to partitions: large files are split into equal pieces, small ones share a partition, and the byte
+ * order is preserved. Stateless.
  */
 public final class SplitPlan {
 
     /**
-     * To open a file takes about as long as to read so many bytes: many small files make more than one partition, and fewer than
+     * The cost of opening a file, in bytes read. Many small files therefore yield several partitions, but fewer than
      * there are files.
      */
     public static final long OPEN_BYTES = 1 << 16;
@@ -20,18 +20,18 @@ public final class SplitPlan {
     private SplitPlan() {}
 
     /**
-     * At least one split, which is empty if there is nothing to read.
+     * Returns at least one split, which is empty if there is nothing to read.
      *
      * @param files whole, or without their beginnings
      * @param minPartitions how many partitions are wanted at least
-     * @param minSplitBytes files are not cut into pieces smaller than this
+     * @param minSplitBytes files are not split into pieces smaller than this
      * @param maxSplitBytes how much one partition reads at most
      */
     public static List<FileSplit> of(List<FilePiece> files, int minPartitions, long minSplitBytes, long maxSplitBytes) {
         return of(files, minPartitions, minSplitBytes, maxSplitBytes, file -> !file.isPacked());
     }
 
-    /** The same where not only packed files may be such that can't be cut, or they may be cut by their packed bytes. */
+    /** Returns the splits, given which files are splittable; compressed files are split by their compressed bytes. */
     public static List<FileSplit> of(
             List<FilePiece> files,
             int minPartitions,
@@ -49,12 +49,12 @@ public final class SplitPlan {
     }
 
     /**
-     * Deals pieces out in their order: at least one list, which is empty if there are none.
+     * Packs pieces into lists in order. Returns at least one list, which is empty if there are no pieces.
      *
-     * @param bytes what a piece counts, with {@link #OPEN_BYTES} for each file that must be opened for it
-     * @param minPartitions how many lists are wanted at least; there are no more than pieces
-     * @param minSplitBytes so much may lie in one list in any case
-     * @param maxSplitBytes no more lies in one list, unless it is one piece
+     * @param bytes the weight of a piece, including {@link #OPEN_BYTES} for each file that must be opened for it
+     * @param minPartitions the minimum number of lists; there are no more than pieces
+     * @param minSplitBytes the lower bound of a list's target size
+     * @param maxSplitBytes the maximum size of a list, unless it has a single piece
      */
     public static <T> List<List<T>> pack(
             List<T> pieces, ToLongFunction<T> bytes, int minPartitions, long minSplitBytes, long maxSplitBytes) {

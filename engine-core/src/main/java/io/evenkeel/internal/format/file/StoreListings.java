@@ -22,7 +22,7 @@ final class StoreListings {
         this.commits = commits;
     }
 
-    /** All entries of a directory. */
+    /** Returns all entries of a directory. */
     List<FileStatus> entries(StorePath directory) throws IOException {
         List<FileStatus> entries = prefetched.remove(directory);
         if (entries != null && !hasWriter(entries)) {

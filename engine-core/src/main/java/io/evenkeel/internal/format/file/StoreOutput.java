@@ -104,7 +104,7 @@ final class StoreOutput implements JobOutput {
                 cause);
     }
 
-    /** Whether the directory exists, once the commits of the tables above it are complete. */
+    /** Returns whether the directory exists, once the commits of the tables above it are complete. */
     private static boolean exists(StorePath output) throws IOException {
         new UnfinishedCommits().completeAbove(output);
         Optional<FileStatus> status = output.store().look(output);
@@ -122,7 +122,7 @@ final class StoreOutput implements JobOutput {
                 "the output directory " + output + " exists; remove it, choose another, or ask to overwrite it");
     }
 
-    /** The entries of the directory, except {@code _temporary}. */
+    /** Returns the entries of the directory, except {@code _temporary}. */
     private static List<FileStatus> entries(StorePath output) throws IOException {
         try {
             return output.store().list(output, name -> !name.equals(OutputDirectory.ATTEMPTS));

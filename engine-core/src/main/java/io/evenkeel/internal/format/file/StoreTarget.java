@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A directory of another store than the local disk; the driver publishes all files at the end of the job. Immutable.
+ * A directory of a remote store; the driver publishes all files at the end of the job. Immutable.
  *
  * @param directory the output
- * @param mark what is put into the names of files, so that they are none of what they replace; may be empty
+ * @param mark added to file names, so that they differ from the replaced ones; may be empty
  */
 record StoreTarget(URI directory, String mark) implements OutputTarget {
 

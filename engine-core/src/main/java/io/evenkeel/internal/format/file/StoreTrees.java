@@ -20,7 +20,8 @@ final class StoreTrees {
     private StoreTrees() {}
 
     /**
-     * The entries of directories and of their subdirectories. Directories that disappear meanwhile are left out.
+     * Returns the entries of directories and of their subdirectories. Directories that disappear meanwhile are left
+     * out.
      *
      * @param entered selects the subdirectories by name
      */
@@ -49,7 +50,7 @@ final class StoreTrees {
         }
     }
 
-    /** The directories among the entries that have one of these names. */
+    /** Returns the directories among the entries that have one of these names. */
     static List<FilePath> directories(Collection<FileStatus> entries, Predicate<String> names) {
         return entries.stream()
                 .filter(entry -> entry.isDirectory() && names.test(entry.path().name()))
@@ -57,7 +58,10 @@ final class StoreTrees {
                 .toList();
     }
 
-    /** What must be deleted to remove these entries: all their files, and a placeholder for each empty directory. */
+    /**
+     * Returns the paths that must be deleted to remove these entries: all their files, and a placeholder for each empty
+     * directory.
+     */
     static List<FilePath> files(List<FileStatus> entries) throws IOException {
         List<FileStatus> all = new ArrayList<>(entries);
         List<FilePath> files = new ArrayList<>();
@@ -71,12 +75,12 @@ final class StoreTrees {
         return files;
     }
 
-    /** A file that never exists. Deleting it removes its directory if that is empty. */
+    /** Returns a file that never exists. Deleting it removes its directory if that is empty. */
     static FilePath placeholder(FilePath directory) {
         return directory.resolve("_placeholder");
     }
 
-    /** The directories that a path is a partition of, innermost first. */
+    /** Returns the directories that a path is a partition of, innermost first. */
     static List<StorePath> tablesAbove(StorePath path) {
         List<StorePath> tables = new ArrayList<>();
         StorePath directory = path;

@@ -1,13 +1,13 @@
 package io.evenkeel.internal.format.file;
 
-/** A table format, for tools that look at one column of a table; found as a service. Thread-safe. */
+/** A table format, for tools that inspect one column of a table; found as a service. Thread-safe. */
 public interface TableFormat {
 
     /** Returns whether a path is a table of this format. */
     boolean matches(String path);
 
     /**
-     * Gives the values of a column in the table's current rows.
+     * Emits the values of a column in the table's current rows.
      *
      * @param column its name, or the dotted path of a nested one
      * @throws io.evenkeel.error.EngineException if the table cannot be read or has no such column

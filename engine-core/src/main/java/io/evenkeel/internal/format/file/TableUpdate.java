@@ -57,7 +57,8 @@ public record TableUpdate(boolean replacesPartitions, List<String> columns, Stri
     }
 
     /**
-     * The files that the commit removes; none for an append. Lists only the directories on the way to the new files.
+     * Returns the files that the commit removes; none for an append. Lists only the directories on the way to the new
+     * files.
      *
      * @param added the new files, at their final paths
      * @param types those of the job's partition values
@@ -79,7 +80,7 @@ public record TableUpdate(boolean replacesPartitions, List<String> columns, Stri
     }
 
     /**
-     * Where the new files go.
+     * The partitions of the new files.
      *
      * @param partitions their values as a reader gets them
      * @param children the directories that they use in each directory; an empty string is in that of null
@@ -144,7 +145,7 @@ public record TableUpdate(boolean replacesPartitions, List<String> columns, Stri
         return "".equals(column.value()) ? new PathColumn(column.name(), null) : column;
     }
 
-    /** Null and the empty string share a directory. Only this engine's file names tell them apart. */
+    /** Null and the empty string share a directory. Only this engine's file names distinguish them. */
     private static boolean isReplaced(FileStatus entry, List<PathColumn> values, Written written) {
         String name = entry.path().name();
         if (entry.isDirectory() || name.equals(OutputDirectory.SUCCESS) || name.startsWith(JobOutput.markOf(""))) {

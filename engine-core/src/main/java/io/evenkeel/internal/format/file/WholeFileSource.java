@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Files as rows: a file's path and all its bytes. What is read is fixed when the source is made, as for text. Immutable; the
- * splits stay at the driver.
+ * Files as rows: a file's path and all its bytes. The input is fixed when the source is created, as for text.
+ * Immutable; the splits stay at the driver.
  */
 public final class WholeFileSource implements FileSource<Pair<String, byte[]>> {
 
@@ -39,9 +39,9 @@ public final class WholeFileSource implements FileSource<Pair<String, byte[]>> {
     }
 
     /**
-     * Lists an input as {@link InputListing} does, and deals its files out over partitions by their sizes.
+     * Lists an input as {@link InputListing} does, and assigns its files to partitions by their sizes.
      *
-     * @param unpacks whether packed files are given unpacked
+     * @param unpacks whether compressed files are decompressed
      * @param minPartitions how many partitions are wanted at least; there are no more than files
      * @param maxSplitBytes how much one partition reads at most, if that is more than one file
      */

@@ -38,12 +38,12 @@ public record WrittenPart(
         this(partition, fileName, records, bytes, pending, PartitionTypes.NONE);
     }
 
-    /** One that is in its place. */
+    /** Creates a part that is already published. */
     public WrittenPart(PartitionIndex partition, String fileName, long records, long bytes) {
         this(partition, fileName, records, bytes, List.of());
     }
 
-    /** The same once all is in its place. */
+    /** Returns this part as published. */
     public WrittenPart published() {
         return new WrittenPart(partition, fileName, records, bytes);
     }
@@ -74,12 +74,12 @@ public record WrittenPart(
                 + bytes + "]";
     }
 
-    /** The name of a partition's file: {@code part-00017}, with more digits from 100,000 on. */
+    /** Returns the name of a partition's file: {@code part-00017}, with more digits from 100,000 on. */
     public static String fileName(PartitionIndex partition) {
         return fileName(partition, "");
     }
 
-    /** The same with an ending, such as {@code .csv}. */
+    /** Returns the name with an extension, such as {@code .csv}. */
     public static String fileName(PartitionIndex partition, String ending) {
         String digits = Integer.toString(partition.value());
         return "part-" + "0".repeat(Math.max(0, 5 - digits.length())) + digits + ending;

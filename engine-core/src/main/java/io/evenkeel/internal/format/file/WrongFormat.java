@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Says what a file is that is of another format than it is read as, and how it can be read. Stateless. */
+/** Reports files that are read as the wrong format, with advice on how to read them. Stateless. */
 public final class WrongFormat {
 
-    /** What Git leaves in place of a large file that was not fetched. */
+    /** The start of a Git LFS pointer, which replaces a large file that was not fetched. */
     private static final String LFS_POINTER = "version https://git-lfs.github.com/spec/";
 
     private static final int SHOWN_BYTES = 200;
 
-    /** What texts begin with that are no table, and what is said of them. */
+    /** The starts of text files that are not tables, with their descriptions. */
     private static final Map<Pattern, String> NO_TABLES = Map.of(
             Pattern.compile("(?i)<(?:!doctype|html|head|body|table|div|meta)\\b"),
             "an HTML page, not a table. A login or error page may have been saved instead of the"
@@ -35,9 +35,9 @@ public final class WrongFormat {
     private WrongFormat() {}
 
     /**
-     * Refuses a file that is no text.
+     * Rejects a file that is not text.
      *
-     * @param head its first bytes, unpacked
+     * @param head its first decompressed bytes
      */
     public static void refuseAsText(byte[] head, InputFile file) {
         Optional<FileKind> kind = FileKind.of(head);
@@ -52,7 +52,7 @@ public final class WrongFormat {
     }
 
     /**
-     * Refuses a text that is no table.
+     * Rejects a text file that is not a table.
      *
      * @param head its first bytes as UTF-8
      */
@@ -68,10 +68,10 @@ public final class WrongFormat {
     }
 
     /**
-     * What a file is, and what to do, if it is not of the kind that it is read as; empty if it begins as one, so that it is
-     * damaged.
+     * Returns a file's actual kind and advice if it is not the expected kind; empty if it starts like that kind, and so
+     * is corrupt.
      *
-     * @param wanted a kind whose files are read as they are stored, never unpacked
+     * @param wanted a kind whose files are read as stored, never decompressed
      */
     public static Optional<String> insteadOf(FileKind wanted, InputFile file) {
         if (file.stored().size() == 0) {

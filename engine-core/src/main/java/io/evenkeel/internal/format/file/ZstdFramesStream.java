@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * Packs into frames of Zstandard, each with a checksum, so that the file can be cut between them. Flushing does nothing: it
- * would end a frame. Confined to the task's thread; closes the target.
+ * Compresses into Zstandard frames, each with a checksum, so that the file can be split between them. Flushing does
+ * nothing: it would end a frame. Confined to the task's thread; closes the target.
  */
 final class ZstdFramesStream extends OutputStream {
 

@@ -1,4 +1,4 @@
-/** Files: how inputs are listed, read and unpacked, and how outputs are written, packed and published. */
+/** Files: listing, reading and decompressing inputs, and writing, compressing and committing outputs. */
 @NullMarked
 package io.evenkeel.internal.format.file;
 
