@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether two bounds of a range stay in order in the database. If only one of a bound and its column has a time zone, the
- * database converts the bound in a zone that is unknown here. Daylight saving can then turn 02:30 into 03:30, after the next bound
- * 03:00, so that the neighbouring ranges overlap and rows are read twice. Stateless.
+ * Determines whether two bounds of a range stay in order in the database. If only one of a bound and its column has a
+ * time zone, the database converts the bound in a zone that is unknown here. Daylight saving can then turn 02:30 into
+ * 03:30, after the next bound 03:00, so that the neighbouring ranges overlap and rows are read twice. Stateless.
  */
 final class BoundOrder {
 
@@ -22,7 +22,7 @@ final class BoundOrder {
 
     private BoundOrder() {}
 
-    /** Whether converting two ascending bounds in some time zone may reverse them. */
+    /** Returns whether converting two ascending bounds in some time zone may reverse them. */
     static boolean mayReverse(Serializable from, Serializable to) {
         if (from instanceof LocalDateTime first && to instanceof LocalDateTime second) {
             Duration width = Duration.between(first, second);

@@ -6,8 +6,8 @@ import java.sql.Types;
 import java.util.Set;
 
 /**
- * How the values of a column type become properties of rows. Only listed types are converted, so a type that nobody has thought
- * of is read as text or rejected. The string form of a driver's object is used only where a program declares a string: for
+ * How the values of a column type become properties of rows. Only listed types are converted, so an unforeseen type is
+ * read as text or rejected. The string form of a driver's object is used only where a program declares a string: for
  * DuckDB's nested types, and in {@link ColumnReader#stringReaderFor}.
  */
 enum ColumnConversion {
@@ -34,7 +34,7 @@ enum ColumnConversion {
     /** The driver's names for integers with a sequence. */
     private static final Set<String> POSTGRES_SERIAL = Set.of("smallserial", "serial", "bigserial");
 
-    /** All types of these have a text. */
+    /** All types of these databases have a text form. */
     private static final Set<Database> WITHOUT_STRUCTS =
             Set.of(Database.POSTGRESQL, Database.MYSQL, Database.MARIADB, Database.SQLITE);
 
@@ -61,13 +61,16 @@ enum ColumnConversion {
         return column.type() == Types.ARRAY ? TYPED : SCALAR_OR_TEXT;
     }
 
-    /** Whether maps, which have the driver's objects for unlisted types, must have an array's elements read one at a time. */
+    /**
+     * Returns whether maps, which have the driver's objects for unlisted types, must have an array's elements read one
+     * at a time.
+     */
     static boolean hasInexactElements(SqlColumn array, Database database) {
         return database == Database.POSTGRESQL
                 && (POSTGRES_SINGLE.contains(array.elements().title()) || PostgresValues.isInterval(array.elements()));
     }
 
-    /** Whether a database may have columns that are {@link #UNSUPPORTED}. */
+    /** Returns whether a database may have columns that are {@link #UNSUPPORTED}. */
     static boolean hasUnsupportedTypes(Database database) {
         return !WITHOUT_STRUCTS.contains(database);
     }

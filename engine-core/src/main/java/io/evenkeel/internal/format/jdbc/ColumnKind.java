@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** What a column holds, as far as that decides how its values are read and written. */
+/** The category of a column's type, which determines how its values are read and written. */
 enum ColumnKind {
     /** Any value, each with a type of its own. */
     ANY,
@@ -29,15 +29,15 @@ enum ColumnKind {
     TIME,
     /** Date and time without a time zone. */
     TIMESTAMP,
-    /** Date and time with a time zone, or what is shown in that of the session. */
+    /** Date and time with a time zone, or an instant that is shown in the session's zone. */
     MOMENT,
-    /** What only the driver knows how to read and write. */
+    /** Types that only the driver can read and write. */
     OTHER;
 
     private static final Set<Class<?>> TIMESTAMPS = Set.of(LocalDate.class, LocalDateTime.class, Instant.class);
 
     /**
-     * The kind of a column.
+     * Returns the kind of a column.
      *
      * @param type of {@link Types}, or one of the driver's own
      * @param title the database's name of the type
@@ -67,7 +67,7 @@ enum ColumnKind {
         };
     }
 
-    /** Some drivers have types of their own for it, others say {@link Types#TIMESTAMP}; the names tell. */
+    /** Some drivers have their own types for it, others report {@link Types#TIMESTAMP}; the type name decides. */
     private static boolean isMoment(int type, String name, Database database) {
         return type == Types.TIMESTAMP_WITH_TIMEZONE
                 || name.equals("TIMESTAMPTZ")
@@ -77,8 +77,8 @@ enum ColumnKind {
     }
 
     /**
-     * Whether values of a class can be kept, and read again as they were. What the driver or JDBC itself has classes for is
-     * the driver's to judge, and so is what a text means for a column.
+     * Returns whether values of a class survive a round trip through the column. Classes of the driver or of JDBC, and
+     * the meaning of strings, are left to the driver.
      */
     boolean holds(Class<?> type) {
         if (type == Object.class || type == Date.class || type.getName().startsWith("java.sql.")) {

@@ -34,9 +34,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a column of a result: values that hold all that the database does and outlive the connection. Confined to one thread.
+ * Reads a column of a result: its values are lossless and outlive the connection. Confined to one thread.
  *
- * @param place of the column, from 1
+ * @param place the column's index, from 1
  * @param vendor null unless the column needs it
  */
 record ColumnReader(
@@ -59,18 +59,18 @@ record ColumnReader(
         return vendor != null && vendor.type() == type;
     }
 
-    /** Whether the driver would convert the column's instants with the wrong time zone. */
+    /** Returns whether the driver would convert the column's instants with the wrong time zone. */
     private boolean isInSessionZone() {
         return column.kind() == ColumnKind.MOMENT && times.database().has(Trait.TIMESTAMP_IS_MOMENT);
     }
 
-    /** Whether the driver returns the column's instants exactly only as numbers. */
+    /** Returns whether the driver returns the column's instants exactly only as numbers. */
     private boolean isInMicros() {
         return times.database().has(Trait.SHIFTS_AROUND_CLOCK_CHANGES)
                 && column.title().equals("TIMESTAMP WITH TIME ZONE");
     }
 
-    /** Whether the driver returns the elements of the column's arrays exactly only one by one. */
+    /** Returns whether the driver returns the elements of the column's arrays exactly only one by one. */
     private boolean hasShiftedElements() {
         return times.database().has(Trait.SHIFTS_AROUND_CLOCK_CHANGES)
                 && (column.elements().kind() == ColumnKind.MOMENT
@@ -92,7 +92,7 @@ record ColumnReader(
         }
     }
 
-    /** The value as a text, a number, a {@code java.time} value, bytes or what else the driver gives for the column. */
+    /** Returns the value as a string, a number, a {@code java.time} value, bytes, or the driver's own object. */
     @Nullable
     Object read(ResultSet result) throws SQLException {
         if (vendor != null) {
@@ -128,7 +128,10 @@ record ColumnReader(
         Object get(ResultSet result) throws SQLException;
     }
 
-    /** How a string property of a row class is read. Programs rely on Java's notation for these types instead of the server's. */
+    /**
+     * Returns the getter for a string property. Programs rely on Java's notation for these types instead of the
+     * server's.
+     */
     Getter stringReaderFor(RecordField field) {
         if (is(VendorColumn.Type.INTERVAL)) {
             return result -> Objects.toString(read(result), null);
@@ -148,7 +151,7 @@ record ColumnReader(
         };
     }
 
-    /** How the value is read for a property. */
+    /** Returns the getter for a property. */
     Getter readerFor(RecordField field) {
         ColumnConversion.requireSupported(column, times.database(), field);
         ColumnConversion conversion = ColumnConversion.of(column, times.database());
@@ -296,7 +299,7 @@ record ColumnReader(
         return text;
     }
 
-    /** The same for a component that is a number: some drivers take columns of small numbers for true and false. */
+    /** Reads the value for a numeric component: some drivers report small integer columns as booleans. */
     @Nullable
     Object readNumber(ResultSet result) throws SQLException {
         if (column.kind() != ColumnKind.TRUTH) {
@@ -315,7 +318,7 @@ record ColumnReader(
         return given == null || given instanceof Boolean ? given : new BigInteger("0" + given, 2);
     }
 
-    /** The value for a map whose dates and times are of {@code java.time}. */
+    /** Returns the value for a map whose dates and times are of {@code java.time}. */
     @Nullable
     Object readJavaTime(ResultSet result) throws SQLException {
         if (is(VendorColumn.Type.MONEY)) {
@@ -389,8 +392,8 @@ record ColumnReader(
     }
 
     /**
-     * The value in the class that the driver has for it unless asked for another, but for those that go with the connection.
-     * A time of day or an amount that does not fit into that class is returned as {@link #read} returns it.
+     * Returns the value in the driver's default class, unless such values are tied to the connection. A time of day or
+     * an amount that does not fit into that class is returned as {@link #read} returns it.
      *
      * @throws EngineException if it is a date or time that this class can't hold
      */

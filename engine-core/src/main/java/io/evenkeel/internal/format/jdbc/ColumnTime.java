@@ -21,8 +21,8 @@ import java.time.temporal.Temporal;
 import java.util.Locale;
 
 /**
- * Makes dates and times what a column holds: of its kind, with as many digits of a second. More digits are cut off, since a
- * database that rounds them may end on the next day. Immutable.
+ * Converts dates and times to a column's kind and fractional precision. Extra digits are truncated, since a database
+ * that rounds them may end on the next day. Immutable.
  */
 record ColumnTime(SqlColumn column, Database database, Zones zones) {
 
@@ -36,7 +36,7 @@ record ColumnTime(SqlColumn column, Database database, Zones zones) {
             .appendOffset("+HH:MM", "+00:00")
             .toFormatter(Locale.ROOT);
 
-    /** A {@code java.time} value, or a text where that serves better. */
+    /** Returns a {@code java.time} value, or a string where that works better. */
     Object of(Temporal value) {
         return switch (column.kind()) {
             case TEXT, ANY -> value.toString();

@@ -25,7 +25,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the values of a column those of a record's component, if that loses nothing. Immutable.
+ * Converts a column's values to the type of a record component, if that is lossless. Immutable.
  *
  * @param zones for times where only one side has a time zone
  */
@@ -38,15 +38,15 @@ record ColumnValue(RecordField field, Class<?> type, SqlColumn column, Zones zon
         this(field, MethodType.methodType(field.stored().javaClass()).wrap().returnType(), column, zones);
     }
 
-    /** Whether components of a class can be read at all. */
+    /** Returns whether components of a class can be read at all. */
     static boolean isReadable(Class<?> type) {
         return ScalarType.of(type).isPresent();
     }
 
     /**
-     * The value of the component.
+     * Returns the value of the component.
      *
-     * @throws EngineException with {@link ErrorCode#MALFORMED_INPUT} if it can't be one
+     * @throws EngineException with {@link ErrorCode#MALFORMED_INPUT} if it can't be converted
      */
     @Nullable
     Object of(@Nullable Object value) {
@@ -133,7 +133,7 @@ record ColumnValue(RecordField field, Class<?> type, SqlColumn column, Zones zon
         try {
             exact = value instanceof BigDecimal decimal ? decimal : new BigDecimal(value.toString());
         } catch (NumberFormatException e) {
-            return Optional.empty(); // One of the values that are no numbers.
+            return Optional.empty(); // NaN or an infinity.
         }
         if (type == BigDecimal.class) {
             return Optional.of(exact);

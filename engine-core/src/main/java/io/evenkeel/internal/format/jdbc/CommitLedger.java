@@ -11,14 +11,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table that says which partitions of a run are written. Its row is written in the transaction of the partition's rows, so
- * that an attempt that comes after one whose end was not heard of sees whether that one has written. Immutable.
+ * A table that records which partitions of a run are written. Its row is written in the transaction of the partition's
+ * rows, so that a retry can determine whether an attempt with an unknown outcome has committed. Immutable.
  *
  * @param table its name
  * @param run names the run, among all that write to the database; at most 36 characters
- * @param claim if present, a note that the driver has written and that the task's transaction must delete. A run that reads since
- *     the last run is forgotten once its position has advanced. Another program may still be writing the same run then, and the
- *     missing claim stops it.
+ * @param claim if present, a note that the driver has written and that the task's transaction must delete. A run that
+ *     reads since the last run is forgotten once its position has advanced. Another program may still be writing the
+ *     same run then, and the missing claim stops it.
  */
 record CommitLedger(String table, String run, @Nullable Integer claim) implements Serializable {
 
@@ -63,7 +63,7 @@ record CommitLedger(String table, String run, @Nullable Integer claim) implement
         }
     }
 
-    /** All that is written of the run: partitions, and below zero {@link RunNote}s. */
+    /** Returns all entries of the run: partitions, and {@link RunNote}s as negative numbers. */
     List<Integer> parts(Connection connection) throws SQLException {
         List<Integer> parts = new ArrayList<>();
         try (PreparedStatement statement =
@@ -84,7 +84,7 @@ record CommitLedger(String table, String run, @Nullable Integer claim) implement
                 + run + "'";
     }
 
-    /** Forgets the run, when no attempt of it can come any more. */
+    /** Deletes the run's entries, once it can have no further attempt. */
     void forget(Connection connection) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement("DELETE FROM " + table + " WHERE run = ?")) {
             statement.setString(1, run);

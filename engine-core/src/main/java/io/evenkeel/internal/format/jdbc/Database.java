@@ -29,9 +29,10 @@ import java.sql.SQLException;
 import java.util.Set;
 
 /**
- * What differs between databases and their drivers, a row each. One that is not here is taken to do as JDBC says.
+ * The differences between databases and their drivers, one constant each. An unlisted database is assumed to follow the
+ * JDBC specification.
  *
- * <p>A row begins with what the names of the product and of its driver begin with, and the fetch size that keeps the driver
+ * <p>Each constant starts with the prefix of the product and driver names, and the fetch size that keeps the driver
  * from holding all rows of a query in memory.
  */
 enum Database {
@@ -56,7 +57,7 @@ enum Database {
             DROPS_SLOW_READERS,
             NUMBERS_BECOME_TIMES,
             UTF8_STRINGS),
-    /** Its driver takes any other fetch size for none, unless the URL says {@code useCursorFetch}. */
+    /** Its driver ignores any other fetch size, unless the URL sets {@code useCursorFetch}. */
     MYSQL(
             "MySQL",
             Integer.MIN_VALUE,
@@ -74,27 +75,35 @@ enum Database {
     DUCKDB("DuckDB", 1_000, EXACT_RESULT_TYPES, RENAMES_DUPLICATES, SHIFTS_AROUND_CLOCK_CHANGES, UTF8_STRINGS),
     OTHER("", 1_000);
 
-    /** Something that not all databases do. */
+    /** A behaviour that only some databases have. */
     enum Trait {
-        /** The scale of a time in the metadata is how many digits of a second it keeps. */
+        /** The scale of a time in the metadata is its number of fractional digits. */
         DIGITS_IN_SCALE,
-        /** That number is to be had from the precision only, which counts characters. */
+        /** That number can only be derived from the precision, which counts characters. */
         DIGITS_IN_PRECISION,
-        /** The server sends all rows of a query though nobody reads them, and closing the result waits for the last. */
+        /**
+         * The server sends all rows of a query even if the client does not read them, and closing the result waits for
+         * the last.
+         */
         KEEPS_SENDING,
-        /** A text is taken for a column of any type, such as JSON or an enumeration, if it is sent as none in particular. */
+        /** A string is accepted for a column of any type, such as JSON or an enum, if it is sent untyped. */
         TEXT_FOR_ANY_TYPE,
-        /** A {@code TIMESTAMP} is a moment, which a session sees in its time zone; {@code DATETIME} has no zone. */
+        /** A {@code TIMESTAMP} is an instant, which a session sees in its time zone; {@code DATETIME} has no zone. */
         TIMESTAMP_IS_MOMENT,
-        /** The driver takes {@code java.time} values, but changes those before 1582, which it doesn't do to texts. */
+        /**
+         * The driver accepts {@code java.time} values, but changes those before 1582 unless they are sent as strings.
+         */
         TIMES_AS_TEXT,
-        /** Times are right only in rows that are sent one by one: in a batch they take the way over {@code java.sql}. */
+        /**
+         * Times are right only in rows that are sent one by one: in a batch they are converted through
+         * {@code java.sql}.
+         */
         BATCHES_CHANGE_TIMES,
-        /** Values have types, columns only a preference: times are texts, and numbers 64 bits at most. */
+        /** Values have types, columns only an affinity: times are strings, and numbers 64 bits at most. */
         TYPES_OF_VALUES,
         /** A subquery's duplicate labels get a suffix, as in {@code id:1} or {@code id_1}. */
         RENAMES_DUPLICATES,
-        /** A server may be set up to make tables that keep what is rolled back, unless their engine is said. */
+        /** A server may be configured to create non-transactional tables, unless their engine is specified. */
         TABLES_WITHOUT_TRANSACTIONS,
         /** Whether the case of a table's name matters depends on the server's file system, not on quotes. */
         TABLE_NAMES_ARE_FILES,
@@ -118,14 +127,14 @@ enum Database {
         NUMBERS_BECOME_TIMES,
         /** The driver encodes strings in UTF-8, and replaces an unpaired surrogate without an error. */
         UTF8_STRINGS,
-        /** A text without characters is kept as null. */
+        /** An empty string is stored as null. */
         EMPTY_TEXT_IS_NULL
     }
 
     private final String name;
     private final int fetchRows;
 
-    @SuppressWarnings("ImmutableEnumChecker") // Set.of makes one that doesn't change
+    @SuppressWarnings("ImmutableEnumChecker") // Set.of returns an immutable set
     private final Set<Trait> traits;
 
     Database(String name, int fetchRows, Trait... traits) {
@@ -134,7 +143,10 @@ enum Database {
         this.traits = Set.of(traits);
     }
 
-    /** That of a connection. The driver's name counts first: some talk to the databases of others. */
+    /**
+     * Returns the database of a connection. The driver's name has precedence: some drivers connect to other vendors'
+     * databases.
+     */
     static Database of(Connection connection) throws SQLException {
         DatabaseMetaData metadata = connection.getMetaData();
         Database byDriver = named(metadata.getDriverName());
@@ -150,7 +162,7 @@ enum Database {
         return OTHER;
     }
 
-    /** What {@link java.sql.Statement#setFetchSize} is to be told; the connection must not commit by itself. */
+    /** Returns the argument for {@link java.sql.Statement#setFetchSize}; auto-commit must be off. */
     int fetchRows() {
         return fetchRows;
     }

@@ -27,9 +27,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Dates and times as the database has them. {@link Timestamp} and its kin count milliseconds in the time zone of the JVM, so
- * they change what daylight saving leaves out there, and dates before 1582. Where a driver has no {@code java.time} values,
- * they are told the calendar of ISO 8601 in UTC, which knows neither. Confined to one thread.
+ * Dates and times as the database has them. {@link Timestamp} and related classes count milliseconds in the time zone
+ * of the JVM, so they change times that daylight saving skips there, and dates before 1582. Where a driver has no
+ * {@code java.time} values, it is given the ISO 8601 calendar in UTC, which has neither problem. Confined to one
+ * thread.
  */
 final class DriverTimes {
 
@@ -162,7 +163,10 @@ final class DriverTimes {
         }
     }
 
-    /** Whether MySQL's driver converts timestamps in the JVM's time zone, which {@code connectionTimeZone} changes. */
+    /**
+     * Returns whether MySQL's driver converts timestamps in the JVM's time zone, which {@code connectionTimeZone}
+     * changes.
+     */
     private boolean usesJvmZone(Connection connection) throws SQLException {
         if (usesJvmZone == null) {
             try (Statement statement = connection.createStatement();

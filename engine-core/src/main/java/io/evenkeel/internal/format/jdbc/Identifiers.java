@@ -62,8 +62,8 @@ record Identifiers(Connection connection, DatabaseMetaData metadata, String quot
     }
 
     /**
-     * The same string for two spellings of a table's name that differ in case only, unless they are different tables. Where the driver
-     * does not reliably report that, they count as one.
+     * Returns the same string for two spellings of a table's name that differ in case only, unless they are different
+     * tables. Where the driver does not reliably report that, they count as one.
      */
     String identity(String written) throws SQLException {
         boolean isCaseSensitive = Database.of(connection).has(Trait.TABLE_NAMES_ARE_FILES)

@@ -6,7 +6,7 @@ import io.evenkeel.internal.error.Thrown;
 import java.sql.SQLException;
 import java.util.regex.Pattern;
 
-/** What a failed call of a database means. Stateless. */
+/** Translates database failures. Stateless. */
 public final class JdbcFailures {
 
     /** A JDBC URL that may contain a password. {@link java.sql.DriverManager} quotes the whole URL if it finds no driver. */
@@ -14,7 +14,7 @@ public final class JdbcFailures {
 
     private JdbcFailures() {}
 
-    /** A failure that names what was done; another attempt may end better. */
+    /** Returns a retryable failure that names the operation. */
     public static EngineException of(String what, SQLException cause) {
         String message = what + " failed: " + reason(cause);
         boolean hasSecret = Thrown.causes(cause).stream()
@@ -22,7 +22,7 @@ public final class JdbcFailures {
         return new EngineException(ErrorCode.DATABASE_FAILED, message, hasSecret ? null : cause);
     }
 
-    /** What the database says. Of a batch some drivers say only that it failed, and why in the exception behind. */
+    /** Returns the database's message. For a batch, some drivers put the reason only in the next exception. */
     static String reason(SQLException failure) {
         StringBuilder reason = new StringBuilder();
         for (SQLException next : Thrown.chain(failure, SQLException::getNextException)) {

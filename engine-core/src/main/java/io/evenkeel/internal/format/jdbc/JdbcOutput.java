@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the rows of a partition by a statement, in batches and in one transaction, which is committed when the driver
- * agrees: all rows of the partition are there, once, or none. Immutable.
+ * authorizes it: all rows of the partition are written once, or none. Immutable.
  *
  * @param connections opens the connection
  * @param sql the statement, with question marks
  * @param binder sets these
- * @param ledgers say which partitions are written, each for a run of its own, and all the same; without one, a commit whose end
- *     was not heard of is done again
+ * @param ledgers record which partitions are written, one per run and all alike; without one, a commit with an unknown
+ *     outcome is repeated
  * @param batchRows how many rows are sent at a time
  * @param rowsMayMove whether a row may be in another partition when lost shuffle output is recomputed
  * @param check null if the ledger has no checksums
@@ -119,7 +119,7 @@ record JdbcOutput<T>(
         }
     }
 
-    /** What an attempt has written that was not heard of again. */
+    /** Counts the rows that an attempt with an unknown outcome has already written. */
     private static long count(Records<?> rows, @Nullable PartitionChecksum checksum) throws Exception {
         long[] count = {0};
         rows.forEachRemaining(row -> {

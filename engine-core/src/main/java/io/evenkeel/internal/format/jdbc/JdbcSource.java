@@ -19,14 +19,14 @@ import java.util.Optional;
  *
  * @param connections opens them
  * @param query whose rows are read
- * @param cut what each partition reads of it
- * @param maker what becomes of a row
+ * @param cut the range that each partition reads
+ * @param maker the row mapper
  */
 public record JdbcSource<R>(ConnectionFactory connections, String query, QueryCut cut, ResultSetMapper<R> maker)
         implements RowSource<R> {
 
     /**
-     * The rows as records of a class.
+     * Returns a source of records of a class.
      *
      * @param zones for times where only one side has a time zone
      */
@@ -52,9 +52,9 @@ public record JdbcSource<R>(ConnectionFactory connections, String query, QueryCu
     }
 
     /**
-     * The rows as maps from column to value.
+     * Returns a source of maps from column to value.
      *
-     * @param withJavaTime whether dates and times are {@code java.time} values, or what the driver gives unasked
+     * @param withJavaTime whether dates and times are {@code java.time} values, or the driver's default classes
      */
     public static JdbcSource<Map<String, Object>> ofMaps(
             ConnectionFactory connections, String query, QueryCut cut, boolean withJavaTime) {

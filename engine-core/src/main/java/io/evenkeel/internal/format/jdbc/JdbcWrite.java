@@ -27,15 +27,15 @@ public final class JdbcWrite {
         this.named = named;
     }
 
-    /** A job that keeps no ledger: what it commits without hearing of it is written again. */
+    /** Returns a job without a ledger: a commit with an unknown outcome is written again. */
     public static JdbcWrite withoutLedger(ConnectionFactory connections) {
         return new JdbcWrite(connections, List.of(), null);
     }
 
     /**
-     * A job that writes each partition once.
+     * Returns a job that writes each partition once.
      *
-     * @param ledgerTable the name of the table that says which partitions are written; made where it is not there yet
+     * @param ledgerTable the name of the table that records which partitions are written; created if it is missing
      * @throws io.evenkeel.error.EngineException if that can't be done
      */
     public static JdbcWrite once(ConnectionFactory connections, String ledgerTable) {
@@ -47,8 +47,8 @@ public final class JdbcWrite {
     }
 
     /**
-     * The same for runs that have names, and are not many: their sources ask which of them are {@link #written}. The
-     * job needs a {@link #claim}.
+     * Returns such a job for a few named runs: their sources ask which of them are {@link #written}. The job needs a
+     * {@link #claim}.
      *
      * @param runs of at most 36 characters each
      */
@@ -63,10 +63,11 @@ public final class JdbcWrite {
     }
 
     /**
-     * A job that writes each partition once, however often its program is started.
+     * Returns a job that writes each partition once, however often its program is started.
      *
      * @param run names it
-     * @param target the table that it inserts into, or empty; jobs of the same name that write to other tables are other runs
+     * @param target the table that it inserts into, or empty; jobs of the same name that write to other tables are
+     *     other runs
      * @param statement by which it writes
      * @param ledgerTable as in {@link #once(ConnectionFactory, String)}
      */
@@ -81,7 +82,7 @@ public final class JdbcWrite {
         }
     }
 
-    /** Whether an earlier start of the program has written everything. */
+    /** Returns whether an earlier start of the program has written everything. */
     public boolean isFinished() {
         try {
             return named != null && named.isFinished();
@@ -109,13 +110,14 @@ public final class JdbcWrite {
     }
 
     /**
-     * The partitions of a run that has a name that are still to be written.
+     * Returns the partitions of a named run that are still to be written.
      *
      * @param plan a hash of how the rows are computed, and from what
-     * @param splits a hash of where the partitions of the sources begin and end, then other forms that an earlier
-     *     start may have stored
-     * @param changing what gives other rows when it is computed again, if anything does
-     * @throws io.evenkeel.error.EngineException if an earlier start has written some that these don't go with
+     * @param splits a hash of where the partitions of the sources begin and end, then other forms that an earlier start
+     *     may have stored
+     * @param changing the operation that yields different rows when recomputed, if any
+     * @throws io.evenkeel.error.EngineException if an earlier start has written partitions that are inconsistent with
+     *     these
      */
     public List<Integer> begin(int partitions, int plan, List<Integer> splits, Optional<String> changing) {
         try {
@@ -125,7 +127,7 @@ public final class JdbcWrite {
         }
     }
 
-    /** Those of the runs whose rows an earlier start has written. */
+    /** Returns the runs whose rows an earlier start has written. */
     public List<String> written() {
         List<String> written = new ArrayList<>();
         try (Connection connection = connections.open()) {
@@ -183,7 +185,7 @@ public final class JdbcWrite {
         }
     }
 
-    /** Forgets those of its runs that nobody will ask for any more. */
+    /** Deletes the ledger entries of runs that will not be queried again. */
     public void forget(List<String> runs) {
         if (runs.isEmpty()) {
             return;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one partition reads of a query: the rows whose column lies in {@code [from, to)}. Immutable.
+ * One partition's range of a query: the rows whose column is in {@code [from, to)}. Immutable.
  *
  * @param column null where all rows are read
  * @param from null where there is no lower end; rows in which the column is null belong there, too
@@ -32,12 +32,12 @@ record KeyRange(
             Pattern.compile(";(?:[\\s;]++|--[^\\n'\"`$]*+(?=\\n|\\z)|/\\*[^*'\"`$]*+\\*/)*+\\z");
 
     /**
-     * Ranges of equal width between two values; the first and the last have no outer end, so that no row is left out. Ranges
-     * are merged where a change of clocks could make them overlap.
+     * Returns ranges of equal width between two values; the first and the last have no outer end, so that no row is
+     * left out. Ranges are merged where a change of clocks could make them overlap.
      *
      * @param lower the least value that is expected
      * @param upper the greatest one
-     * @param bound gives the value of the column that a number stands for: a {@link Long} or a {@link Temporal}
+     * @param bound returns the value of the column that a number stands for: a {@link Long} or a {@link Temporal}
      */
     static List<KeyRange> cut(
             String column, long lower, long upper, int partitions, LongFunction<? extends Serializable> bound) {
@@ -67,7 +67,7 @@ record KeyRange(
         return ranges;
     }
 
-    /** Whether {@link #restrict} makes a subquery of the query. */
+    /** Returns whether {@link #restrict} makes a subquery of the query. */
     boolean isRestricted() {
         return column != null && (from != null || to != null);
     }
@@ -87,7 +87,7 @@ record KeyRange(
         return new KeyRange("((" + column + ") + 0)", from, to);
     }
 
-    /** The query for these rows only; {@link #times} stand for its question marks. */
+    /** Returns the query for these rows only; {@link #times} stand for its question marks. */
     String restrict(String query, Database database) {
         if (!isRestricted()) {
             // PostgreSQL takes a comment after the semicolon for a second statement.
@@ -100,7 +100,7 @@ record KeyRange(
         return where(query, above + (to == null ? "" : " AND " + column + " < " + sql(to, database)));
     }
 
-    /** The rows of a query that satisfy a predicate. */
+    /** Returns the query restricted to the rows that satisfy a predicate. */
     static String where(String query, String predicate) {
         return select("*", query, predicate);
     }
@@ -115,7 +115,7 @@ record KeyRange(
         if (bound instanceof Temporal time) {
             return database.has(Trait.QUESTION_MARK_OPERATORS) ? literal(time) : "?";
         }
-        // Without a type of its own a number would be compared with texts as a text.
+        // An untyped number would be compared with strings as a string.
         return database.has(Trait.TYPES_OF_VALUES) ? "CAST(" + bound + " AS INTEGER)" : String.valueOf(bound);
     }
 
@@ -126,7 +126,7 @@ record KeyRange(
         return type + " '" + time + "'";
     }
 
-    /** The values for the question marks, in order. */
+    /** Returns the values for the question marks, in order. */
     List<Temporal> times() {
         return Stream.of(from, to)
                 .filter(Temporal.class::isInstance)

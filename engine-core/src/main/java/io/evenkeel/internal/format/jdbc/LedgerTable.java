@@ -11,16 +11,16 @@ import java.sql.Statement;
 import java.util.Optional;
 
 /**
- * The table of a {@link CommitLedger} in a database: found, or made by whoever comes first. Immutable.
+ * The table of a {@link CommitLedger} in a database: found, or created by the first program that needs it. Immutable.
  *
- * @param name as it stands in statements
+ * @param name as written in statements
  */
 record LedgerTable(String name) {
 
     private static final int MOST_TRIES = 10;
 
     /**
-     * The statement that makes it, in words that all databases know.
+     * Returns the portable SQL statement that creates it.
      *
      * @param place the name, with a schema where that matters
      */
@@ -30,10 +30,10 @@ record LedgerTable(String name) {
     }
 
     /**
-     * Sees to it that the table is there. Several that make it at the same time fail in as many ways as there are databases,
-     * so each looks again whether one of the others has made it.
+     * Ensures that the table exists. Concurrent creation fails differently in each database, so after a failure it
+     * checks whether another program has created the table.
      *
-     * @throws EngineException if it is not there and can't be made
+     * @throws EngineException if it is missing and can't be created
      */
     void prepare(ConnectionFactory connections) {
         for (int tries = 1; ; tries++) {
@@ -58,7 +58,7 @@ record LedgerTable(String name) {
         }
     }
 
-    /** Asks it for no row, and gives what the database has against that. */
+    /** Runs a query for no rows, and returns its failure, if any. */
     private Optional<SQLException> read(Connection connection) {
         try (Statement statement = connection.createStatement()) {
             statement
@@ -86,7 +86,7 @@ record LedgerTable(String name) {
                 refusal);
     }
 
-    /** The name with the schema in which the account looks for it: an administrator may be at home in another. */
+    /** Returns the name qualified with the account's schema: an administrator may have another default schema. */
     private String placed(Connection connection) throws SQLException {
         DatabaseMetaData metadata = connection.getMetaData();
         String schema = metadata.supportsSchemasInTableDefinitions() ? connection.getSchema() : connection.getCatalog();

@@ -26,17 +26,17 @@ final class LegacyTimes {
 
     private LegacyTimes() {}
 
-    /** Whether a {@link Date} can represent a day. It lacks the days that 1582 skipped, and loses the era. */
+    /** Returns whether a {@link Date} can represent a day. It lacks the days that 1582 skipped, and loses the era. */
     static boolean isRepresentable(LocalDate day) {
         return Date.valueOf(day).toLocalDate().equals(day);
     }
 
-    /** Whether a {@link Timestamp} can represent a time. It also lacks those that the JVM's time zone skips. */
+    /** Returns whether a {@link Timestamp} can represent a time. It also lacks those that the JVM's time zone skips. */
     static boolean isRepresentable(LocalDateTime time) {
         return Timestamp.valueOf(time).toLocalDateTime().equals(time);
     }
 
-    /** Whether {@link Date#toLocalDate()}, which ignores the era, returns the day of a date. */
+    /** Returns whether {@link Date#toLocalDate()}, which ignores the era, returns the day of a date. */
     static boolean isInCommonEra(Date date) {
         return Math.abs((double) Date.valueOf(date.toLocalDate()).getTime() - date.getTime()) < 2 * 86_400_000.0;
     }
@@ -69,7 +69,7 @@ final class LegacyTimes {
                 .atTime(moment.toOffsetTime());
     }
 
-    /** Whether a driver has moved a local time forward because the JVM's time zone or calendar skips it. */
+    /** Returns whether a driver has moved a local time forward because the JVM's time zone or calendar skips it. */
     static boolean isMoved(Timestamp given, LocalDateTime exact) {
         return exact.getYear() >= 1 && !given.toLocalDateTime().equals(exact) && given.equals(Timestamp.valueOf(exact));
     }

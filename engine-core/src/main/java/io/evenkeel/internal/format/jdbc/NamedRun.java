@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A run that goes on where it was cut off, and is not done again once it is finished. Its notes stay in the ledger: they are
- * what tells a program that is started again. Confined to the driver's thread that runs the job.
+ * A run that resumes where it was interrupted, and is not repeated once it is finished. Its notes stay in the ledger,
+ * where a restarted program finds them. Confined to the driver's thread that runs the job.
  */
 final class NamedRun {
 
@@ -72,7 +72,9 @@ final class NamedRun {
         }
     }
 
-    /** The schema that qualifies the table, or else the connection's. Empty if the driver cannot tell. */
+    /**
+     * Returns the schema that qualifies the table, or else the connection's. Empty if the driver does not report it.
+     */
     private static String schemaOf(String target, Identifiers names) throws SQLException {
         try {
             return names.table(target).owner().toLowerCase(Locale.ROOT);
@@ -88,7 +90,9 @@ final class NamedRun {
                 .isPresent();
     }
 
-    /** Begins so that people find the run, and ends so that databases that ignore the case of letters tell it from others. */
+    /**
+     * Returns a key whose prefix is readable, and whose hash suffix keeps it distinct in case-insensitive databases.
+     */
     private static String key(String id, String target) {
         String shown = id.replaceAll("[^A-Za-z0-9._-]", "_");
         byte[] hash;
@@ -107,7 +111,7 @@ final class NamedRun {
     }
 
     /**
-     * Whether all its partitions are written.
+     * Returns whether all its partitions are written.
      *
      * @throws EngineException if they were written by another statement
      */
@@ -128,19 +132,19 @@ final class NamedRun {
                 < parts.stream().filter(part -> part >= 0).count();
     }
 
-    /** Returns whether the ledger says how the input was split, which it does not in earlier releases. */
+    /** Returns whether the ledger records how the input was split, which it does not in earlier releases. */
     boolean hasSplits() throws SQLException {
         return RunNote.SPLITS.find(parts()).isPresent();
     }
 
     /**
-     * The partitions that are not written yet.
+     * Returns the partitions that are not written yet.
      *
      * @param plan a hash of how the rows are computed, and from what
-     * @param splits a hash of where the partitions of the sources begin and end, then other forms that an earlier
-     *     start may have stored
-     * @param changing what gives other rows when it is computed again, if anything does
-     * @throws EngineException if an earlier start has written others than these would go with
+     * @param splits a hash of where the partitions of the sources begin and end, then other forms that an earlier start
+     *     may have stored
+     * @param changing the operation that yields different rows when recomputed, if any
+     * @throws EngineException if an earlier start has written partitions that are inconsistent with these
      */
     List<Integer> begin(int partitions, int plan, List<Integer> splits, Optional<String> changing) throws SQLException {
         List<Integer> parts = parts();
@@ -211,7 +215,7 @@ final class NamedRun {
         }
     }
 
-    /** Whether the notes could be written, which only one program can. */
+    /** Returns whether the notes could be written, which only one program can. */
     private boolean note(int partitions, int plan, int splits) throws SQLException {
         try (Connection connection = connections.open()) {
             connection.setAutoCommit(false);

@@ -32,7 +32,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets a question mark to the values of a record's component, each as the column holds it. Immutable.
+ * Binds a parameter to the values of a record component, converted to the column's type. Immutable.
  *
  * @param component its name
  * @param zones for times where only one side has a time zone
@@ -229,7 +229,7 @@ record ParameterValue(String component, SqlColumn column, Database database, Zon
         return database.has(Trait.TYPES_OF_VALUES) ? inSixtyFourBits(decimal) : decimal;
     }
 
-    /** A number for a database that would round decimals to doubles, and take what is no number for null. */
+    /** Returns a number for a database that would round decimals to doubles, and store NaN as null. */
     private Object inSixtyFourBits(Number value) {
         if (Double.isNaN(value.doubleValue())) {
             throw new ArithmeticException("the database treats it as null");

@@ -93,7 +93,7 @@ final class QueryColumns {
         D of(ResultSetMetaData metadata, Database database) throws SQLException;
     }
 
-    /** Empty if the driver cannot tell, or fails, which the job then reports. */
+    /** Returns empty if the driver cannot describe the query, or fails, which the job then reports. */
     static <D> Optional<D> describe(ConnectionFactory connections, String query, Description<D> description) {
         try (Connection connection = connections.open();
                 PreparedStatement statement = connection.prepareStatement(query)) {

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /**
- * How the rows of a query are dealt out to partitions. Immutable.
+ * The partitioning of a query's rows. Immutable.
  *
- * @param ranges what each partition reads
+ * @param ranges the range of each partition
  */
 public record QueryCut(List<KeyRange> ranges) implements Serializable {
 
@@ -26,29 +26,29 @@ public record QueryCut(List<KeyRange> ranges) implements Serializable {
         ranges = List.copyOf(ranges);
     }
 
-    /** All rows in one partition. */
+    /** Returns a single partition. */
     public static QueryCut none() {
         return new QueryCut(List.of(new KeyRange(null, null, null)));
     }
 
-    /** Ranges of a column of numbers, which the query must give. */
+    /** Returns ranges of a numeric column, which the query must select. */
     public static QueryCut of(String column, long lower, long upper, int partitions) {
         return of(column, lower, upper, partitions, Long::valueOf);
     }
 
-    /** Ranges of a column of dates, or of times without a time zone. */
+    /** Returns ranges of a column of dates, or of times without a time zone. */
     public static QueryCut of(String column, LocalDate lower, LocalDate upper, int partitions) {
         return of(column, day(lower), day(upper), partitions, LocalDate::ofEpochDay);
     }
 
-    /** Ranges of a column of times without a time zone. */
+    /** Returns ranges of a column of times without a time zone. */
     public static QueryCut of(String column, LocalDateTime lower, LocalDateTime upper, int partitions) {
         long first = second(lower.toEpochSecond(ZoneOffset.UTC));
         long last = second(upper.toEpochSecond(ZoneOffset.UTC));
         return of(column, first, last, partitions, time -> LocalDateTime.ofEpochSecond(time, 0, ZoneOffset.UTC));
     }
 
-    /** Ranges of a column of times with a time zone. */
+    /** Returns ranges of a column of times with a time zone. */
     public static QueryCut of(String column, Instant lower, Instant upper, int partitions) {
         long first = second(lower.getEpochSecond());
         long last = second(upper.getEpochSecond());

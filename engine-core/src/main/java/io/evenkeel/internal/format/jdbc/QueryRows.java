@@ -22,7 +22,7 @@ final class QueryRows<R> implements Records<R> {
 
     private static final int CHECK_EVERY = 1 << 10;
 
-    /** A batch ends early where its texts and bytes are so long together. */
+    /** A batch ends early when its strings and byte arrays have this total length. */
     private static final int MOST_BATCH_LENGTH = 1 << 22;
 
     private final RunningQuery query;
@@ -30,7 +30,7 @@ final class QueryRows<R> implements Records<R> {
     private final @Nullable FetchSize fetchSize;
     private final ResultSetMapper.Bound<R> maker;
     private final TaskContext context;
-    /** Null where rows are no records that can be taken apart. */
+    /** Null unless the rows are records that can be stored in columns. */
     private final @Nullable BatchedRows batches;
 
     private long rows;
@@ -79,7 +79,7 @@ final class QueryRows<R> implements Records<R> {
         }
     }
 
-    /** Returns the labels of a query without running it; none if the driver cannot tell. */
+    /** Returns the labels of a query without running it; none if the driver cannot describe it. */
     private static List<String> labels(Connection connection, String query) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(query)) {
             ResultSetMetaData described = statement.getMetaData();
@@ -113,7 +113,7 @@ final class QueryRows<R> implements Records<R> {
         return !ended;
     }
 
-    /** Puts rows into columns, without making records; false if they were the last ones. */
+    /** Reads rows into columns without creating records; returns false if they were the last ones. */
     private boolean fill(ScanBatch open) {
         ResultSetMapper.Bound<@Nullable Object[]> components = ((ResultSetMapper.BoundRecords<R>) maker).components();
         int count = 0;
@@ -127,7 +127,7 @@ final class QueryRows<R> implements Records<R> {
         return !ended && !closed;
     }
 
-    /** Gives how long the texts and bytes among them are. */
+    /** Stores a row's components, and returns the total length of its strings and byte arrays. */
     private static long put(@Nullable Object[] components, ScanBatch open, int at) {
         long length = 0;
         for (int i = 0; i < components.length; i++) {

@@ -51,7 +51,7 @@ final class RecordBinder<T> implements SqlBinder<T> {
         }
     }
 
-    /** Whether the rows bound since {@link #startBatch} are large enough to be sent. */
+    /** Returns whether the rows bound since {@link #startBatch} are large enough to be sent. */
     boolean isBatchFull() {
         return batchLength >= MAX_BATCH_LENGTH;
     }

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 record RecordField(Property property, ValueType stored) {
 
     /**
-     * Those of a class.
+     * Returns the fields of a class.
      *
-     * @throws io.evenkeel.error.EngineException if it is no row class
+     * @throws io.evenkeel.error.EngineException if it is not a row class
      */
     static List<RecordField> of(RowClass type) {
         return type.properties().stream()
@@ -37,7 +37,7 @@ record RecordField(Property property, ValueType stored) {
         return property.name();
     }
 
-    /** Its type as it is declared, for messages. */
+    /** Returns its declared type, for messages. */
     String title() {
         return property.typeName();
     }
@@ -46,37 +46,46 @@ record RecordField(Property property, ValueType stored) {
         return stored.javaClass().isPrimitive();
     }
 
-    /** Whether the driver converts its values: it has classes of its own, and reads those of {@code java.sql} in the local zone. */
+    /**
+     * Returns whether the driver converts its values: it has classes of its own, and reads those of {@code java.sql} in
+     * the local zone.
+     */
     boolean isForDriver() {
         Class<?> declared = property.mapping().valueClass();
         return Date.class.isAssignableFrom(declared) || (stored instanceof ValueType.ListOf && declared.isArray());
     }
 
-    /** Whether it or its elements are instants of the classes that precede {@code java.time}, which are stored in the JVM's zone. */
+    /**
+     * Returns whether it or its elements are instants of the classes that precede {@code java.time}, which are stored
+     * in the JVM's zone.
+     */
     boolean hasLegacyInstants() {
         return property.declares(Timestamp.class) || property.declares(Date.class);
     }
 
-    /** Whether it or its elements are of the class {@link java.sql.Date}. */
+    /** Returns whether it or its elements are of the class {@link java.sql.Date}. */
     boolean hasLegacyDates() {
         return property.declares(java.sql.Date.class);
     }
 
-    /** The class of the values that are bound, never a primitive one. */
+    /** Returns the class of the values that are bound, never a primitive one. */
     Class<?> type() {
         return isForDriver()
                 ? property.mapping().valueClass()
                 : MethodType.methodType(stored.javaClass()).wrap().returnType();
     }
 
-    /** The elements, if it is a collection or an array. */
+    /** Returns the elements, if it is a collection or an array. */
     Optional<RecordField> elements() {
         return stored instanceof ValueType.ListOf list
                 ? Optional.of(new RecordField(property, list.element()))
                 : Optional.empty();
     }
 
-    /** The value that is bound for a row. Collections become arrays, which drivers bind to {@code ARRAY} columns. */
+    /**
+     * Returns the value that is bound for a row. Collections become arrays, which drivers bind to {@code ARRAY}
+     * columns.
+     */
     @Nullable
     Object value(Object row, SqlColumn column) {
         if (isForDriver() && !isArrayOfScalars(column)) {
@@ -105,7 +114,7 @@ record RecordField(Property property, ValueType stored) {
         return value;
     }
 
-    /** Whether a column can hold its values. */
+    /** Returns whether a column can hold its values. */
     boolean fits(SqlColumn column) {
         if (isArrayOfScalars(column)) {
             ColumnKind kind = column.elements().kind();

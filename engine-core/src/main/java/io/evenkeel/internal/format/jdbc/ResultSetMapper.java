@@ -17,24 +17,24 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What becomes of the rows of a query. Immutable; travels with the stage. */
+/** Maps the rows of a query to row objects. Immutable; travels with the stage. */
 sealed interface ResultSetMapper<R> extends Serializable {
 
     /** Finds its columns. */
     Bound<R> bind(List<SqlColumn> columns, DriverTimes times);
 
-    /** The same for one result. Confined to one thread. */
+    /** A mapper bound to one result. Confined to one thread. */
     @FunctionalInterface
     interface Bound<R> {
 
-        /** The row at which the result stands. */
+        /** Returns the object for the result's current row. */
         R make(ResultSet result) throws SQLException;
     }
 
     /**
-     * The same where rows are records.
+     * A bound mapper of records.
      *
-     * @param components gives those of a row, each of its type
+     * @param components returns a row's components, each in its declared type
      */
     record BoundRecords<R>(RowClass type, Bound<@Nullable Object[]> components) implements Bound<R> {
         @Override
@@ -51,12 +51,12 @@ sealed interface ResultSetMapper<R> extends Serializable {
     /**
      * Rows as maps from column to value, in the order of the columns.
      *
-     * @param withJavaTime whether dates and times are {@code java.time} values, or what the driver gives unasked
+     * @param withJavaTime whether dates and times are {@code java.time} values, or the driver's default classes
      */
     record OfMaps(boolean withJavaTime) implements ResultSetMapper<Map<String, Object>> {
 
         @Override
-        @SuppressWarnings("NullAway") // nothing is null, as the type's users are told
+        @SuppressWarnings("NullAway") // missing values are null, as documented
         public Bound<Map<String, Object>> bind(List<SqlColumn> columns, DriverTimes times) {
             ColumnReader[] readers = new ColumnReader[columns.size()];
             columns.forEach(column -> column.requireUniqueIn(columns));
@@ -80,7 +80,7 @@ sealed interface ResultSetMapper<R> extends Serializable {
      */
     record OfRecords<R>(RowClass type, Zones zones) implements ResultSetMapper<R> {
 
-        /** Refuses what is no record, and components that columns can't be read as. */
+        /** Rejects a class that is not a row class, and component types that columns can't be read as. */
         public OfRecords {
             DataFormat.JDBC.requireReadable(type);
         }

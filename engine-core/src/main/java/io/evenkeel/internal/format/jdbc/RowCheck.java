@@ -13,7 +13,7 @@ import java.util.Date;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the tasks of a job to store a {@link PartitionChecksum} in the ledger. Immutable.
+ * Instructs the tasks of a job to store a {@link PartitionChecksum} in the ledger. Immutable.
  *
  * @param partitions the number of partitions
  * @param compares whether the task of a partition that is already written fails if its rows differ

@@ -15,19 +15,22 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What is executed for each row. Immutable.
+ * The statement that is executed for each row. Immutable.
  *
  * @param sql a statement with question marks
  * @param binder sets these
  */
 public record RowStatement<T>(String sql, SqlBinder<T> binder) {
 
-    /** A program's own statement, for which it has set the zone of local times. */
+    /** Returns a program's own statement, for which it has set the zone of local times. */
     public static <T> RowStatement<T> inZone(String sql, SqlBinder<? super T> binder, ZoneId zone) {
         return new RowStatement<>(sql, new ProgramBinder<>(binder, zone, false));
     }
 
-    /** A program's own statement. Its parameters are left to the driver, unless the engine may have converted them when reading. */
+    /**
+     * Returns a program's own statement. Its parameters are left to the driver, unless the engine may have converted
+     * them when reading.
+     */
     public static <T> RowStatement<T> of(
             ConnectionFactory connections, String sql, SqlBinder<? super T> binder, Zones zones, TimestampReads reads) {
         Answer answer = reads.isEmpty() || !mayHaveSessionZone(connections) ? Answer.NO : reads.exist();
@@ -48,10 +51,10 @@ public record RowStatement<T>(String sql, SqlBinder<T> binder) {
     }
 
     /**
-     * The statement that inserts records into a table: each component into its column, as {@link
-     * io.evenkeel.internal.record.RecordColumns} finds it.
+     * Returns the statement that inserts records into a table: each component into its column, as
+     * {@link io.evenkeel.internal.record.RecordColumns} finds it.
      *
-     * @param table as it stands in statements
+     * @param table as written in statements
      * @throws EngineException if it lacks a column, or has one that can't hold the values of a component
      */
     public static <T> RowStatement<T> insertInto(
@@ -65,7 +68,7 @@ public record RowStatement<T>(String sql, SqlBinder<T> binder) {
         List<RecordField> fields = RecordField.of(type);
         List<ParameterValue> parameters = new ArrayList<>();
         try (Connection connection = connections.open()) {
-            connection.setAutoCommit(true); // A question that fails ends no more than itself.
+            connection.setAutoCommit(true); // A query that fails then aborts no transaction.
             Database database = Database.of(connection);
             List<SqlColumn> known = TableColumns.of(connection, table, database);
             String quote = known.isEmpty()

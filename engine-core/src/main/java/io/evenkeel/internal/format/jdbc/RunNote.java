@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a {@link CommitLedger} keeps of a run that has a name, beside its partitions and in the same column:
+ * The metadata that a {@link CommitLedger} stores for a named run, beside its partitions and in the same column:
  *
  * <pre>
  * 0 | partition (31 bits)
@@ -42,17 +42,17 @@ enum RunNote {
         this.kind = kind;
     }
 
-    /** The number that the ledger keeps, with the last 28 bits of the value. */
+    /** Returns the number that the ledger stores, with the low 28 bits of the value. */
     int with(int value) {
         return Integer.MIN_VALUE | kind << VALUE_BITS | kept(value);
     }
 
-    /** What is left of a value when it is kept. */
+    /** Returns the bits of a value that are stored. */
     static int kept(int value) {
         return value & MOST;
     }
 
-    /** The value of this note, if it is among what the ledger has. */
+    /** Returns the value of this note, if it is among the ledger's entries. */
     Optional<Integer> find(List<Integer> parts) {
         return findAll(parts).findFirst();
     }

@@ -119,7 +119,7 @@ record SessionZone(ZoneRules rules) {
     }
 
     /**
-     * The instant that the session shows as a local time, in the JVM's zone.
+     * Returns the instant that the session shows as a local time, in the JVM's zone.
      *
      * @throws EngineException if there are two
      */
@@ -133,7 +133,7 @@ record SessionZone(ZoneRules rules) {
     }
 
     /**
-     * The local time that the session stores as an instant.
+     * Returns the local time that the session stores as an instant.
      *
      * @throws EngineException if there are two such instants
      */

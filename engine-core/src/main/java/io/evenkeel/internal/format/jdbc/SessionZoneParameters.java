@@ -103,7 +103,7 @@ final class SessionZoneParameters implements InvocationHandler {
         }
     }
 
-    /** Whether the third argument of a setter names a time zone, or asks for a part of the value. */
+    /** Returns whether the third argument of a setter names a time zone, or asks for a part of the value. */
     private static boolean choosesConversion(@Nullable Object argument) {
         return argument instanceof Calendar
                 || argument == JDBCType.DATE

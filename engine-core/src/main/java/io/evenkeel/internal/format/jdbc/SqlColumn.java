@@ -22,21 +22,21 @@ import org.jspecify.annotations.Nullable;
  * @param name as the database has it
  * @param type of {@link Types}, or one of the driver's own; {@link Types#NULL} where it is not known
  * @param title the database's name of the type
- * @param secondDigits how many digits of a second a time keeps, as far as that is known
+ * @param secondDigits the fractional digits of a time, if known
  */
 record SqlColumn(String name, int type, String title, ColumnKind kind, int secondDigits, boolean isNullable)
         implements Serializable {
 
-    /** The most digits of a second there are. */
+    /** The maximum number of fractional digits. */
     static final int NANOSECONDS = 9;
 
-    /** How many characters there are up to the seconds, and a point: where a time is one of the day, or a duration. */
+    /** The width up to and including the decimal point, for a time of day and for a duration. */
     private static final int CLOCK_WIDTH = "23:59:59.".length();
 
     private static final int DURATION_WIDTH = "-838:59:59.".length();
     private static final int TIMESTAMP_WIDTH = "2026-01-31 23:59:59.".length();
 
-    /** Those of a query, in order. */
+    /** Returns the columns of a query, in order. */
     static List<SqlColumn> of(ResultSetMetaData metadata, Database database) throws SQLException {
         List<SqlColumn> columns = new ArrayList<>();
         for (int i = 1; i <= metadata.getColumnCount(); i++) {
@@ -58,7 +58,7 @@ record SqlColumn(String name, int type, String title, ColumnKind kind, int secon
         return columns;
     }
 
-    /** A column as a row of {@link DatabaseMetaData#getColumns} has it. */
+    /** Returns the column that a row of {@link DatabaseMetaData#getColumns} describes. */
     static SqlColumn ofCatalog(ResultSet described, Database database) throws SQLException {
         int type = described.getInt("DATA_TYPE");
         int digits = described.getInt("DECIMAL_DIGITS");
@@ -111,7 +111,7 @@ record SqlColumn(String name, int type, String title, ColumnKind kind, int secon
     }
 
     /**
-     * The places of the columns that the components of a record class stand for.
+     * Returns the indexes of the columns that the components of a record class stand for.
      *
      * @param owner what has the columns, for messages: {@code the query gives}
      * @throws EngineException if there is none for a component, or more than one
@@ -135,12 +135,12 @@ record SqlColumn(String name, int type, String title, ColumnKind kind, int secon
         }
     }
 
-    /** Whether it was declared to hold texts. */
+    /** Returns whether it is declared as a string column. */
     boolean isText() {
         return isPadded() || type == Types.VARCHAR || type == Types.CLOB;
     }
 
-    /** Whether texts are filled with spaces to the same length; some databases take them away again. */
+    /** Returns whether its strings are padded with spaces; some databases strip them again. */
     boolean isPadded() {
         return type == Types.CHAR || type == Types.NCHAR;
     }

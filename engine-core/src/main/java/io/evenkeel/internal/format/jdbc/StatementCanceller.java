@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Cancels a statement in the server when its task is interrupted; drivers ignore interrupts. It must be closed before the
- * connection, which a pool may hand to somebody else. Thread-safe.
+ * Cancels a statement in the server when its task is interrupted; drivers ignore interrupts. It must be closed before
+ * the connection, which a pool may hand to another user. Thread-safe.
  */
 final class StatementCanceller implements AutoCloseable {
 

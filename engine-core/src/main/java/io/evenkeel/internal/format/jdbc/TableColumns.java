@@ -14,10 +14,11 @@ final class TableColumns {
     private TableColumns() {}
 
     /**
-     * Its columns; none if the account can't see them, or there is no such table, which the first row then tells.
+     * Returns its columns; none if the account can't see them or the table is missing, which the first row then
+     * reports.
      *
-     * @param connection commits by itself, so that a question that fails ends no more than itself
-     * @param table as it stands in statements
+     * @param connection in auto-commit mode, so that a query that fails aborts no transaction
+     * @param table as written in statements
      */
     static List<SqlColumn> of(Connection connection, String table, Database database) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement("SELECT * FROM " + table + " WHERE 1 = 0")) {
@@ -29,7 +30,7 @@ final class TableColumns {
                 return SqlColumn.of(result.getMetaData(), database);
             }
         } catch (SQLException e) {
-            return ofCatalog(connection, table, database); // Who may only insert may not ask the table.
+            return ofCatalog(connection, table, database); // An account that may only insert can't query the table.
         }
     }
 

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * Tells whether a session reads {@code TIMESTAMP} columns of MySQL. The engine converts such values itself, so a driver would shift
- * them if a binder wrote them back. All queries of the session count, because values also reach a binder through checkpoints and
- * collected rows. Thread-safe.
+ * Determines whether a session reads {@code TIMESTAMP} columns of MySQL. The engine converts such values itself, so a
+ * driver would shift them if a binder wrote them back. All queries of the session count, because values also reach a
+ * binder through checkpoints and collected rows. Thread-safe.
  */
 public final class TimestampReads {
 

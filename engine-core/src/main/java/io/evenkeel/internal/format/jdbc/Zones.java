@@ -12,19 +12,19 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 
 /**
- * Which time zone holds where one of a column and a component has none. Immutable.
+ * The time zones that apply if only one of a column and a component has one. Immutable.
  *
- * @param columns for moments in columns without a time zone
+ * @param columns for instants in columns without a time zone
  * @param components for local times in columns with one
  */
 public record Zones(ZoneId columns, ZoneId components) implements Serializable {
 
-    /** Where nothing is said: UTC, in which every moment has a local time of its own, and the zone of the program. */
+    /** Returns the defaults: UTC, in which every instant has a distinct local time, and the program's zone. */
     public static Zones unlessSaid() {
         return new Zones(ZoneOffset.UTC, ZoneId.systemDefault());
     }
 
-    /** The defaults of a session: its time zone for both, if it has one. */
+    /** Returns the defaults of a session: its time zone for both, if it has one. */
     public static Zones from(Configuration configuration) {
         return TimeSettings.zone(configuration).map(Zones::of).orElseGet(Zones::unlessSaid);
     }
@@ -34,7 +34,7 @@ public record Zones(ZoneId columns, ZoneId components) implements Serializable {
         return new Zones(zone, zone);
     }
 
-    /** How a column without a time zone keeps a moment. */
+    /** Returns the value that a column without a time zone stores for an instant. */
     LocalDateTime toColumn(Instant moment) {
         LocalDateTime local = LocalDateTime.ofInstant(moment, columns);
         if (!local.atZone(columns).toInstant().equals(moment)) {
@@ -44,17 +44,17 @@ public record Zones(ZoneId columns, ZoneId components) implements Serializable {
         return local;
     }
 
-    /** The moment that such a column keeps. */
+    /** Returns the instant that a value of such a column represents. */
     ZonedDateTime fromColumn(LocalDateTime local) {
         return existing(local, columns);
     }
 
-    /** How a column with a time zone keeps a local time. */
+    /** Returns the value that a column with a time zone stores for a local time. */
     OffsetDateTime toColumn(LocalDateTime local) {
         return existing(local, components).toOffsetDateTime();
     }
 
-    /** The local time that such a column keeps. */
+    /** Returns the local time that a value of such a column represents. */
     LocalDateTime fromColumn(OffsetDateTime moment) {
         return moment.atZoneSameInstant(components).toLocalDateTime();
     }
